@@ -1,9 +1,16 @@
 """Tracks the current thread's request, event or job, for use in logs and events."""
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
+
+from infra.ids import new_id
+
+# https://www.w3.org/TR/trace-context/#traceparent-header
+TRACEPARENT = re.compile(r"[0-9a-f]{2}-(?P<trace>[0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}\Z")
+REQUEST_ID = re.compile(r"[!-~]{1,64}\Z")
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +39,17 @@ class Context:
 
 NOTHING = Context()
 _current: ContextVar[Context] = ContextVar("samtal_context", default=NOTHING)
+
+
+def of_request(service: str, request_id: object, traceparent: object) -> Context:
+    """Build a context from the ids that a caller sent. Invalid ids are ignored.
+
+    If neither is valid, a new correlation id is generated.
+    """
+    trace = TRACEPARENT.match(traceparent) if isinstance(traceparent, str) else None
+    given = REQUEST_ID.match(request_id) if isinstance(request_id, str) else None
+    correlation = given[0] if given else trace["trace"] if trace else str(new_id())
+    return Context(correlation, None, trace[0] if trace else None, service)
 
 
 def current() -> Context:

@@ -21,6 +21,12 @@ class Problem(Exception):
         self.more: dict[str, object] = {}
         self.headers: dict[str, str] = {}
 
+    def document(self) -> dict[str, object]:
+        """Return the RFC 9457 problem document."""
+        document = {"type": "about:blank", "title": self.title, "status": self.status}
+        optional = {"detail": self.detail, "errors": self.errors}
+        return document | {key: value for key, value in optional.items() if value} | self.more
+
 
 class Malformed(Problem):
     status, title = 400, "Malformed request"

@@ -52,6 +52,12 @@ SESSION_SETTINGS = {
 """Timeouts that make PostgreSQL release the locks of a killed or frozen client."""
 
 
+class WriteSession(Session):
+    def __deepcopy__(self, _memo: object) -> "WriteSession":
+        # nameko copies a worker's arguments before it redacts them, and handlers get a session.
+        return self
+
+
 class Database:
     def __init__(self, url: str, service: str) -> None:
         self.service = service
@@ -71,7 +77,10 @@ class Database:
     @contextmanager
     def transaction(self) -> Iterator[Session]:
         """A transaction that commits at the end of the block, or rolls back if it raises."""
-        with self._semaphore.acquire(), Session(self._writer, expire_on_commit=False) as session:
+        with (
+            self._semaphore.acquire(),
+            WriteSession(self._writer, expire_on_commit=False) as session,
+        ):
             with session.begin():
                 yield session
             self.commits += not session.info.get(BACKGROUND)

@@ -6,17 +6,20 @@ from wsgiref.types import StartResponse, WSGIEnvironment
 
 import structlog
 from eventlet import sleep
-from werkzeug.exceptions import BadHost, MethodNotAllowed, NotFound
+from werkzeug.exceptions import BadHost, HTTPException, MethodNotAllowed
 from werkzeug.routing import Map
 from werkzeug.wrappers import Request, Response
 
+from infra import context
+from infra.api.results import as_problem
 from infra.context import Context, working_on
-from infra.errors import Malformed
-from infra.http.requests import context_of
-from infra.http.responses import as_problem, problem_response
+from infra.errors import Malformed, NotAllowed, NotFound
+from infra.http.responses import problem_response
 from infra.observability import telemetry, tracing
 
 log = structlog.get_logger("infra.http")
+
+NO_ROUTE = "No route has this path. See /docs."
 
 
 class UnmatchedRoute:
@@ -28,28 +31,23 @@ class UnmatchedRoute:
     def __init__(self, error: Exception) -> None:
         self._error = error
 
-    def handle(self, _request: Request, _path_values: Any) -> Response:
+    def handle_request(self, _request: Request) -> Response:
         raise self._error
 
 
 class Application:
     """Dispatches requests to the endpoints in `url_map`.
 
-    Each endpoint must have `handle`, `url` and `anonymous`.
+    Each endpoint must have `handle_request`, `url` and `anonymous`.
     """
 
     def __init__(self, url_map: Map, service: str) -> None:
         self._url_map = url_map
         self._service = service
-        self.in_flight = 0
 
     def __call__(self, environ: WSGIEnvironment, start_response: StartResponse) -> Any:
         """Answer one request; errors become problem documents."""
         started = time.perf_counter()
-        self.in_flight += 1
-        environ["eventlet.posthooks"].append((self._sent, (), {}))
-        # Yield, so that a client sending back-to-back requests cannot starve the others.
-        sleep(0)
         # eventlet detects the end of a chunked body itself.
         environ["wsgi.input_terminated"] = True
         endpoint, path_values = self._match(environ)
@@ -61,14 +59,18 @@ class Application:
             environ["HTTP_TRACEPARENT"] = tracing.header(span)
         # Keep the request out of `environ`. That reference cycle would delay freeing its memory.
         request = Request(environ, populate_request=False)
+        request.path_values = path_values  # type: ignore[attr-defined]
         about = Context(service=self._service)
         if not endpoint.anonymous:
-            about = context_of(request, self._service)
+            ids = environ.get("HTTP_X_REQUEST_ID"), environ.get("HTTP_TRACEPARENT")
+            about = context.of_request(self._service, *ids)
         with working_on(about):
             try:
-                response = endpoint.handle(request, path_values)
+                response = endpoint.handle_request(request)
             except Exception as error:
                 response = problem_response(as_problem(error))
+                # A refused request waits for no worker, so a stream of them could starve others.
+                sleep(0)
             self._record(method, endpoint, response.status_code, time.perf_counter() - started)
         tracing.finish(span, {"http.response.status_code": response.status_code})
         if "Cache-Control" not in response.headers:
@@ -83,22 +85,21 @@ class Application:
         """Return the endpoint that matches the request, and the path parameters."""
         # Stored text never contains NUL, so such a path cannot match anything.
         if "\0" in environ["PATH_INFO"]:
-            return UnmatchedRoute(NotFound()), {}
+            return UnmatchedRoute(NotFound(NO_ROUTE)), {}
         try:
             urls = self._url_map.bind_to_environ(environ)
+            return urls.match()
         except BadHost:
             return UnmatchedRoute(Malformed("The header Host is not the name of a host.")), {}
-        try:
-            return urls.match()
         except MethodNotAllowed as error:
             # werkzeug also raises this when a value in the path is malformed.
-            is_allowed = environ["REQUEST_METHOD"] in urls.allowed_methods()
-            return UnmatchedRoute(NotFound() if is_allowed else error), {}
-        except Exception as error:
-            return UnmatchedRoute(error), {}
-
-    def _sent(self, _environ: WSGIEnvironment) -> None:
-        self.in_flight -= 1
+            if environ["REQUEST_METHOD"] not in urls.allowed_methods():
+                methods = ", ".join(sorted(error.valid_methods or ()))
+                return UnmatchedRoute(NotAllowed(f"This path accepts {methods}.")), {}
+        except (HTTPException, ValueError):
+            # The path matches no route, or only after a redirect, or has an overlong number.
+            pass
+        return UnmatchedRoute(NotFound(NO_ROUTE)), {}
 
     def _record(self, method: str, endpoint: Any, status: int, seconds: float) -> None:
         telemetry.REQUESTS.labels(self._service, endpoint.url, str(status)).observe(seconds)

@@ -3,9 +3,9 @@
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from infra.api.results import Raw
 from infra.database.paging import Page
 from infra.formats import csv, json
-from infra.http.responses import Raw
 
 PAGE_ROWS = 500
 """Rows read per transaction. No transaction stays open while a slow client downloads."""

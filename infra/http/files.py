@@ -4,8 +4,8 @@ import mimetypes
 from collections.abc import Mapping
 from pathlib import Path
 
+from infra.api.results import Raw
 from infra.errors import NotFound
-from infra.http.responses import Raw
 
 HEADERS = {
     "Referrer-Policy": "no-referrer",

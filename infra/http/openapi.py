@@ -13,12 +13,12 @@ from apispec.ext.marshmallow import MarshmallowPlugin
 from eventlet.semaphore import Semaphore
 from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
+from infra.api.declaration import PATH_VARIABLE, Route
 from infra.errors import NotFound
-from infra.http.route import HttpEntrypoint, Route
+from infra.http.route import HttpEntrypoint
 from infra.validation.fields import Code, Day, Id, Word
 from infra.validation.schema import schema_of
 
-PATH_VARIABLE = re.compile(r"<(?:(?P<kind>\w+):)?(?P<name>\w+)>")
 PAGE = """<!doctype html>
 <html lang="en">
 <head>

@@ -117,9 +117,6 @@ def _redirect_library_logs() -> None:
     root.setLevel(logging.WARNING)
     for name in ERRORS_ONLY:
         logging.getLogger(name).setLevel(logging.ERROR)
-    # nameko logs a failed worker's arguments, which may hold personal data. Our entrypoints log the
-    # failure themselves.
-    logging.getLogger("nameko.containers").setLevel(logging.CRITICAL)
 
 
 def _dumps(event: dict[str, Any], **_: Any) -> str:

@@ -1,5 +1,7 @@
 """Connects to the nodes of a RabbitMQ cluster, with time limits."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from typing import Any
 
 import amqp
@@ -79,6 +81,54 @@ class Nodes:
         """Record that the connected node works, and clear the list of unreachable nodes."""
         self._tries = 0
         self._unreachable.clear()
+
+
+class ChannelPool:
+    """Lends channels, each on a connection of its own. Connections are reused."""
+
+    def __init__(self, uri: str) -> None:
+        self._nodes = Nodes(uri)
+        self._idle: list[amqp.Connection] = []
+
+    @contextmanager
+    def borrow(self) -> Iterator[amqp.Channel]:
+        """Yield a new channel. After an error in the block, its connection is dropped."""
+        channel = self._open()
+        connection = channel.connection
+        try:
+            yield channel
+        except BaseException:
+            connection.collect()
+            raise
+        try:
+            with time_limit():
+                channel.close()
+            self._idle.append(connection)
+        except AMQP_ERRORS:
+            connection.collect()
+
+    def close(self) -> None:
+        while self._idle:
+            self._idle.pop().collect()
+
+    def _open(self) -> amqp.Channel:
+        if self._idle:
+            with suppress(*AMQP_ERRORS):
+                return _open_channel(self._idle.pop())
+            # The other idle connections are probably dead too.
+            self.close()
+        return _open_channel(self._nodes.connect())
+
+
+def _open_channel(connection: amqp.Connection) -> amqp.Channel:
+    try:
+        with time_limit():
+            channel = connection.channel()
+    except BaseException:
+        connection.collect()
+        raise
+    channel.auto_decode = False
+    return channel
 
 
 def connect(

@@ -26,6 +26,9 @@ from infra.rabbitmq.topology import (
 REPLY_KEY = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 """The pattern of the routing keys of nameko's RPC replies, which are UUIDs."""
 
+CALLING_SERVICES = ("access",)
+"""The services that may call others. The rest do their work alone."""
+
 NAME = re.compile(r"[a-z][a-z0-9_]{0,62}")
 RESERVED_NAMES = {*SERVICES, "rpc", "amq", "samtal", "guest"}
 
@@ -59,13 +62,19 @@ def service(name: str) -> User:
     """Define the broker user for a service.
 
     The user owns the service's exchange and queues, and can bind to other services' exchanges. On
-    the RPC exchange, the user can only receive calls to this service and send replies.
+    the RPC exchange, the user can receive calls to this service and send replies. Only
+    CALLING_SERVICES can also send calls.
     """
     queues = (queue_of(name), dead_letter_queue_of(name), f"rpc-{name}", RPC_EXCHANGE)
     others = [exchange_of(other) for other in SERVICES if other != name]
     owned = _names(exchange_of(name), *queues)
-    topics = Topics(RPC_EXCHANGE, write=rf"^(?!({_any_of(SERVICES)})\.)", read=rf"^{name}\.")
-    return User(name, owned, owned, _names(*queues, *others), topics)
+    read = _names(*queues, *others)
+    if name not in CALLING_SERVICES:
+        topics = Topics(RPC_EXCHANGE, write=rf"^(?!({_any_of(SERVICES)})\.)", read=rf"^{name}\.")
+        return User(name, owned, owned, read, topics)
+    replies = rf"|^rpc\.reply-{name}-"
+    topics = Topics(RPC_EXCHANGE, write=".*", read=rf"^{name}\.|^{REPLY_KEY}$")
+    return User(name, owned + replies, owned + replies, read + replies, topics)
 
 
 def subscriber(name: str) -> User:

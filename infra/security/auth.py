@@ -78,7 +78,8 @@ class LinkSession:
         return cls(UUID(str(claim["id"])), opened_at.astimezone(UTC), until.astimezone(UTC))
 
 
-@dataclass(frozen=True, slots=True)
+# Tracers record the `repr` of a worker's context data, which must not say who the caller is.
+@dataclass(frozen=True, slots=True, repr=False)
 class Caller:
     """An authenticated caller, with access to one unit and that unit's descendants.
 
@@ -95,6 +96,11 @@ class Caller:
     session: LinkSession | None = None
     resource: str | None = None
     issued: float = 0
+
+    @property
+    def logged_as(self) -> str:
+        """The caller's name in logs. For a token tied to one resource, that is the resource."""
+        return self.resource or self.subject
 
     def require(self, scope: str) -> None:
         """Raise Forbidden unless the token has the scope."""

@@ -19,10 +19,13 @@ from infra.service.conflicts import check_overrides, check_routes
 from infra.service.dead_letters import DeadLetters
 from infra.service.dependencies import (
     CallerProvider,
-    ContainerProvider,
     DatabaseProvider,
+    GaugesProvider,
     RelayProvider,
+    SettingsProvider,
     SubscriptionProvider,
+    TokensProvider,
+    UnitsProvider,
 )
 from infra.service.feed_revocations import FeedRevocationRoutes, check_not_revoked
 from infra.service.unit_access import UnitAccess
@@ -69,12 +72,12 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
 
     database = DatabaseProvider()
     caller = CallerProvider()
-    units = ContainerProvider("units")
-    tokens = ContainerProvider("tokens")
-    settings = ContainerProvider("settings")
+    units = UnitsProvider()
+    tokens = TokensProvider()
+    settings = SettingsProvider()
     relay = RelayProvider()
     subscription = SubscriptionProvider()
-    gauges = ContainerProvider("gauges")
+    gauges = GaugesProvider()
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()

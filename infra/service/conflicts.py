@@ -2,7 +2,8 @@
 
 from collections.abc import Collection
 
-from infra.http.openapi import PATH_VARIABLE, list_routes
+from infra.api.declaration import PATH_VARIABLE
+from infra.http.openapi import list_routes
 
 
 def check_overrides(service_cls: type, overridable: Collection[str]) -> None:

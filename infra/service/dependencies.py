@@ -1,75 +1,124 @@
 """The nameko dependency providers that every service uses."""
 
 from collections.abc import Sequence
+from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from nameko.extensions import DependencyProvider
 
 from infra import context
-from infra.database import Base, Database, migrate
+from infra.config import Config
+from infra.context import Context
+from infra.database import DATABASE_ERRORS, Base, Database, migrate
+from infra.errors import ConfigError, Unavailable
 from infra.events import local_bus
 from infra.events.rebuild import Rebuilds
 from infra.events.rebuild.job import Plan
 from infra.events.relay import Relay
+from infra.organisation.units import TREE_CHANGED, Units
 from infra.rabbitmq.publisher import Publisher
-from infra.security.auth import Caller
+from infra.security.auth import Caller, Tokens
+from infra.service.gauges import Gauges
 from infra.service.subscribe import SubscriptionRunner
+from infra.workers import Resources, spawn_thread
 
 
-class DatabaseProvider(DependencyProvider):
-    """Provides the service's own database as `self.database`."""
+class Provider(DependencyProvider):
+    """A dependency provider that can use the service's settings, database and tokens."""
+
+    resources = Resources()
+
+
+class SettingsProvider(Provider):
+    def get_dependency(self, worker_ctx: Any) -> Config:
+        return self.resources.settings
+
+
+class TokensProvider(Provider):
+    def get_dependency(self, worker_ctx: Any) -> Tokens:
+        return self.resources.tokens
+
+
+class DatabaseProvider(Provider):
+    """Provides the service's own database."""
 
     def setup(self) -> None:
-        """In embedded mode, migrate the database and prepare it for its first use."""
-        container = self.container
-        if container.settings.embedded:
-            migrate.upgrade(container.store.engine, container.service_name)
-            container.service_cls.prepare(container.store)
+        """Raise ConfigError if the settings are incompatible with the stored data.
+
+        In embedded mode, also migrate the database and prepare it for its first use.
+        """
+        settings, database = self.resources.settings, self.resources.database
+        if settings.embedded:
+            migrate.upgrade(database.engine, database.service)
+        try:
+            # If the database is not ready yet, the check is left to the readiness probe.
+            with suppress(*DATABASE_ERRORS), database.read_only() as session:
+                if migrate.is_ready(session.connection(), database.service):
+                    self.container.service_cls.check_settings(settings, session)
+        except Unavailable as error:
+            raise ConfigError(error.detail) from error
+        if settings.embedded:
+            self.container.service_cls.prepare(database)
 
     def get_dependency(self, worker_ctx: Any) -> Database:
-        return self.container.store  # type: ignore[no-any-return]
+        return self.resources.database
 
     def stop(self) -> None:
-        self.container.store.close()
+        self.resources.database.close()
+
+    kill = stop
 
 
 class CallerProvider(DependencyProvider):
-    """Provides the authenticated caller as `self.caller`.
-
-    `self.caller` is None in jobs, event handlers and public routes.
-    """
+    """Provides the `caller` of the context data. Jobs, handlers and public routes have None."""
 
     def worker_setup(self, worker_ctx: Any) -> None:
-        """Add the service name to a job's log lines."""
-        context.begin(self.container.about)
+        """Set the context for the worker's log lines and events."""
+        data, caller = worker_ctx.data, self.get_dependency(worker_ctx)
+        about = Context(
+            data.get("correlation_id"), None, data.get("traceparent"), worker_ctx.service_name
+        )
+        context.begin(about.of(caller.logged_as, caller.unit) if caller else about)
 
     def get_dependency(self, worker_ctx: Any) -> Caller | None:
         return worker_ctx.data.get("caller")  # type: ignore[no-any-return]
 
 
-class ContainerProvider(DependencyProvider):
-    """Provides an attribute of the container, such as `self.units` or `self.settings`."""
+class UnitsProvider(Provider):
+    """Provides the service's cached copy of the unit tree."""
 
-    def __init__(self, attribute: str) -> None:
-        self._attribute = attribute
+    def setup(self) -> None:
+        self._units = Units()
+        self.resources.database.after_commit(TREE_CHANGED, self._units.invalidate)
 
-    def get_dependency(self, worker_ctx: Any) -> Any:
-        return getattr(self.container, self._attribute)
+    def get_dependency(self, worker_ctx: Any) -> Units:
+        return self._units
 
 
-class RelayProvider(DependencyProvider):
-    """Runs the relay that publishes the outbox, and provides it as `self.relay`."""
+class GaugesProvider(DependencyProvider):
+    def setup(self) -> None:
+        self._gauges = Gauges(Context(service=self.container.service_name))
 
-    def start(self) -> None:
-        settings, database = self.container.settings, self.container.store
-        source = self.container.service_name
-        if settings.embedded:
-            local_bus.BUS.offer(source, database)
+    def get_dependency(self, worker_ctx: Any) -> Gauges:
+        return self._gauges
+
+
+class RelayProvider(Provider):
+    """Runs the relay that publishes the outbox, and provides it."""
+
+    def setup(self) -> None:
+        settings, database = self.resources.settings, self.resources.database
+        if settings.amqp_uri is None:
             self._relay = Relay(database)
         else:
-            publisher = Publisher(settings.amqp_uri, source, database)
+            publisher = Publisher(settings.amqp_uri, database.service, database)
             self._relay = Relay(database, publisher.deliver)
-        self._thread = self.container.spawn_managed_thread(self._relay.run)
+
+    def start(self) -> None:
+        if self.resources.settings.embedded:
+            local_bus.BUS.offer(self.container.service_name, self.resources.database)
+        self._thread = spawn_thread(self.container, self._relay.run)
 
     def get_dependency(self, worker_ctx: Any) -> Relay:
         return self._relay
@@ -89,7 +138,7 @@ class SubscriptionProvider(DependencyProvider):
         return self.runner
 
 
-class RebuildProvider(DependencyProvider):
+class RebuildProvider(Provider):
     """Provides `self.rebuilds`, which rebuilds tables by replaying the event feeds.
 
     `models` lists the tables to rebuild. The `first` argument names the service whose feed is
@@ -106,8 +155,8 @@ class RebuildProvider(DependencyProvider):
         self._first = first
 
     def setup(self) -> None:
-        container = self.container
-        self._rebuilds = Rebuilds(container.store, self._plan, container.spawn_managed_thread)
+        spawn = partial(spawn_thread, self.container)
+        self._rebuilds = Rebuilds(self.resources.database, self._plan, spawn)
 
     def get_dependency(self, worker_ctx: Any) -> Rebuilds:
         return self._rebuilds

@@ -1,42 +1,38 @@
 """The `@job` decorator, which runs a service method on a timer."""
 
 from collections.abc import Callable
-from functools import wraps
-from typing import Any
+from typing import Any, TypeVar
 
 import structlog
-from eventlet import sleep
-from nameko.timer import timer
+from nameko.timer import Timer
 
 from infra.database import DATABASE_ERRORS
+from infra.workers import run_worker
 
 log = structlog.get_logger(__name__)
 
+Method = TypeVar("Method", bound=Callable[[Any], bool])
 
-def job(
-    interval_seconds: int, *, at_start: bool = True
-) -> Callable[[Callable[[Any], bool]], Callable[[Any], None]]:
-    """Decorate a service method so that it runs on a timer.
 
-    If `at_start` is true, the job also runs at startup.
+class Job(Timer):
+    """nameko's timer, for a method that does one small batch of work in each worker."""
 
-    The method must do one small batch of work. It returns True to be called again for the next
-    batch. Requests are served between batches. After a database error, the job waits for the next
-    timer tick.
+    def handle_timer_tick(self) -> None:
+        service = self.container.service_name
+        try:
+            while run_worker(self, (), {}) and not self.should_stop.ready():
+                pass
+        except DATABASE_ERRORS as error:
+            log.warning("database_connection_lost", service=service, error=type(error).__name__)
+        except Exception:
+            log.exception("job_failed", service=service, job=self.method_name)
+        self.worker_complete.send()
+
+
+def job(interval_seconds: int, *, at_start: bool = True) -> Callable[[Method], Method]:
+    """Run the decorated method on a timer, and also at startup if `at_start` is true.
+
+    The method returns True to be called again for the next batch. After an error, the job waits
+    for the next tick.
     """
-
-    def register(do_piece: Callable[[Any], bool]) -> Callable[[Any], None]:
-        @wraps(do_piece)
-        def run(service: Any) -> None:
-            try:
-                while do_piece(service):
-                    sleep(0)
-            except DATABASE_ERRORS as error:
-                log.warning(
-                    "database_connection_lost", service=service.name, error=type(error).__name__
-                )
-
-        registered: Callable[[Any], None] = timer(interval=interval_seconds, eager=at_start)(run)
-        return registered
-
-    return register
+    return Job.decorator(interval_seconds, eager=at_start)  # type: ignore[no-any-return]

@@ -14,30 +14,34 @@ from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handle, Handler, Subscription
 from infra.rabbitmq.consumer import Consumer
+from infra.workers import Resources, run_worker, spawn_thread
 
 
 class SubscriptionRunner(SharedExtension):
     """Runs a service's subscription, on RabbitMQ or on the local bus in embedded mode."""
 
+    resources = Resources()
+
     def __init__(self) -> None:
-        self.handlers: list[Handler] = []
+        self.handlers: dict[str, Handler] = {}
         self.methods: dict[str, Handle] = {}
 
-    def start(self) -> None:
-        container = self.container
+    def setup(self) -> None:
+        service_cls, database = self.container.service_cls, self.resources.database
         self.subscription = Subscription(
-            container.service_name, container.store, batch_size=container.service_cls.batch_size
+            service_cls.name, database, self.handlers, service_cls.batch_size
         )
-        for handler in self.handlers:
-            self.subscription.add(handler)
+
+    def start(self) -> None:
         self._consumer: local_bus.Consumer | Consumer
-        if container.settings.embedded:
+        uri = self.resources.settings.amqp_uri
+        if uri is None:
             self._consumer = local_bus.Consumer(self.subscription)
         else:
             reader = FeedReader(self.subscription, self.feeds())
-            self._consumer = Consumer(container.settings.amqp_uri, self.subscription, reader)
-            container.spawn_managed_thread(self._consumer.catch_up)
-        self._thread = container.spawn_managed_thread(self._consumer.run)
+            self._consumer = Consumer(uri, self.subscription, reader)
+            spawn_thread(self.container, self._consumer.catch_up)
+        self._thread = spawn_thread(self.container, self._consumer.run)
 
     def stop(self) -> None:
         """Finish the batch in progress, then stop."""
@@ -58,10 +62,10 @@ class SubscriptionRunner(SharedExtension):
 
     def feeds(self) -> Mapping[str, Feed]:
         """The feeds of the services that publish the subscription's events."""
-        settings = self.container.settings
+        settings = self.resources.settings
         if settings.embedded:
             return local_bus.BUS.feeds
-        token = partial(self.container.tokens.for_service, self.container.service_name)
+        token = partial(self.resources.tokens.for_service, self.container.service_name)
         return {
             source: RemoteFeed(settings.url(source), token) for source in self.subscription.sources
         }
@@ -80,26 +84,25 @@ class Subscribe(Entrypoint):
     runner = SubscriptionRunner()
 
     def __init__(self, event_type: str, data_class: type[Any] | None = None) -> None:
-        super().__init__()
+        super().__init__(sensitive_arguments=("session", "events"))
         self.event_type = event_type
         self.data_class = data_class
 
     def setup(self) -> None:
-        if any(handler.type == self.event_type for handler in self.runner.handlers):
+        if self.event_type in self.runner.handlers:
             raise ValueError(f"Two methods subscribe to {self.event_type}. Make them one.")
         # Event types that share a handler method are passed to it in one batch.
         handle = self.runner.methods.setdefault(self.method_name, self.call)
         method = getattr(self.container.service_cls, self.method_name)
         handler = Handler(self.event_type, data_class_of(method, self.data_class), handle)
-        self.runner.handlers.append(handler)
+        self.runner.handlers[self.event_type] = handler
 
     def stop(self) -> None:
         """Finish the batch in progress, before the database is closed."""
         self.runner.stop()
 
     def call(self, session: Any, events: list[Any]) -> None:
-        service = self.container.new_service(self)
-        getattr(service, self.method_name)(session, events)
+        run_worker(self, (session, events), {})
 
 
 subscribe = Subscribe.decorator

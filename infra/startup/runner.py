@@ -20,12 +20,14 @@ import time  # noqa: E402
 from collections.abc import Sequence  # noqa: E402
 
 import structlog  # noqa: E402
+from nameko.containers import ServiceContainer  # noqa: E402
 
 from infra.config import Config  # noqa: E402
 from infra.database import psycopg_eventlet  # noqa: E402
 from infra.errors import DeclarationConflict  # noqa: E402
 from infra.observability import logging, telemetry, tracing  # noqa: E402
-from infra.service import Container, Service  # noqa: E402
+from infra.service import Service  # noqa: E402
+from infra.workers import container_config  # noqa: E402
 
 psycopg_eventlet.install()
 log = structlog.get_logger("infra.startup.runner")
@@ -58,7 +60,9 @@ class Runner:
         if config.traces:
             tracing.configure([cls.name for cls in services], config.traces)
         self._config = config
-        self._containers = [Container(cls, config) for cls in services]
+        self._containers = [
+            ServiceContainer(cls, container_config(config, cls.name)) for cls in services
+        ]
         self._stop = eventlet.Event()
         self._failed = False
         self.refusals: list[str] = []
@@ -82,7 +86,7 @@ class Runner:
             thread.kill()
         return 1 if self._failed else 0
 
-    def _start(self, container: Container) -> None:
+    def _start(self, container: ServiceContainer) -> None:
         container.start()
         eventlet.spawn(self._watch, container)
         log.info(
@@ -92,7 +96,7 @@ class Runner:
             mode="embedded" if self._config.embedded else "real",
         )
 
-    def _watch(self, container: Container) -> None:
+    def _watch(self, container: ServiceContainer) -> None:
         try:
             container.wait()
         except DeclarationConflict as error:
@@ -104,7 +108,7 @@ class Runner:
             self._failed = True
             self._request_stop()
 
-    def _remove(self, container: Container, reason: str) -> None:
+    def _remove(self, container: ServiceContainer, reason: str) -> None:
         """Remove a service that has a queue or exchange conflict.
 
         The other services keep running, because restarting the process would not fix the conflict.
@@ -113,7 +117,6 @@ class Runner:
         self.refusals.append(reason)
         self._failed = True
         self._containers.remove(container)
-        container.store.close()
         if not self._containers:
             self._request_stop()
 

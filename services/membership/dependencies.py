@@ -10,15 +10,15 @@ from infra.config import Config
 from infra.organisation.tree import Tree
 from infra.organisation.units import VersionCache, load_tree
 from infra.security.encryption import Cipher
-from infra.service import Service
+from infra.service import Provider, Service
 from services.membership.personal_data.vault import Vault, Vaults, check_key
 
 
-class VaultsProvider(DependencyProvider):
+class VaultsProvider(Provider):
     """Provides `self.vaults`, which encrypts personal data with the configured keys."""
 
     def setup(self) -> None:
-        self._vaults = Vaults(Cipher(self.container.settings.secrets.data_keys))
+        self._vaults = Vaults(Cipher(self.resources.settings.secrets.data_keys))
 
     def get_dependency(self, worker_ctx: Any) -> Vaults:
         return self._vaults

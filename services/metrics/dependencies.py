@@ -11,6 +11,7 @@ from infra.database import DATABASE_ERRORS
 from infra.events.lag import LagWatch
 from infra.service import Service
 from infra.service.subscribe import SubscriptionRunner
+from infra.workers import spawn_thread
 
 REFRESH_SECONDS = 5.0
 
@@ -26,7 +27,7 @@ class LagProvider(DependencyProvider):
     def get_dependency(self, worker_ctx: Any) -> LagWatch:
         if self._watch is None:
             self._watch = LagWatch(self.runner.subscription, self.runner.feeds())
-            self.container.spawn_managed_thread(partial(_refresh, self._watch))
+            spawn_thread(self.container, partial(_refresh, self._watch))
         return self._watch
 
 

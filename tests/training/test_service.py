@@ -1,27 +1,20 @@
-"""Tests that call RPC methods and jobs directly on the service class."""
+"""Tests that call jobs directly on the service class."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from datetime import date, datetime
 from typing import Any
 from uuid import uuid4
 
 import pytest
-from sqlalchemy.exc import OperationalError
-from sqlalchemy.orm import Session
+from nameko.testing.services import worker_factory
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Invalid
 from infra.organisation.units import Units
-from infra.security.auth import Caller
 from services.training.service import TrainingService
 from tests.training.factories import (
     INTRODUCTION,
-    MEMBER,
     deliver,
     joined,
-    left,
     obligation_statuses,
 )
 
@@ -29,50 +22,14 @@ TODAY = date(2026, 3, 10)
 
 
 @pytest.fixture
-def service(database: Database, monkeypatch: pytest.MonkeyPatch) -> TrainingService:
+def service(database: Database, monkeypatch: pytest.MonkeyPatch) -> Any:
     monkeypatch.setattr(clock, "today", lambda: TODAY)
-    instance: Any = TrainingService()
-    instance.database, instance.units = database, Units()
-    return instance
-
-
-def caller(unit: str) -> Caller:
-    return Caller("somebody", frozenset(["training:read"]), unit, 2**40)
-
-
-def test_rpc_returns_only_obligations_in_callers_units(service: Any, database: Database) -> None:
-    moved = date(2026, 2, 1)
-    with database.transaction() as session:
-        deliver(
-            session,
-            [
-                joined(date(2026, 1, 1)),
-                left(moved),
-                joined(moved, unit="0180", previous_left_on=moved),
-            ],
-        )
-    by_unit = {}
-    for unit in ("SE", "skane", "0180"):
-        service.caller = caller(unit)
-        response = service.get_obligations(str(MEMBER))
-        by_unit[unit] = [(item["unit"], item["status"]) for item in response["items"]]
-    cancelled, still_open = [("1280", "cancelled")] * 2, [("0180", "open")] * 2
-    assert by_unit["skane"] == cancelled
-    assert by_unit["0180"] == still_open
-    assert sorted(by_unit["SE"]) == sorted(cancelled + still_open)
-
-
-@pytest.mark.parametrize("member_id", [None, 1, "nobody", {}, "\ud800"])
-def test_rpc_rejects_invalid_member_id(service: Any, member_id: Any) -> None:
-    service.caller = caller("SE")
-    with pytest.raises(Invalid) as refused:
-        service.get_obligations(member_id)
-    assert list(refused.value.errors) == ["member_id"]
+    return worker_factory(TrainingService, database=database, units=Units())
 
 
 def watch_deadlines(service: Any) -> None:
-    service.mark_overdue()
-    service.announce_deadlines()
+    while service.mark_overdue() or service.announce_deadlines():
+        pass
 
 
 def test_overdue_job_processes_all_batches(
@@ -111,22 +68,3 @@ def test_deadline_is_stockholm_midnight_even_when_clocks_change(
     watch_deadlines(service)
     with database.read_only() as session:
         assert obligation_statuses(session)[INTRODUCTION] == status
-
-
-def test_overdue_job_recovers_after_database_outage(service: Any, database: Database) -> None:
-    class Away:
-        is_sqlite = True
-
-        @contextmanager
-        def transaction(self) -> Iterator[Session]:
-            raise OperationalError("SELECT 1", {}, ConnectionError("gone"))
-            yield
-
-    service.database = Away()
-    watch_deadlines(service)
-    service.database = database
-    with database.transaction() as session:
-        deliver(session, [joined(date(2026, 1, 1))])
-    watch_deadlines(service)
-    with database.read_only() as session:
-        assert obligation_statuses(session)[INTRODUCTION] == "overdue"

@@ -10,8 +10,7 @@ from infra.http import Created, Raw, batch, exports, route
 from infra.http.batch import Batch, LoadedItems
 from infra.organisation.tree import Tree
 from infra.service import Service
-from infra.service.rpc import rpc
-from infra.validation.schema import dump, from_attributes, load
+from infra.validation.schema import from_attributes
 from services.campaign.conversations import queries, schemas, use_cases, void
 from services.campaign.conversations.models import Conversation
 from services.campaign.visits.void import void_conversation_at_door
@@ -43,12 +42,6 @@ class ConversationRoutes(Service):
     def log_batch(self, body: Batch) -> schemas.ReportsResponse:
         """Log up to 1,000 reports and return a result for each."""
         return self._log_all(body.items)
-
-    @rpc(scope="campaign:write")
-    def log_conversations(self, items: Any) -> dict[str, Any]:
-        """Log a batch of reports, like POST /conversations/batch."""
-        response = self._log_all(load(Batch, {"items": items}).items)
-        return dump(schemas.ReportsResponse, response)
 
     @route("GET", "/conversations", "campaign:read", response=schemas.ConversationResponse)
     def list_conversations(self, query: schemas.ConversationsQuery) -> Page[Conversation]:

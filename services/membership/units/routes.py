@@ -1,19 +1,12 @@
-from typing import Any
-
 from infra.database import Database
 from infra.database.paging import Page
-from infra.errors import invalid
 from infra.events import outbox
 from infra.http import MAX_BODY, Created, route
 from infra.organisation.tree import ROOT
 from infra.organisation.units import Unit
-from infra.service.rpc import rpc
-from infra.validation.schema import dump
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.units import schemas, use_cases
 from services.membership.units.organisation_file import reference_units
-
-ALL_UNITS_QUERY = schemas.UnitsQuery(kind=None, parent=None, limit=1_000_000, cursor=None)
 
 
 class UnitRoutes(MembershipRoutesBase):
@@ -33,27 +26,11 @@ class UnitRoutes(MembershipRoutesBase):
         with self.database.read_only() as session:
             return use_cases.list_units(session, query)
 
-    @rpc(scope="membership:read")
-    def list_units(self) -> dict[str, Any]:
-        """Return all units in one page. This is the RPC equivalent of GET /units."""
-        page = self.get_units(ALL_UNITS_QUERY)
-        return {
-            "items": [dump(schemas.UnitResponse, unit) for unit in page.items],
-            "next": page.next,
-        }
-
     @route("GET", "/units/<code>", "membership:read", response=schemas.UnitResponse)
     def read_unit(self, code: str) -> Unit:
         """Read a unit."""
         with self.database.read_only() as session:
             return use_cases.get_unit(session, code)
-
-    @rpc(scope="membership:read")
-    def get_unit(self, code: Any) -> dict[str, Any]:
-        """Return one unit. This is the RPC equivalent of GET /units/{code}."""
-        if not isinstance(code, str):
-            raise invalid("code", "Send the code as a text.")
-        return dump(schemas.UnitResponse, self.read_unit(code))
 
     @route("POST", "/units", "membership:write", response=schemas.UnitResponse)
     def register_unit(self, body: schemas.UnitRequest) -> Created[Unit]:

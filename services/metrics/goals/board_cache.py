@@ -6,8 +6,6 @@ from dataclasses import dataclass
 from threading import Thread
 from typing import Any, NamedTuple, TypeVar
 
-from nameko.extensions import DependencyProvider
-
 from infra.database import BACKGROUND, Database
 
 T = TypeVar("T")
@@ -104,13 +102,3 @@ class BoardCache:
         except Exception:
             # Drop the entry, so that the next request reads synchronously and sees the error.
             self._entries.pop(key, None)
-
-
-class BoardCacheProvider(DependencyProvider):
-    """Provides the goal board cache as `self.boards`."""
-
-    def setup(self) -> None:
-        self._cache = BoardCache(self.container.store)
-
-    def get_dependency(self, worker_ctx: Any) -> BoardCache:
-        return self._cache

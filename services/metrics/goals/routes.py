@@ -5,12 +5,11 @@ from typing import Any
 from infra.database.paging import Page
 from infra.errors import invalid
 from infra.http import Raw, exports, route
-from infra.organisation.tree import ROOT
-from infra.service.rpc import rpc
-from infra.validation.schema import dump, from_attributes, load
+from infra.service import Provider
+from infra.validation.schema import from_attributes
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers, schemas
-from services.metrics.goals.board_cache import FAST_CHANGING, SLOW_CHANGING, BoardCacheProvider
+from services.metrics.goals.board_cache import FAST_CHANGING, SLOW_CHANGING, BoardCache
 from services.metrics.goals.reader import GoalReader, SlowInputs
 from services.metrics.programme.goals import get_goal
 from services.metrics.programme.period import Period, requested_period
@@ -19,6 +18,14 @@ from services.metrics.trends.forecasts import forecast_goal
 EXPORTED_GOAL = ("key", "value", "target", "local_target", "status", "expected", "baseline")
 EXPORTED_COLUMNS = ("unit", "name", "year", *EXPORTED_GOAL)
 UNITS_PER_TRANSACTION = 20
+
+
+class BoardCacheProvider(Provider):
+    def setup(self) -> None:
+        self._cache = BoardCache(self.resources.database)
+
+    def get_dependency(self, worker_ctx: Any) -> BoardCache:
+        return self._cache
 
 
 class GoalRoutes(WithLag):
@@ -31,14 +38,6 @@ class GoalRoutes(WithLag):
     def board(self, query: schemas.BoardQuery) -> schemas.BoardResponse:
         """All goals of a unit in a year, or as of a past day."""
         return self._board(query.unit, requested_period(query.year, query.as_of))
-
-    @rpc(scope="metrics:read")
-    def get_goals(self, unit: Any = ROOT, year: Any = None, as_of: Any = None) -> dict[str, Any]:
-        """Return a unit's goal board. This is the RPC equivalent of GET /goals."""
-        values = {"unit": unit, "year": None if year is None else str(year), "as_of": as_of}
-        query = load(schemas.BoardQuery, {k: v for k, v in values.items() if v is not None})
-        period = requested_period(query.year, query.as_of)
-        return dump(schemas.BoardResponse, self._board(query.unit, period))
 
     @route("GET", "/goals/<key>", "metrics:read")
     def get_goal(self, key: str, query: schemas.BoardQuery) -> schemas.OneGoalResponse:

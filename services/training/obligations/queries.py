@@ -94,11 +94,6 @@ def describe_obligations(
     ]
 
 
-def obligations_of_member(session: Session, member_id: UUID) -> Sequence[Obligation]:
-    query = select(Obligation).where(Obligation.member_id == member_id).order_by(*DUE_ORDER)
-    return session.scalars(query).all()
-
-
 def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, str]:
     """Return the unit of each member's latest membership.
 

@@ -1,12 +1,9 @@
 import sys
-from typing import Any
 
 from infra import clock
 from infra.database.paging import Page
 from infra.http import Raw, exports, route
 from infra.service import Service
-from infra.service.rpc import rpc
-from infra.validation.schema import dump, load
 from services.training.obligations import queries, schemas, use_cases
 
 BATCH_SIZE = 500
@@ -38,24 +35,6 @@ class ObligationRoutes(Service):
         """Count the obligations of a unit and its descendants by status."""
         with self.read_only_in(query.unit) as (session, tree):
             return queries.summarise(session, tree, query, clock.today())
-
-    @rpc(scope="training:read")
-    def get_obligations(self, member_id: Any) -> dict[str, Any]:
-        """List one member's obligations in the units that the caller's token covers.
-
-        The response has the same format as GET /obligations.
-        """
-        request = load(schemas.MemberRequest, {"member_id": member_id})
-        with self.database.read_only() as session:
-            tree = self.units.tree(session)
-            obligations = [
-                obligation
-                for obligation in queries.obligations_of_member(session, request.member_id)
-                if self.caller.reaches(tree, obligation.unit)
-            ]
-            responses = queries.describe_obligations(session, obligations)
-        items = [dump(schemas.ObligationResponse, response) for response in responses]
-        return {"items": items, "next": None}
 
     @route("GET", "/obligations/summaries", "training:read")
     def list_obligation_summaries(

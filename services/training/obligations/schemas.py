@@ -67,11 +67,6 @@ class SummaryResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class MemberRequest:
-    member_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
 class OpeningRequest:
     """A request to require a digital introduction for existing members.
 

@@ -12,7 +12,7 @@ import pytest
 import requests
 
 from infra import clock
-from infra.http.requests import MAX_BODY
+from infra.http import MAX_BODY
 from tests import fork_server
 from tests.campaign.factories.areas import Row, square
 from tests.process import Running

@@ -2,7 +2,6 @@
 
 import gc
 import weakref
-from typing import Any
 
 from werkzeug.routing import Map, Rule
 from werkzeug.test import EnvironBuilder
@@ -20,7 +19,7 @@ class Endpoint:
     def __init__(self) -> None:
         self.requests: list[weakref.ref[Request]] = []
 
-    def handle(self, request: Request, _values: Any) -> Response:
+    def handle_request(self, request: Request) -> Response:
         self.requests.append(weakref.ref(request))
         return Response(request.data)
 
@@ -28,7 +27,7 @@ class Endpoint:
 def test_request_is_freed_without_garbage_collection() -> None:
     endpoint = Endpoint()
     application = Application(Map([Rule("/", endpoint=endpoint)]), "campaign")
-    environ = EnvironBuilder(data=b"long").get_environ() | {"eventlet.posthooks": []}
+    environ = EnvironBuilder(data=b"long").get_environ()
     gc.disable()
     try:
         answer = application(environ, lambda *_: None)

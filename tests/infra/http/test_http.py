@@ -1,7 +1,6 @@
 """Tests the HTTP behaviour that all services share, in embedded and real mode."""
 
 import gzip
-import json
 import socket
 import time
 from collections.abc import Iterator
@@ -14,9 +13,9 @@ import jwt
 import pytest
 import requests
 
+from infra.api.admission import MAX_BODY_MEMORY
+from infra.api.declaration import SMALL_BODY
 from infra.config import SERVICES
-from infra.http.requests import SMALL_BODY
-from infra.http.server import MAX_BODY_MEMORY
 from tests.conftest import System
 from tests.process import TOKEN_KEY, eventually
 from tests.slow_clients import crowd
@@ -119,7 +118,12 @@ def test_upload_returns_503_when_memory_budget_is_exhausted(system: System) -> N
     with crowd(system.url("campaign"), MAX_BODY_MEMORY // size + 5, beginning.encode()) as clients:
         answered, _, _ = select(clients, [], [], 90)
         assert answered[0].recv(12) == b"HTTP/1.1 503"
-    eventually(lambda: post(system, b"{}").status_code == 422, "bodies are read again")
+        assert post(system, b"{}").status_code == 422
+    batch = {"items": [], "note": " " * SMALL_BODY}
+    eventually(
+        lambda: system.call("POST", "campaign", "/conversations/batch", batch).status_code == 422,
+        "large bodies are read again",
+    )
 
 
 def test_wrong_content_type_or_compressed_body_returns_415(system: System) -> None:
@@ -189,17 +193,16 @@ def test_non_http_bytes_do_not_affect_other_requests(system: System) -> None:
     ("line", "headers", "status"),
     [
         (f"GET /events?names={'x' * 100_000} HTTP/1.1", "", 414),
-        ("GET /events HTTP/1.1", f"X-Request-Id: {'x' * 100_000}\r\n", 431),
-        ("GET /events HTTP/1.1", f"X-Request-Id: {'x' * 1000}\r\n" * 90, 431),
+        ("GET /events HTTP/1.1", f"X-Request-Id: {'x' * 100_000}\r\n", 400),
+        ("GET /events HTTP/1.1", f"X-Request-Id: {'x' * 1000}\r\n" * 90, 400),
         ("GET /events HTTP/1.1", "X-Request-Id: x\r\n" * 200, 431),
         ("POST /conversations HTTP/1.1", "Content-Length: many\r\n", 400),
         ("POST /conversations HTTP/1.1", "Content-Length: -1\r\n", 400),
         ("POST /visits HTTP/1.1", "Content-Length: 2\r\nTransfer-Encoding: chunked\r\n", 400),
         ("GET /events and more HTTP/1.1", "", 400),
-        ("GET /events HTTP/x", "", 400),
     ],
 )
-def test_malformed_request_returns_problem_document(
+def test_malformed_request_is_refused_and_not_logged(
     embedded: System, line: str, headers: str, status: int
 ) -> None:
     host, port = embedded.url("campaign").removeprefix("http://").split(":")
@@ -207,8 +210,8 @@ def test_malformed_request_returns_problem_document(
         connection.sendall(f"{line}\r\nHost: samtal\r\n{headers}\r\n".encode())
         answer = HTTPResponse(connection)
         answer.begin()
-        assert (answer.status, answer.headers["Content-Type"]) == (status, PROBLEM)
-        assert json.loads(answer.read())["status"] == status
+        assert answer.status == status
+    assert "and more" not in embedded.running["campaign"].log.read_text(encoding="utf-8")
 
 
 def test_invalid_host_header_returns_400(embedded: System) -> None:

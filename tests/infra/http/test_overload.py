@@ -12,8 +12,8 @@ import psycopg2
 import pytest
 import requests
 
+from infra.api import admission
 from infra.config import SERVICES
-from infra.http import eventlet_protocol, server
 from tests import fork_server
 from tests.conftest import System
 from tests.process import Running, eventually
@@ -77,7 +77,7 @@ def test_requests_above_limit_are_rejected_immediately_with_503(
         closing(psycopg2.connect(databases.url("campaign"))) as holding,
     ):
         holding.cursor().execute("LOCK TABLE conversation")
-        with crowd(url, server.MAX_REQUESTS + EXCESS, report(campaign)) as clients:
+        with crowd(url, admission.MAX_REQUESTS + EXCESS, report(campaign)) as clients:
             refused = eventually(lambda: answered(clients), "requests are refused")
             assert requests.get(f"{url}/health/live", timeout=90).ok
             holding.rollback()
@@ -103,16 +103,6 @@ def test_thousand_slow_clients_do_not_delay_others(alone: Running, sent: int) ->
             assert answer.status_code == 200
             times.append(answer.elapsed.total_seconds())
     assert min(times) < 0.5
-
-
-def test_slowest_clients_are_disconnected_above_connection_limit(alone: Running) -> None:
-    url = alone.url("campaign")
-    with crowd(url, eventlet_protocol.MAX_PENDING_REQUESTS + EXCESS) as clients:
-        eventually(lambda: drip(clients[:EXCESS]) == EXCESS, "the first are disconnected")
-        assert drip(clients[2 * EXCESS :]) == 0
-        with connect(url) as late:
-            late.sendall(report(alone))
-            assert status(late) == 201
 
 
 def test_truncated_body_returns_400(alone: Running) -> None:

@@ -8,7 +8,8 @@ from werkzeug.test import EnvironBuilder
 from werkzeug.wrappers import Request as HttpRequest
 
 from infra.errors import Invalid
-from infra.http.requests import load_headers
+from infra.http import Route
+from infra.http.requests import decoded_headers
 from infra.validation.fields import Text
 
 
@@ -24,6 +25,12 @@ def request_with(**headers: str) -> HttpRequest:
     """Build a request with these headers, plus one unrelated header."""
     named = {name.replace("_", "-"): value for name, value in headers.items()}
     return HttpRequest(EnvironBuilder(headers={"X-Other": "x", **named}).get_environ())
+
+
+def load_headers(cls: type[SampleHeaders], request: HttpRequest) -> SampleHeaders:
+    route = Route("GET", "/", scope=None, headers=cls)
+    loaded: SampleHeaders = route.load(None, {}, decoded_headers(request), None)["headers"]
+    return loaded
 
 
 def test_declared_headers_are_loaded_regardless_of_case() -> None:

@@ -4,13 +4,15 @@ from datetime import date, timedelta
 from uuid import UUID, uuid4
 
 import pytest
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid
 from infra.organisation.tree import Tree
 from services.training.courses.models import Course
 from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment
-from services.training.obligations.queries import describe_obligations, obligations_of_member
+from services.training.obligations.models import Obligation
+from services.training.obligations.queries import DUE_ORDER, describe_obligations
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
@@ -120,7 +122,9 @@ def test_obligation_shows_unit_where_course_was_completed(
     enrol(session, elsewhere, MEMBER)
     record_completion(session, elsewhere, MEMBER, ENDS)
 
-    described = describe_obligations(session, obligations_of_member(session, MEMBER))
+    described = describe_obligations(
+        session, session.scalars(select(Obligation).order_by(*DUE_ORDER)).all()
+    )
     assert {(each.kind, each.unit, each.completed_in) for each in described} == {
         (INTRODUCTION, "0180", None),
         (EDUCATION, "0180", "1280"),

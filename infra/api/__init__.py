@@ -1,0 +1,1 @@
+"""What HTTP and RPC share: the declaration of a route, admission, and results."""

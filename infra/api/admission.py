@@ -1,0 +1,73 @@
+"""Limits the work in progress, so that overload slows a service down but cannot collapse it."""
+
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, ExitStack, contextmanager
+
+from nameko.extensions import SharedExtension
+from sqlalchemy.exc import TimeoutError as WaitTimeout
+
+from infra.api.declaration import SMALL_BODY, Route
+from infra.database.fair_semaphore import FairSemaphore
+from infra.errors import Unavailable
+
+MAX_REQUESTS = 500
+"""At 1,000 requests per second, this many concurrent requests wait for half a second."""
+
+MAX_BODY_MEMORY = 100_000_000
+"""The limit in bytes for all large request bodies in memory at the same time."""
+
+HEAVY_BODY = 4000
+"""A batch or a long list of more bytes than this is a heavy request."""
+
+MAX_HEAVY = 2
+"""With two heavy requests at a time, one can compute while the other waits for the database."""
+
+HEAVY_WAIT_SECONDS = 10.0
+"""How long a heavy request waits for its turn. Clients usually time out after 30 seconds."""
+
+AT_CAPACITY = "The service is at capacity. Try again in a few seconds."
+
+
+class Budget:
+    """An amount that requests share. A request that needs more than is left gets Unavailable."""
+
+    def __init__(self, total: int) -> None:
+        self._left = total
+
+    @contextmanager
+    def take(self, amount: int = 1) -> Iterator[None]:
+        if amount > self._left:
+            raise Unavailable(AT_CAPACITY)
+        self._left -= amount
+        try:
+            yield
+        finally:
+            self._left += amount
+
+
+class Admission(SharedExtension):
+    """Decides whether a request or call runs now, waits for its turn, or gets Unavailable."""
+
+    def __init__(self) -> None:
+        self._requests = Budget(MAX_REQUESTS)
+        self._probes = Budget(MAX_REQUESTS)
+        self._memory = Budget(MAX_BODY_MEMORY)
+        self._heavy = FairSemaphore(MAX_HEAVY, HEAVY_WAIT_SECONDS)
+
+    def reserve_memory(self, size: int) -> AbstractContextManager[None]:
+        """Reserve memory for a body of `size` bytes. Small bodies are always accepted."""
+        return self._memory.take(size if size > SMALL_BODY else 0)
+
+    @contextmanager
+    def admit(self, route: Route, size: int) -> Iterator[None]:
+        """Let a request with a body of `size` bytes run during the block."""
+        with ExitStack() as held:
+            if route.max_body > SMALL_BODY and size > HEAVY_BODY:
+                try:
+                    held.enter_context(self._heavy.acquire())
+                except WaitTimeout:
+                    raise Unavailable(AT_CAPACITY) from None
+            # Health checks, metrics and pages are served even when the service is at capacity.
+            is_probe = route.scope is None and route.body is None and route.query is None
+            held.enter_context((self._probes if is_probe else self._requests).take())
+            yield

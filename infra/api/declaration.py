@@ -1,0 +1,112 @@
+"""The declaration of a route, and the checks that HTTP and RPC both apply to a request."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import KW_ONLY, dataclass
+from typing import Any
+
+from marshmallow import ValidationError
+
+from infra import context
+from infra.errors import Invalid, TooLarge
+from infra.formats import json
+from infra.security.auth import Caller
+from infra.validation.fields import Within
+from infra.validation.schema import load, schema_of
+
+SMALL_BODY = 64_000
+"""The size limit in bytes for a request body about a single object."""
+
+MAX_BODY = 5_000_000
+"""The size limit in bytes for a batch or a long list. A 1,000-item batch is far smaller."""
+
+MAX_VALUES = 100_000
+"""The maximum number of JSON values in a body, which bounds the parsing time.
+
+Even the largest batches have fewer.
+"""
+
+PATH_VARIABLE = re.compile(r"<(?:(?P<kind>\w+):)?(?P<name>\w+)>")
+
+
+@dataclass(frozen=True)
+class Route:
+    """The declaration of one operation, for HTTP, RPC and OpenAPI.
+
+    The `body`, `query` and `headers` fields are the classes used to parse those parts of the
+    request. The service method receives the parsed objects and the path parameters as keyword
+    arguments. It can read the authenticated caller from `self.caller`.
+    """
+
+    method: str
+    url: str
+    _: KW_ONLY
+    scope: str | None
+    """The scope that the token needs, or None for a public route."""
+    body: type[Any] | None = None
+    query: type[Any] | None = None
+    headers: type[Any] | None = None
+    response: type[Any] | None = None
+    """The response class, unless the method returns a Raw."""
+    many: bool = False
+    """Whether the method returns a Page. If so, `response` describes one item."""
+    creates: bool = False
+    """Whether the route can respond with 201 Created."""
+    anonymous: bool = False
+    """If true, requests are not logged and their correlation headers are ignored."""
+    keyed: bool = False
+    """If true, a `key` query parameter can replace the token. The method must verify the key."""
+    redirected: bool = False
+    """Whether another site redirects the browser to this route.
+
+    If so, the method receives the unvalidated query string as `parameters`.
+    """
+    max_body: int = SMALL_BODY
+    """The maximum size of the request body in bytes."""
+
+    def authorise(self, caller: Caller, path_values: Mapping[str, Any]) -> None:
+        """Raise Forbidden unless the caller's token allows this request."""
+        context.begin(context.current().of(caller.logged_as, caller.unit))
+        caller.require(self.scope or "")
+        caller.check_resource(path_values.values())
+
+    def load(
+        self, caller: Caller | None, query: Mapping[str, str], headers: Mapping[str, str], body: Any
+    ) -> dict[str, Any]:
+        """Validate the parts of a request, and return them as the method's keyword arguments.
+
+        The keys of `headers` are in lower case. Raises Invalid with the invalid fields.
+        """
+        loaded: dict[str, Any] = {}
+        if self.query is not None:
+            if caller and isinstance(schema_of(self.query).fields.get("unit"), Within):
+                query = {"unit": caller.unit, **query}
+            loaded["query"] = load(self.query, query)
+        if self.headers is not None:
+            loaded["headers"] = _load_headers(self.headers, headers)
+        if self.body is not None:
+            loaded["body"] = load(self.body, body)
+        return loaded
+
+
+def _load_headers(cls: type[Any], headers: Mapping[str, str]) -> Any:
+    schema = schema_of(cls)
+    names = [field.data_key or name for name, field in schema.load_fields.items()]
+    values = {name: headers[name.lower()] for name in names if name.lower() in headers}
+    try:
+        return schema.load(values)
+    except ValidationError as error:
+        raise Invalid("Some headers are wrong.", error.messages_dict) from error
+
+
+def check_size(size: int, limit: int) -> None:
+    """Raise TooLarge if a body of `size` bytes exceeds the limit."""
+    if size > limit:
+        raise TooLarge(f"The body is larger than {limit} bytes. Send less at a time.")
+
+
+def parse_body(body: bytes) -> Any:
+    """Parse a JSON body. A missing body counts as an empty object."""
+    if sum(map(body.count, b",[{")) > MAX_VALUES:
+        raise TooLarge(f"The body has more than {MAX_VALUES} values. Send less at a time.")
+    return json.loads(body) if body else {}

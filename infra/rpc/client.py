@@ -1,0 +1,97 @@
+"""The dependency provider for calling another service."""
+
+from collections.abc import Callable, Mapping
+from functools import partial
+from typing import Any
+from uuid import uuid4
+
+import eventlet
+from nameko.exceptions import deserialize
+from nameko.extensions import DependencyProvider
+
+from infra import errors
+from infra.errors import Problem, Unavailable
+from infra.formats import json
+from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool
+from infra.rabbitmq.topology import RPC_EXCHANGE
+from infra.rpc.server import embedded_servers, json_message
+from infra.workers import Resources
+
+PROBLEMS = {each.status: each for each in errors.Problem.__subclasses__()}
+
+
+class RpcClient(DependencyProvider):
+    """Provides a function that calls a method of another service and returns its JSON result.
+
+        call_membership = RpcClient("membership")
+        ...
+        self.call_membership("get_unit", token, code="1280")
+
+    The function raises the method's Problem. It raises Unavailable if there is no reply within
+    `timeout_seconds`; the method may still have run. Never call it inside a write transaction.
+    """
+
+    resources = Resources()
+
+    def __init__(self, service: str, timeout_seconds: float = 10.0) -> None:
+        self._service = service
+        self._timeout_seconds = timeout_seconds
+
+    def setup(self) -> None:
+        uri = self.resources.settings.amqp_uri
+        self._channels = None if uri is None else ChannelPool(uri)
+
+    def stop(self) -> None:
+        if self._channels is not None:
+            self._channels.close()
+
+    def get_dependency(self, worker_ctx: Any) -> Callable[..., Any]:
+        return partial(self._call, worker_ctx)
+
+    def _call(self, worker_ctx: Any, method: str, token: str, /, **arguments: Any) -> Any:
+        data = worker_ctx.context_data | {"auth_token": token, "caller": None}
+        headers = {f"nameko.{key}": value for key, value in data.items() if value is not None}
+        payload = json.dumps({"args": [], "kwargs": arguments})
+        unavailable = Unavailable(f"{self._service} does not answer. Try again in a few seconds.")
+        try:
+            with eventlet.Timeout(self._timeout_seconds, unavailable):
+                reply = json.loads(self._send(method, payload, headers))
+        except AMQP_ERRORS as error:
+            raise unavailable from error
+        if reply["error"] is not None:
+            raise _error_of(reply["error"])
+        return reply["result"]
+
+    def _send(self, method: str, payload: bytes, headers: Mapping[str, Any]) -> bytes:
+        if self._channels is None:
+            if self._service not in embedded_servers:
+                raise OSError("the service does not run in this process")
+            answer = embedded_servers[self._service].answer
+            # The call goes on in its own thread if the time limit interrupts this one.
+            return eventlet.spawn(answer, method, payload, headers).wait()  # type: ignore[no-any-return]
+        key, replies = str(uuid4()), []  # type: ignore[var-annotated]
+        queue = f"rpc.reply-{self.container.service_name}-{key}"
+        # The broker drops a call that no service has taken when the time is up.
+        expiration = str(round(self._timeout_seconds * 1000))
+        call = json_message(
+            payload, reply_to=key, application_headers=headers, expiration=expiration
+        )
+        with self._channels.borrow() as channel:
+            channel.queue_declare(queue, exclusive=True)
+            channel.queue_bind(queue, RPC_EXCHANGE, key)
+            channel.basic_consume(queue, no_ack=True, callback=replies.append)
+            channel.basic_publish(call, RPC_EXCHANGE, f"{self._service}.{method}", mandatory=True)
+            while not replies:
+                channel.connection.drain_events()
+        return bytes(replies[0].body)
+
+
+def _error_of(error: Mapping[str, Any]) -> Exception:
+    if "problem" not in error:
+        return deserialize(error)  # type: ignore[no-any-return]
+    more = dict(error["problem"])
+    problem = PROBLEMS.get(more.pop("status"), Problem)(
+        more.pop("detail", ""), more.pop("errors", None)
+    )
+    problem.more = {name: value for name, value in more.items() if name not in ("type", "title")}
+    return problem

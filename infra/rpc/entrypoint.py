@@ -1,0 +1,137 @@
+"""The entrypoint that makes a route's method an RPC method."""
+
+import re
+import time
+from collections.abc import Mapping
+from typing import Any
+
+import structlog
+from marshmallow import ValidationError
+from nameko.exceptions import IncorrectSignature, MalformedRequest
+from nameko.extensions import Entrypoint
+
+from infra import context
+from infra.api.admission import Admission
+from infra.api.declaration import PATH_VARIABLE, Route, check_size, parse_body
+from infra.api.results import Raw, as_json, as_problem
+from infra.errors import Unauthorized, invalid
+from infra.observability import tracing
+from infra.rpc.server import RpcServer
+from infra.validation.fields import Count, Id, Text, safe_field_name
+from infra.workers import Resources, run_worker
+
+log = structlog.get_logger(__name__)
+
+PATH_FIELDS: dict[str | None, Any] = {"uuid": Id(), "int": Count(), None: Text()}
+"""The field that validates each kind of path value."""
+
+CALL_ID = re.compile(r"[\w.-]{1,200}", re.ASCII)
+
+
+class RpcEntrypoint(Entrypoint):
+    """Runs a route's method in a worker, with the same checks as over HTTP.
+
+    A call has the path values, `body`, `query` and `headers` as keyword arguments. Its token is
+    `auth_token` in the context data. The worker's context data does not contain the token.
+    """
+
+    server = RpcServer()
+    resources = Resources()
+    admission = Admission()
+
+    def __init__(self, route: Route, **options: Any) -> None:
+        super().__init__(**options)
+        self.route = route
+
+    def setup(self) -> None:
+        self.server.methods[self.method_name] = self
+
+    def stop(self) -> None:
+        self.server.stop()
+
+    def handle_call(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
+        """Run the call in a message, and return its result as JSON."""
+        service, anonymous = self.container.service_name, self.route.anonymous
+        about, span, error = context.Context(service=service), None, None
+        if not anonymous:
+            parent = headers.get("nameko.traceparent")
+            span = tracing.start(service, f"call {self.method_name}", "SERVER", parent)
+            request_id = headers.get("nameko.correlation_id")
+            about = context.of_request(service, request_id, tracing.header(span) or parent)
+        started = time.perf_counter()
+        with context.working_on(about):
+            try:
+                return self._run(payload, headers)
+            except Exception as raised:
+                is_nameko = isinstance(raised, IncorrectSignature | MalformedRequest)
+                reported = raised if is_nameko else as_problem(raised)
+                error = type(reported).__name__
+                raise reported from None
+            finally:
+                tracing.finish(span)
+                if not anonymous:
+                    ms = round((time.perf_counter() - started) * 1000, 2)
+                    log.info("call_answered", method=self.method_name, ms=ms, error=error)
+
+    def _run(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
+        route, token = self.route, headers.get("nameko.auth_token")
+        if not isinstance(token, str) or not token:
+            raise Unauthorized('Send the token as context_data={"auth_token": …}.')
+        caller = self.resources.tokens.caller(f"Bearer {token}")
+        check_size(len(payload), route.max_body)
+        with self.admission.reserve_memory(len(payload)), self.admission.admit(route, len(payload)):
+            given = self._keyword_arguments(parse_body(payload))
+            arguments = _path_values(route, given)
+            route.authorise(caller, arguments)
+            sent = {name.lower(): text for name, text in _texts(given, "headers").items()}
+            arguments |= route.load(caller, _texts(given, "query"), sent, given.get("body", {}))
+            stack = _call_ids(headers.get("nameko.call_id_stack"))
+            result = run_worker(self, (), arguments, caller=caller, call_id_stack=stack)
+            if isinstance(result, Raw) and isinstance(result.body, bytes):
+                return result.body
+            return as_json(result, route.response)
+
+    def _keyword_arguments(self, call: Any) -> dict[str, Any]:
+        if not isinstance(call, dict) or not isinstance(call.get("kwargs"), dict):
+            raise MalformedRequest("The message has no `kwargs`.")
+        given: dict[str, Any] = call["kwargs"]
+        # `route` marks every argument as sensitive.
+        names = sorted(self.sensitive_arguments)
+        if call.get("args") or given.keys() - names:
+            expected = ", ".join(names) or "none"
+            raise IncorrectSignature(f"Send only these arguments, each by its name: {expected}.")
+        return given
+
+
+def _path_values(route: Route, given: Mapping[str, Any]) -> dict[str, Any]:
+    values = {}
+    for variable in PATH_VARIABLE.finditer(route.url):
+        name = variable["name"]
+        if given.get(name) is None:
+            raise invalid(name, "Missing data for required field.")
+        try:
+            values[name] = PATH_FIELDS[variable["kind"]].deserialize(given[name])
+        except ValidationError as error:
+            raise invalid(name, " ".join(error.messages)) from error
+    return values
+
+
+def _texts(given: Mapping[str, Any], part: str) -> dict[str, str]:
+    """Return the values of `query` or `headers` as the texts that HTTP would carry."""
+    values = given.get(part, {})
+    if not isinstance(values, dict):
+        raise invalid(part, "Send an object with names and values.")
+    for name, value in values.items():
+        if isinstance(value, list | dict):
+            raise invalid(safe_field_name(name), "Send a text, a number, true or false.")
+    return {
+        name: value if isinstance(value, str) else str(value).lower()
+        for name, value in values.items()
+        if value is not None
+    }
+
+
+def _call_ids(stack: object) -> list[str]:
+    """Return nameko's stack of call ids, without the values that would crash the container."""
+    ids = stack if isinstance(stack, list) else []
+    return [each for each in ids if isinstance(each, str) and CALL_ID.fullmatch(each)]

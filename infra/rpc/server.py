@@ -1,0 +1,188 @@
+"""Takes RPC calls from the broker and sends the replies.
+
+nameko's own consumer cannot start without the broker. It also hangs on an unresponsive broker, and
+crashes on a malformed call.
+"""
+
+import errno
+import time
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+import amqp
+import eventlet
+import structlog
+from eventlet.semaphore import Semaphore
+from nameko.exceptions import MethodNotFound, serialize
+from nameko.extensions import SharedExtension
+
+from infra import context
+from infra.config import SERVICES
+from infra.errors import Problem
+from infra.formats import json
+from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool, Nodes, connect, time_limit
+from infra.rabbitmq.topology import RPC_EXCHANGE
+from infra.workers import Resources, spawn_thread
+
+log = structlog.get_logger(__name__)
+
+embedded_servers: dict[str, "RpcServer"] = {}
+"""The RPC servers of this process in embedded mode, by service name."""
+
+MAX_CALLS = 500
+"""The number of calls that a service takes from the broker before it has answered them."""
+
+CONTENT_TYPE = "application/json"
+HEARTBEAT_SECONDS = 10
+RETRY_SECONDS = 1.0
+REPLY_TIMEOUT_SECONDS = 60.0
+
+
+class RpcServer(SharedExtension):
+    """Serves RPC calls from the broker, and reconnects after an outage."""
+
+    resources = Resources()
+
+    def __init__(self) -> None:
+        self.methods: dict[str, Any] = {}
+        self._calls = eventlet.GreenPool(MAX_CALLS)
+        self._replying = Semaphore(2)
+        self._stopping = False
+        self._last_tag = 0
+
+    def start(self) -> None:
+        uri = self.resources.settings.amqp_uri
+        if uri is None:
+            embedded_servers[self.container.service_name] = self
+        else:
+            self._nodes, self._channels = Nodes(uri), ChannelPool(uri)
+            self._thread = spawn_thread(self.container, self._run)
+
+    def stop(self) -> None:
+        """Answer the calls in progress, then disconnect."""
+        self._stopping = True
+        if self.resources.settings.embedded:
+            embedded_servers.pop(self.container.service_name, None)
+        else:
+            self._thread.wait()
+            self._channels.close()
+
+    def answer(self, method: str, payload: bytes, headers: Mapping[str, Any]) -> bytes:
+        """Run a call, and return the reply in nameko's format. Errors are part of the reply."""
+        try:
+            if method not in self.methods:
+                log.info("call_answered", error="MethodNotFound")
+                raise MethodNotFound("The service has no such method. See its /docs.")
+            result = self.methods[method].handle_call(payload, headers)
+        except Exception as error:
+            return json.dumps({"result": None, "error": _serialise(error)})
+        return b'{"error":null,"result":%s}' % result
+
+    def _run(self) -> None:
+        is_connected = True
+        while not self._stopping:
+            try:
+                # Find a responsive node, then reconnect to it with heartbeats enabled.
+                self._nodes.connect().collect()
+                connection = connect(self._nodes.at, HEARTBEAT_SECONDS)
+                try:
+                    is_connected = True
+                    self._consume(connection)
+                finally:
+                    connection.collect()
+            except AMQP_ERRORS as error:
+                if is_connected:
+                    log.warning("rpc_disconnected", error=str(error)[:300])
+                is_connected = False
+                eventlet.sleep(RETRY_SECONDS)
+
+    def _consume(self, connection: amqp.Connection) -> None:
+        service = self.container.service_name
+        queue, self._last_tag = f"rpc-{service}", 0
+        with time_limit():
+            channel = connection.channel()
+            channel.auto_decode = False
+            channel.exchange_declare(RPC_EXCHANGE, "topic", durable=True, auto_delete=False)
+            channel.queue_declare(queue, durable=True, auto_delete=False)
+            channel.queue_bind(queue, RPC_EXCHANGE, f"{service}.*")
+            channel.basic_qos(0, MAX_CALLS, False)
+            channel.basic_consume(queue, callback=self._receive)
+        try:
+            while not self._stopping:
+                with suppress(TimeoutError):
+                    connection.drain_events(timeout=0.2)
+                connection.heartbeat_tick()
+        except Exception as error:
+            if not _is_decoding_error(error):
+                raise
+            # py-amqp cannot read on after the next message's properties, so we reconnect.
+            log.warning("call_dropped", reason="Its headers cannot be decoded.")
+            channel.basic_reject(self._last_tag + 1, requeue=False)
+            self._calls.waitall()
+            eventlet.sleep(RETRY_SECONDS)
+            return
+        self._calls.waitall()
+        with time_limit():
+            # Closing waits until the broker has received every acknowledgement.
+            connection.close()
+
+    def _receive(self, message: amqp.Message) -> None:
+        self._last_tag = message.delivery_tag
+        # A message that stays unacknowledged is redelivered to another replica.
+        if not self._stopping:
+            self._calls.spawn(self._handle, message)
+
+    def _handle(self, message: amqp.Message) -> None:
+        context.begin(context.Context(service=self.container.service_name))
+        reply_to = message.properties.get("reply_to")
+        # A `reply_to` that names a service method would turn the reply into a call.
+        is_method = str(reply_to).partition(".")[0] in SERVICES
+        if not reply_to or is_method or message.properties.get("content_type") != CONTENT_TYPE:
+            log.warning("call_dropped", reason="It is not JSON, or has no reply address.")
+        else:
+            method = message.delivery_info["routing_key"].rpartition(".")[2]
+            body = self.answer(method, bytes(message.body or b""), message.headers or {})
+            correlation = message.properties.get("correlation_id")
+            self._reply(reply_to, json_message(body, correlation_id=correlation))
+        # If the connection is lost, the message stays unacknowledged and is redelivered.
+        if message.channel.connection is not None:
+            with suppress(*AMQP_ERRORS):
+                message.channel.basic_ack(message.delivery_tag)
+
+    def _reply(self, reply_to: str, reply: amqp.Message) -> None:
+        deadline = time.monotonic() + REPLY_TIMEOUT_SECONDS
+        while time.monotonic() < deadline:
+            try:
+                with self._replying, self._channels.borrow() as channel, time_limit():
+                    channel.basic_publish_confirm(reply, RPC_EXCHANGE, reply_to)
+            except AMQP_ERRORS:
+                if self._stopping:
+                    break
+                eventlet.sleep(RETRY_SECONDS)
+            else:
+                return
+        log.warning("call_dropped", reason="The broker did not take the reply.")
+
+
+def _is_decoding_error(error: Exception) -> bool:
+    # A timestamp far in the future gives EOVERFLOW.
+    is_overflow = isinstance(error, OSError) and error.errno == errno.EOVERFLOW
+    is_syntax = isinstance(error, amqp.FrameSyntaxError)
+    return is_overflow or is_syntax or not isinstance(error, AMQP_ERRORS)
+
+
+def json_message(body: bytes, **properties: Any) -> amqp.Message:
+    """Build a message that the broker does not write to disk."""
+    return amqp.Message(body, content_type=CONTENT_TYPE, content_encoding="utf-8", **properties)
+
+
+def _serialise(error: Exception) -> dict[str, Any]:
+    serialised: dict[str, Any] = serialize(error)
+    if isinstance(error, Problem):
+        # nameko's clients show only `value`, so it names the fields too.
+        fields = [f"{name}: {' '.join(texts)}" for name, texts in error.errors.items()]
+        more = [f"{name}: {value}" for name, value in error.more.items()]
+        serialised["value"] = "\n".join([str(error), *fields, *more])
+        serialised["problem"] = error.document()
+    return serialised

@@ -1,0 +1,46 @@
+"""Tests that a job runs batch after batch, and survives errors."""
+
+from typing import Any
+
+import eventlet
+import pytest
+from nameko.containers import ServiceContainer
+from sqlalchemy.exc import OperationalError
+from structlog.testing import capture_logs
+
+from infra.service.job import job
+
+OUTAGE = OperationalError("SELECT 1", {}, ConnectionError("gone"))
+
+
+def run(outcomes: list[Any], interval_seconds: Any) -> list[str]:
+    """Run a job until it has returned or raised each outcome, and return the logged events."""
+
+    class Sweeper:
+        name = "sweeper"
+
+        @job(interval_seconds)
+        def sweep(self) -> bool:
+            outcome = outcomes.pop(0) if outcomes else False
+            if isinstance(outcome, Exception):
+                raise outcome
+            return bool(outcome)
+
+    container = ServiceContainer(Sweeper, {})
+    with capture_logs() as lines, eventlet.Timeout(60):
+        container.start()
+        while outcomes:
+            eventlet.sleep(0.001)
+        container.stop()
+    return [line["event"] for line in lines]
+
+
+def test_job_continues_at_once_while_it_returns_true() -> None:
+    assert run([True, True, False], interval_seconds=3600) == []
+
+
+@pytest.mark.parametrize(
+    ("error", "event"), [(OUTAGE, "database_connection_lost"), (KeyError(), "job_failed")]
+)
+def test_failed_job_is_logged_and_runs_again(error: Exception, event: str) -> None:
+    assert run([error, False], interval_seconds=0.01) == [event]

@@ -4245,8 +4245,8 @@ components:
             status: met
             previous: met
             version: 1
-            value: -9007199254740992
-            target: 0
+            value: -9007199254740992.0
+            target: 0.0
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     metrics.target_broken_down.v1:
@@ -4759,6 +4759,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -4785,6 +4787,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -4793,8 +4797,9 @@ components:
           - 1280-rosengard
         kind:
           type: string
-          pattern: ^[a-z]+(_[a-z]+)*$
+          minLength: 1
           maxLength: 40
+          pattern: ^[a-z]+(_[a-z]+)*$
           description: A word of the party's list at GET /activity-kinds, which can grow.
           examples:
           - theme_meeting
@@ -4847,6 +4852,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -4855,8 +4862,9 @@ components:
           - 1280-rosengard
         kind:
           type: string
-          pattern: ^[a-z]+(_[a-z]+)*$
+          minLength: 1
           maxLength: 40
+          pattern: ^[a-z]+(_[a-z]+)*$
           description: A word of the party's list at GET /activity-kinds, which can grow.
           examples:
           - theme_meeting
@@ -4909,6 +4917,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -4917,8 +4927,9 @@ components:
           - 1280-rosengard
         kind:
           type: string
-          pattern: ^[a-z]+(_[a-z]+)*$
+          minLength: 1
           maxLength: 40
+          pattern: ^[a-z]+(_[a-z]+)*$
           description: A word of the party's list at GET /activity-kinds, which can grow.
           examples:
           - theme_meeting
@@ -4971,6 +4982,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5013,6 +5026,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5054,6 +5069,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5098,6 +5115,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5124,6 +5143,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5147,6 +5168,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5159,12 +5182,15 @@ components:
           maximum: 9007199254740991
         results:
           type: array
+          maxItems: 1000
           items:
             type: object
             properties:
               unit:
                 type: string
                 pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+                minLength: 1
+                maxLength: 64
                 description: 'A unit''s code: letters, digits and hyphens, at most 64.'
                 examples:
                 - '1280'
@@ -5183,7 +5209,6 @@ components:
             - unit
             - option
             - count
-          maxItems: 1000
       required:
       - consultation_id
       - unit
@@ -5201,6 +5226,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5223,6 +5250,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5244,6 +5273,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5292,6 +5323,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5340,6 +5373,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5382,6 +5417,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5435,6 +5472,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5481,6 +5520,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5525,6 +5566,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5560,6 +5603,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5604,6 +5649,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5669,6 +5716,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5735,6 +5784,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5797,6 +5848,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5827,6 +5880,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5871,6 +5926,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5923,6 +5980,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5968,6 +6027,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -5995,6 +6056,8 @@ components:
               from_unit:
                 type: string
                 pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+                minLength: 1
+                maxLength: 64
                 description: 'A unit''s code: letters, digits and hyphens, at most 64.'
                 examples:
                 - '1280'
@@ -6004,6 +6067,8 @@ components:
               to_unit:
                 type: string
                 pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+                minLength: 1
+                maxLength: 64
                 description: 'A unit''s code: letters, digits and hyphens, at most 64.'
                 examples:
                 - '1280'
@@ -6023,6 +6088,8 @@ components:
         left_unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6063,6 +6130,8 @@ components:
         from_unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6072,6 +6141,8 @@ components:
         to_unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6105,6 +6176,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6132,6 +6205,8 @@ components:
               from_unit:
                 type: string
                 pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+                minLength: 1
+                maxLength: 64
                 description: 'A unit''s code: letters, digits and hyphens, at most 64.'
                 examples:
                 - '1280'
@@ -6141,6 +6216,8 @@ components:
               to_unit:
                 type: string
                 pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+                minLength: 1
+                maxLength: 64
                 description: 'A unit''s code: letters, digits and hyphens, at most 64.'
                 examples:
                 - '1280'
@@ -6166,6 +6243,8 @@ components:
         left_unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6202,6 +6281,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6227,6 +6308,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6254,6 +6337,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6309,6 +6394,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6357,6 +6444,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6382,6 +6471,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6459,6 +6550,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6497,6 +6590,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6534,6 +6629,8 @@ components:
         code:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6559,6 +6656,8 @@ components:
         parent:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6594,6 +6693,8 @@ components:
         code:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6619,6 +6720,8 @@ components:
         parent:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6663,6 +6766,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6699,10 +6804,10 @@ components:
           maximum: 9007199254740991
         value:
           type: number
-          minimum: -9007199254740992
+          minimum: -9007199254740992.0
         target:
           type: number
-          minimum: 0
+          minimum: 0.0
       required:
       - goal
       - unit
@@ -6726,6 +6831,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6772,6 +6879,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6821,6 +6930,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6853,6 +6964,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6913,6 +7026,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -6977,6 +7092,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -7037,6 +7154,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -7096,6 +7215,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -7155,6 +7276,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'
@@ -7215,6 +7338,8 @@ components:
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
           description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
           - '1280'

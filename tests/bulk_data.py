@@ -66,7 +66,15 @@ TIME = f"(day + n % {A_DAY} * interval '19 seconds') AT TIME ZONE 'UTC'"
 def body() -> str:
     """Return SQL that builds a report's event body, using a real event as the template."""
     instant = datetime(1, 1, 1, tzinfo=UTC)
-    fact = ConversationLogged(UUID(int=1), "<unit>", "<arena>", False, date(2, 2, 2), 987_654, None)
+    fact = ConversationLogged(
+        conversation_id=UUID(int=1),
+        unit="<unit>",
+        arena="<arena>",
+        online=False,
+        held_on=date(2, 2, 2),
+        count=987_654,
+        campaign_id=None,
+    )
     encoded = outbox.encode(fact, UUID(int=2), instant)
     values = {
         str(UUID(int=1)): ID,

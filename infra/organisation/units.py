@@ -17,7 +17,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import STARTED_AT, Base, for_update, upsert_all
 from infra.events.event import Event
 from infra.organisation.tree import Node, Tree
-from infra.validation.fields import Count, Text, UnitCode
+from infra.validation.fields import Text, UnitCode, Version
 
 TREE_CHANGED = "tree_changed"
 """The `session.info` key that is set when a transaction changes the unit tree."""
@@ -36,7 +36,7 @@ class UnitData:
     parent: UnitCode | None = None
     population: int | None = None
     open: bool
-    version: Annotated[int, Count(1)]
+    version: Version
     valid_from: date
 
 

@@ -11,9 +11,10 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields, validate
 
-from infra.events.schema_hints import CODE, CODE_PATTERN
 from infra.ids import new_id
 
+CODE = re.compile(r"^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?\Z")
+CODE_PATTERN = CODE.pattern.replace(r"\Z", "$")
 DAY = re.compile(r"^\d{4}-\d{2}-\d{2}\Z")
 INSTANT = re.compile(
     r"^[0-9-]{10}T[0-9]{2}:[0-9]{2}:[0-9]{2}(?:\.[0-9]{1,9})?(?:Z|[+-][0-9]{2}:[0-9]{2})\Z"
@@ -165,6 +166,10 @@ class Count(fields.Integer):
             error_messages={"invalid": "Not a whole number."},
             **kwargs,
         )
+
+
+Version = Annotated[int, Count(1)]
+"""A number that increases with each change, so that subscribers can order events."""
 
 
 class Flag(fields.Boolean):

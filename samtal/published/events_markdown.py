@@ -6,7 +6,7 @@ from typing import Any
 import orjson
 
 from infra.events.event import Fact
-from infra.events.schema_hints import CODE_PATTERN
+from infra.validation.fields import CODE_PATTERN
 from samtal.catalogue import summary
 from samtal.published.samples import bodies
 from samtal.published.schema import MAX_INTEGER, Schema
@@ -96,14 +96,12 @@ def describe(schema: Schema) -> str:
             kind = "whole number" if schema["type"] == "integer" else "number"
             maximum = schema.get("maximum", MAX_INTEGER)
             limit = "" if maximum == MAX_INTEGER else f" to {maximum:,}"
-            return f"{kind} from {schema['minimum']:,}{limit}"
+            return f"{kind} from {schema['minimum']:,}".removesuffix(".0") + limit
         case {"type": "array", "items": items}:
             limit = f", at most {schema['maxItems']}" if "maxItems" in schema else ""
             return f"list{limit}: {describe(items)}"
         case {"type": "string"}:
             return _describe_text(schema)
-        case {"additionalProperties": value}:
-            return f"for each key: {describe(value)}"
     return "; ".join(f"`{name}`: {describe(field)}" for name, field in schema["properties"].items())
 
 

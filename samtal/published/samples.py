@@ -62,8 +62,6 @@ def values(field: Schema) -> list[Any]:
         case {"items": item}:
             items, max_items = values(item), field.get("maxItems", 3)
             return [items[: min(2, max_items)], items[:max_items], items[:1] * max_items, []]
-        case {"additionalProperties": value}:
-            return [{"skane": each} for each in values(value)]
     return [{name: values(each)[0] for name, each in field["properties"].items()}]
 
 

@@ -1,15 +1,16 @@
-"""Generates JSON Schema 2020-12 from the type hints of events."""
+"""The JSON Schemas (2020-12) of events. apispec describes their marshmallow fields."""
 
-import dataclasses
-import types
-import typing
-from collections.abc import Mapping
-from datetime import date, datetime
+from copy import copy
 from typing import Any
-from uuid import UUID
+
+import marshmallow
+from apispec import APISpec
+from apispec.ext.marshmallow.openapi import OpenAPIConverter
+from marshmallow import fields
 
 from infra.events.event import Fact, as_published
-from infra.events.schema_hints import SchemaHint
+from infra.validation.fields import Code, Day, Id
+from infra.validation.schema import schema_of
 
 Schema = dict[str, Any]
 
@@ -17,21 +18,18 @@ DIALECT = "https://json-schema.org/draft/2020-12/schema"
 MAX_INTEGER = 2**53 - 1
 """The largest integer that every JSON parser represents exactly."""
 
-SCHEMAS: dict[Any, Schema] = {
-    UUID: {"type": "string", "format": "uuid"},
-    date: {"type": "string", "format": "date"},
-    datetime: {"type": "string", "format": "date-time"},
-    bool: {"type": "boolean"},
+GROWING_ENUM = "This list may grow within the version. Accept values that you do not know."
+UNIT_CODE = {
+    "description": "A unit's code: letters, digits and hyphens, at most 64.",
+    "examples": ["1280", "SE", "stockholms-lan", "1280-rosengard"],
 }
-BOUNDED_TYPES: dict[Any, tuple[str, set[str]]] = {
-    str: ("string", {"enum", "examples"}),
-    int: ("integer", {"minimum"}),
-    float: ("number", {"minimum"}),
-}
-"""Maps each Python type that needs a constraint to (JSON type, constraint keywords).
+LIMITS = {"enum", "format", "examples", "minimum"}
+"""A text or number needs one of these keywords, so that no event holds free text by accident."""
 
-A field of such a type must use at least one of the keywords.
-"""
+# The schemas of OpenAPI 3.1 are JSON Schema 2020-12.
+CONVERTER = OpenAPIConverter("3.1.0", lambda _: None, APISpec("events", "1", "3.1.0"))
+CONVERTER.map_to_openapi_type(Id, "string", "uuid")  # type: ignore[no-untyped-call]
+CONVERTER.map_to_openapi_type(Day, "string", "date")  # type: ignore[no-untyped-call]
 
 
 def of(fact: type[Fact]) -> Schema:
@@ -41,26 +39,27 @@ def of(fact: type[Fact]) -> Schema:
         "title": fact.type(),
         "description": " ".join((fact.__doc__ or "").split()),
         "x-subject": fact.event_subject,
-        **_object(fact, fact.type()),
+        **_object(schema_of(fact), fact.type()),
     }
 
 
 def envelope() -> Schema:
     """Return the JSON Schema of the CloudEvents envelope."""
     text = {"type": "string", "minLength": 1}
+    uuid, instant = ({"type": "string", "format": name} for name in ("uuid", "date-time"))
     position = {"type": "integer", "minimum": 1, "maximum": MAX_INTEGER}
     properties = {
         "specversion": {"const": "1.0"},
-        "id": {**SCHEMAS[UUID], "description": "Unique. All versions of an event share it."},
+        "id": {**uuid, "description": "Unique. All versions of an event share it."},
         "source": {**text, "description": "`/` and the service that publishes the event."},
         "type": {**text, "pattern": r"^[a-z]+\.[a-z_]+\.v[0-9]{1,4}$"},
         "subject": {**text, "description": "The event's subject: a noun, `/` and its key."},
-        "time": {**SCHEMAS[datetime], "description": "When the event was recorded, in UTC."},
+        "time": {**instant, "description": "When the event was recorded, in UTC."},
         "datacontenttype": {"const": "application/json"},
         "dataschema": {**text, "description": "The `$id` of the data's JSON Schema."},
         "correlationid": {**text, "description": "The id of the request that started it all."},
         "causationid": {
-            **SCHEMAS[UUID],
+            **uuid,
             "description": "The event that caused this one.",
         },
         "traceparent": {**text, "description": "W3C Trace Context, if the request had one."},
@@ -86,67 +85,32 @@ def envelope() -> Schema:
     }
 
 
-def _object(kind: type[Any], path: str) -> Schema:
-    hints = typing.get_type_hints(kind, include_extras=True)
-    properties, required = {}, []
-    for field in dataclasses.fields(kind):
-        name = as_published(field.name)
-        properties[name], is_required = _value(hints[field.name], f"{path}: {name}")
-        if is_required:
-            required.append(name)
-    return {"type": "object", "properties": properties, "required": required}
+def _object(schema: marshmallow.Schema, path: str) -> Schema:
+    """Describe an object. A field that can be None is optional: it is left out, and never null."""
+    named = {as_published(name): field for name, field in schema.fields.items()}
+    return {
+        "type": "object",
+        "properties": {name: _value(field, f"{path}: {name}") for name, field in named.items()},
+        "required": [name for name, field in named.items() if not field.allow_none],
+    }
 
 
-def _value(hint: Any, path: str) -> tuple[Schema, bool]:
-    """Return the JSON Schema for a type hint, and whether the field is required."""
-    kind, keywords, is_required = _unwrap(hint)
-    if kind in SCHEMAS:
-        return {**SCHEMAS[kind], **keywords}, is_required
-    if kind not in BOUNDED_TYPES:
-        return {**_compound(kind, path), **keywords}, is_required
-    name, needed = BOUNDED_TYPES[kind]
-    if not keywords.keys() & needed:
-        raise TypeError(
-            f"{path} has no limits. Annotate it with a hint from infra/events/schema_hints.py."
-        )
-    if kind is int:
-        keywords.setdefault("maximum", MAX_INTEGER)
-    return {"type": name, **keywords}, is_required
-
-
-def _unwrap(hint: Any) -> tuple[Any, dict[str, Any], bool]:
-    """Split a type hint into its bare type, its schema keywords and a required flag."""
-    if typing.get_origin(hint) is typing.Annotated:
-        inner, *annotations = typing.get_args(hint)
-        kind, keywords, is_required = _unwrap(inner)
-        for annotation in annotations:
-            if isinstance(annotation, SchemaHint):
-                keywords.update(annotation.keywords)
-        return kind, keywords, is_required
-    if isinstance(hint, types.UnionType) or typing.get_origin(hint) is typing.Union:
-        kinds = [kind for kind in typing.get_args(hint) if kind is not type(None)]
-        if len(kinds) == 1:
-            kind, keywords, _ = _unwrap(kinds[0])
-            return kind, keywords, False
-    return hint, {}, True
-
-
-def _compound(kind: Any, path: str) -> Schema:
-    origin, arguments = typing.get_origin(kind), typing.get_args(kind)
-    if origin is list:
-        return {"type": "array", "items": _item(arguments[0], path)}
-    if origin in (dict, Mapping) and arguments[0] is str:
-        return {"type": "object", "additionalProperties": _item(arguments[1], path)}
-    if not dataclasses.is_dataclass(kind):
-        raise TypeError(f"{path} has a type that samtal/published/schema.py does not support.")
-    schema = _object(typing.cast("type[Any]", kind), path)
-    if len(schema["required"]) < len(schema["properties"]):
-        raise TypeError(f"{path}: nested fields cannot be None.")
-    return schema
-
-
-def _item(hint: Any, path: str) -> Schema:
-    schema, is_required = _value(hint, path)
-    if not is_required:
-        raise TypeError(f"{path}: items cannot be None.")
+def _value(field: fields.Field[Any], path: str) -> Schema:
+    if isinstance(field, fields.Nested):
+        if any(each.allow_none for each in field.schema.fields.values()):
+            raise TypeError(f"{path}: nested fields cannot be None.")
+        return _object(field.schema, path)
+    present = copy(field)
+    present.allow_none, present.load_default = False, marshmallow.missing
+    schema: Schema = CONVERTER.field2property(present)
+    if isinstance(field, fields.List):
+        if field.inner.allow_none:
+            raise TypeError(f"{path}: items cannot be None.")
+        return {**schema, "items": _value(field.inner, path)}
+    if isinstance(field, Code):
+        return schema | UNIT_CODE
+    if "enum" in schema:
+        return {**schema, "description": GROWING_ENUM}
+    if schema.get("type") != "boolean" and not schema.keys() & LIMITS:
+        raise TypeError(f"{path} has no limits. Annotate it with words, a range or examples.")
     return schema

@@ -3,10 +3,10 @@
 from typing import Annotated
 
 from infra.events.event import Fact
-from infra.events.schema_hints import between, characters
+from infra.validation.fields import Count, Text
 
-GoalKey = Annotated[str, characters(1, 60, "members_recruited", "conversations")]
-Year = Annotated[int, between(2000, 2100)]
+GoalKey = Annotated[str, Text(1, 60, metadata={"examples": ["members_recruited", "conversations"]})]
+Year = Annotated[int, Count(2000, 2100)]
 
 
 class MetricsFact(Fact, source="metrics"):

@@ -11,9 +11,8 @@ from jsonschema import Draft202012Validator, FormatChecker
 
 from infra.config import SERVICES
 from infra.events.event import Event, Fact, decode
-from infra.events.schema_hints import UnitCode, between, characters, one_of
 from infra.service import subscribe
-from infra.validation.fields import Code, Count, Day, Text
+from infra.validation.fields import Code, Count, Day, Text, UnitCode, Word
 from samtal.catalogue import facts
 from samtal.published import schema
 from samtal.published.samples import bodies
@@ -82,10 +81,10 @@ class ThingHappened(SampleFact, subject="thing/{thing_id}"):
 
     thing_id: UUID
     unit: UnitCode
-    kind: Annotated[str, one_of(("good", "bad"))]
-    count: Annotated[int, between(0, 9)]
+    kind: Annotated[str, Word("good", "bad")]
+    count: Annotated[int, Count(0, 9)]
     on: date
-    note: Annotated[str, characters(1, 80)] | None
+    note: Annotated[str, Text(1, 80, metadata={"examples": ["a note"]})] | None = None
 
 
 def subscribed(*fields: Any) -> Subscribed:

@@ -4,11 +4,11 @@ from copy import deepcopy
 from typing import Any
 
 from infra.events.event import decode
-from infra.events.schema_hints import GROWING_ENUM
 from samtal.catalogue import facts
 from samtal.published import documents
 from samtal.published.compatibility import breaking_changes
 from samtal.published.samples import bodies
+from samtal.published.schema import GROWING_ENUM
 from samtal.published.subscriptions import subscriptions
 
 NEW_VALUE = "study_organiser"

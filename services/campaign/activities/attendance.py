@@ -57,7 +57,12 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
         activity.guests = guests
         publish_activity(session, activity)
         events = (
-            ActivityAttended(activity.id, member_id, activity.unit, activity.held_on)
+            ActivityAttended(
+                activity_id=activity.id,
+                member_id=member_id,
+                unit=activity.unit,
+                held_on=activity.held_on,
+            )
             for member_id in sorted(new_members)
         )
         outbox.append(session, *events)

@@ -3,7 +3,9 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import SchemaHint, UnitCode, Version, between, one_of
+from marshmallow import validate
+
+from infra.validation.fields import Count, Text, UnitCode, Version, Word
 from services.campaign.events import CampaignFact
 
 KIND_PATTERN = "^[a-z]+(_[a-z]+)*$"
@@ -12,21 +14,21 @@ MODES = ("physical", "remote", "hybrid")
 MAX_GUESTS = 100_000
 ActivityKind = Annotated[
     str,
-    SchemaHint(
-        {
-            "pattern": KIND_PATTERN,
-            "maxLength": MAX_KIND_LENGTH,
+    Text(
+        1,
+        MAX_KIND_LENGTH,
+        metadata={
             "description": "A word of the party's list at GET /activity-kinds, which can grow.",
             "examples": ["theme_meeting", "door_knocking", "decision_meeting"],
-        }
+        },
     ),
+    validate.Regexp(KIND_PATTERN),
 ]
-Mode = Annotated[str, one_of(MODES)]
-Members = Annotated[int, between(0)]
-Guests = Annotated[int, between(0, MAX_GUESTS)]
+Mode = Annotated[str, Word(*MODES)]
+Guests = Annotated[int, Count(0, MAX_GUESTS)]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ActivityFact(CampaignFact):
     activity_id: UUID
     unit: UnitCode
@@ -34,12 +36,12 @@ class ActivityFact(CampaignFact):
     mode: Mode
     open: bool
     held_on: date
-    members: Members
+    members: int
     guests: Guests
     version: Version
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
     """An activity was planned or changed.
 
@@ -47,7 +49,7 @@ class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
     """
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ActivityHeld(ActivityFact, subject="activity/{activity_id}"):
     """An activity was held, or its attendance changed.
 
@@ -55,12 +57,12 @@ class ActivityHeld(ActivityFact, subject="activity/{activity_id}"):
     """
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ActivityCancelled(ActivityFact, subject="activity/{activity_id}"):
     """An activity was cancelled."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ActivityAttended(CampaignFact, subject="activity/{activity_id}"):
     """A member attended an activity of the unit. Published once per member and activity."""
 

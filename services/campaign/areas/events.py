@@ -3,17 +3,17 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode, between, one_of
+from infra.validation.fields import Count, UnitCode, Word
 from services.campaign.events import CampaignFact
 
 MODES = ("visits", "tally")
 END_REASONS = ("released", "expired")
-Mode = Annotated[str, one_of(MODES)]
-Round = Annotated[int, between(1)]
-EndReason = Annotated[str, one_of(END_REASONS)]
+Mode = Annotated[str, Word(*MODES)]
+Round = Annotated[int, Count(1)]
+EndReason = Annotated[str, Word(*END_REASONS)]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class AssignmentFact(CampaignFact):
     area_id: UUID
     unit: UnitCode
@@ -22,7 +22,7 @@ class AssignmentFact(CampaignFact):
     round: Round
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class AreaAssigned(AssignmentFact, subject="area/{area_id}"):
     """An area was assigned to a volunteer.
 
@@ -32,7 +32,7 @@ class AreaAssigned(AssignmentFact, subject="area/{area_id}"):
     until: datetime
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class AreaExpiring(AssignmentFact, subject="area/{area_id}"):
     """An area assignment will expire within 24 hours. Published once per assignment.
 
@@ -42,7 +42,7 @@ class AreaExpiring(AssignmentFact, subject="area/{area_id}"):
     until: datetime
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class AreaReleased(AssignmentFact, subject="area/{area_id}"):
     """An assignment was released early or has expired, and the area is free."""
 

@@ -2,11 +2,11 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode
+from infra.validation.fields import UnitCode
 from services.campaign.events import CampaignFact
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ConferenceAttended(CampaignFact, subject="activity/{activity_id}"):
     """A branch or a district attended the yearly conference. Published once per unit."""
 

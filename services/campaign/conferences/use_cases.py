@@ -50,7 +50,10 @@ def attend_conference(
         publish_activity(session, activity)
     rows = [{"activity_id": activity_id, "unit": unit} for unit in units]
     new_units = insert_ignore(session, UnitPresent, rows, "unit")
-    events = (ConferenceAttended(activity_id, unit, activity.held_on) for unit in sorted(new_units))
+    events = (
+        ConferenceAttended(activity_id=activity_id, unit=unit, held_on=activity.held_on)
+        for unit in sorted(new_units)
+    )
     outbox.append(session, *events)
     return activity
 

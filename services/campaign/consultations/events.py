@@ -2,14 +2,16 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import SchemaHint, UnitCode, between
+from marshmallow import validate
+
+from infra.validation.fields import Count, UnitCode
 from services.campaign.events import CampaignFact
 
 MAX_OPTIONS = 10
-Option = Annotated[int, between(0, MAX_OPTIONS - 1)]
+Option = Annotated[int, Count(0, MAX_OPTIONS - 1)]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ConsultationOpened(CampaignFact, subject="consultation/{consultation_id}"):
     """A consultation of the unit has opened."""
 
@@ -17,7 +19,7 @@ class ConsultationOpened(CampaignFact, subject="consultation/{consultation_id}")
     unit: UnitCode
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ConsultationAnswered(CampaignFact, subject="consultation/{consultation_id}"):
     """A member of the unit answered a consultation.
 
@@ -28,7 +30,7 @@ class ConsultationAnswered(CampaignFact, subject="consultation/{consultation_id}
     unit: UnitCode
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ConsultationWithdrawn(CampaignFact, subject="consultation/{consultation_id}"):
     """A consultation was withdrawn before it closed.
 
@@ -39,7 +41,7 @@ class ConsultationWithdrawn(CampaignFact, subject="consultation/{consultation_id
     unit: UnitCode
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class OptionCount:
     """The number of answers for one option in a unit and all units below it.
 
@@ -48,10 +50,10 @@ class OptionCount:
 
     unit: UnitCode
     option: Option
-    count: Annotated[int, between(0)]
+    count: int
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}"):
     """A consultation has closed. `results` covers the whole party and each district.
 
@@ -61,5 +63,5 @@ class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}")
 
     consultation_id: UUID
     unit: UnitCode
-    answers: Annotated[int, between(0)]
-    results: Annotated[list[OptionCount], SchemaHint({"maxItems": 1000})]
+    answers: int
+    results: Annotated[list[OptionCount], validate.Length(max=1000)]

@@ -60,6 +60,8 @@ def _closed_event(tree: Tree, consultation: Consultation, results: Results) -> C
     for unit in [ROOT, *(node.code for node in tree if node.kind == "district")]:
         for option, count in enumerate(results.get(unit, [0])[1:]):
             if count is not None:
-                published.append(OptionCount(unit, option, count))
+                published.append(OptionCount(unit=unit, option=option, count=count))
     answers = results.get(ROOT, [0])[0] or 0
-    return ConsultationClosed(consultation.id, consultation.unit, answers, published)
+    return ConsultationClosed(
+        consultation_id=consultation.id, unit=consultation.unit, answers=answers, results=published
+    )

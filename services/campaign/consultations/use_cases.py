@@ -45,7 +45,7 @@ def plan_consultation(
         asked_units = [AskedUnit(consultation_id=stored.id, unit=unit) for unit in units]
         insert_ignore(session, AskedUnit, asked_units, "unit")
         if stored.opened_at is not None:
-            outbox.append(session, ConsultationOpened(stored.id, stored.unit))
+            outbox.append(session, ConsultationOpened(consultation_id=stored.id, unit=stored.unit))
     return stored, is_new
 
 
@@ -80,7 +80,9 @@ def publish_opened(session: Session, consultation: Consultation) -> None:
     """
     if consultation.opened_at is None:
         consultation.opened_at = clock.now()
-        outbox.append(session, ConsultationOpened(consultation.id, consultation.unit))
+        outbox.append(
+            session, ConsultationOpened(consultation_id=consultation.id, unit=consultation.unit)
+        )
 
 
 def withdraw_consultation(session: Session, consultation: Consultation, reason: str) -> None:
@@ -90,7 +92,9 @@ def withdraw_consultation(session: Session, consultation: Consultation, reason: 
     """
     if consultation.withdraw(reason):
         session.execute(delete(Answer).where(Answer.consultation_id == consultation.id))
-        outbox.append(session, ConsultationWithdrawn(consultation.id, consultation.unit))
+        outbox.append(
+            session, ConsultationWithdrawn(consultation_id=consultation.id, unit=consultation.unit)
+        )
 
 
 def answer_consultation(
@@ -129,7 +133,9 @@ def answer_consultation(
         is_replay=lambda stored: answer_values(stored) == answer_values(answer),
     )
     if is_new:
-        outbox.append(session, ConsultationAnswered(consultation_id, stored.unit))
+        outbox.append(
+            session, ConsultationAnswered(consultation_id=consultation_id, unit=stored.unit)
+        )
     return stored, is_new
 
 

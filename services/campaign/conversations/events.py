@@ -3,16 +3,16 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode, between, one_of
+from infra.validation.fields import Count, UnitCode, Word
 from services.campaign.events import CampaignFact
 
 ARENAS = ("door", "workplace", "neighbourhood", "online", "member_activity", "own_network", "phone")
 MAX_COUNT = 500
-Arena = Annotated[str, one_of(ARENAS)]
-ConversationCount = Annotated[int, between(1, MAX_COUNT)]
+Arena = Annotated[str, Word(*ARENAS)]
+ConversationCount = Annotated[int, Count(1, MAX_COUNT)]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ConversationFact(CampaignFact):
     conversation_id: UUID
     unit: UnitCode
@@ -23,11 +23,11 @@ class ConversationFact(CampaignFact):
     campaign_id: UUID | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ConversationLogged(ConversationFact, subject="conversation/{conversation_id}"):
     """A volunteer reported `count` conversations, held on one day in one unit."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ConversationVoided(ConversationFact, subject="conversation/{conversation_id}"):
     """A conversation report was voided. The fields repeat the report's values."""

@@ -3,16 +3,16 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode, characters, one_of
+from infra.validation.fields import Text, UnitCode, Word
 from services.campaign.events import CampaignFact
 from services.campaign.fields import MAX_TOPIC_LENGTH
 
 ORIGINS = ("conversation", "meeting", "consultation", "member")
-TopicWord = Annotated[str, characters(1, MAX_TOPIC_LENGTH, "skola", "trygghet")]
-Origin = Annotated[str, one_of(ORIGINS)]
+TopicWord = Annotated[str, Text(1, MAX_TOPIC_LENGTH, metadata={"examples": ["skola", "trygghet"]})]
+Origin = Annotated[str, Word(*ORIGINS)]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class PolicyInputReceived(CampaignFact, subject="policy_input/{input_id}"):
     """A unit submitted a proposal or an opinion. The event does not include the text."""
 
@@ -22,7 +22,7 @@ class PolicyInputReceived(CampaignFact, subject="policy_input/{input_id}"):
     from_: Origin
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class PolicyInputAnswered(CampaignFact, subject="policy_input/{input_id}"):
     """A policy proposal or opinion was answered. The submitting unit can read the answer."""
 

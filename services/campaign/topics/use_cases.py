@@ -28,7 +28,7 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
     now = clock.now()
     rows = [{"word": word, "added_at": now} for word in set(words)]
     new_words = insert_ignore(session, Topic, rows, "word")
-    outbox.append(session, *map(TopicAdded, sorted(new_words)))
+    outbox.append(session, *(TopicAdded(word=word) for word in sorted(new_words)))
     return session.scalars(select(Topic).where(Topic.word.in_(words)).order_by(Topic.word)).all()
 
 

@@ -1,26 +1,23 @@
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode, between
+from infra.validation.fields import UnitCode
 from services.campaign.events import CampaignFact
 
-Number = Annotated[int, between(0)]
 
-
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class VisitsFact(CampaignFact):
     area_id: UUID
     unit: UnitCode
     visited_on: date
-    no_answer: Number
-    declined: Number
-    return_later: Number
-    conversation: Number
+    no_answer: int
+    declined: int
+    return_later: int
+    conversation: int
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class VisitsLogged(VisitsFact, subject="area/{area_id}"):
     """Visits or a tally were logged for one day in one area.
 
@@ -28,7 +25,7 @@ class VisitsLogged(VisitsFact, subject="area/{area_id}"):
     """
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class VisitsVoided(VisitsFact, subject="area/{area_id}"):
     """Visits or a tally were voided for one day in one area.
 

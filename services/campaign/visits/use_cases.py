@@ -184,7 +184,10 @@ class _VisitBatch:
             counts[request.area_id, self._day_of(request)][request.outcome] += 1
         return [
             VisitsLogged(
-                area_id, self._areas[area_id].unit, day, **{name: of_day[name] for name in OUTCOMES}
+                area_id=area_id,
+                unit=self._areas[area_id].unit,
+                visited_on=day,
+                **{name: of_day[name] for name in OUTCOMES},
             )
             for (area_id, day), of_day in counts.items()
         ]

@@ -56,7 +56,12 @@ def void_visits(
     add_progress(session, progress)
     void_door_reports(session, [visit.id for visit in valid], reason)
     events = [
-        VisitsVoided(area_id, areas[area_id].unit, day, **{name: of_day[name] for name in OUTCOMES})
+        VisitsVoided(
+            area_id=area_id,
+            unit=areas[area_id].unit,
+            visited_on=day,
+            **{name: of_day[name] for name in OUTCOMES},
+        )
         for (area_id, day), of_day in counts.items()
     ]
     outbox.append(session, *events)

@@ -1,13 +1,17 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from infra.events.schema_hints import SchemaHint, UnitCode, Version, between
+from marshmallow import fields, validate
+
+from infra.validation.fields import Count, UnitCode, Version
 from services.campaign.events import CampaignFact
 
-Week = Annotated[str, SchemaHint({"pattern": "^[0-9]{4}-W[0-9]{2}$", "examples": ["2026-W47"]})]
+Week = Annotated[
+    str, fields.String(metadata={"examples": ["2026-W47"]}), validate.Regexp("^[0-9]{4}-W[0-9]{2}$")
+]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class VolunteersCounted(CampaignFact, subject="unit/{unit}"):
     """The number of volunteers who logged conversations in an ISO week.
 
@@ -17,11 +21,11 @@ class VolunteersCounted(CampaignFact, subject="unit/{unit}"):
 
     unit: UnitCode
     week: Week
-    volunteers: Annotated[int, between(0)]
+    volunteers: int
     version: Version
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class YearCounted(CampaignFact, subject="unit/{unit}"):
     """The number of distinct volunteers and workplaces in a year's conversation reports.
 
@@ -30,7 +34,7 @@ class YearCounted(CampaignFact, subject="unit/{unit}"):
     """
 
     unit: UnitCode
-    year: Annotated[int, between(1900, 9998)]
-    volunteers: Annotated[int, between(0)]
-    workplaces: Annotated[int, between(0)]
+    year: Annotated[int, Count(1900, 9998)]
+    volunteers: int
+    workplaces: int
     version: Version

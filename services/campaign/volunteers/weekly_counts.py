@@ -116,5 +116,9 @@ def _changed_counts(
         volunteers, version = published.get(unit, (0, 0))
         count = counts.get(unit, 0)
         if count != volunteers:
-            events.append(VolunteersCounted(unit, f"{year}-W{number:02}", count, version + 1))
+            events.append(
+                VolunteersCounted(
+                    unit=unit, week=f"{year}-W{number:02}", volunteers=count, version=version + 1
+                )
+            )
     return events

@@ -51,7 +51,15 @@ def count_year(session: Session, year: int) -> int:
         counts = (volunteers.get(unit, 0), workplaces.get(unit, 0))
         if row is None or counts != (row.volunteers, row.workplaces):
             version = 1 if row is None else row.version + 1
-            events.append(YearCounted(unit, year, *counts, version))
+            events.append(
+                YearCounted(
+                    unit=unit,
+                    year=year,
+                    volunteers=counts[0],
+                    workplaces=counts[1],
+                    version=version,
+                )
+            )
     rows = [dict(vars(event)) for event in events]
     upsert_all(session, YearCount, rows, "volunteers", "workplaces", "version")
     outbox.append(session, *events)

@@ -3,7 +3,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode, between, one_of
+from infra.validation.fields import UnitCode, Word
 from services.membership.events import MembershipFact
 from services.membership.members.events import Revision
 
@@ -33,12 +33,11 @@ TASK_ROLES = (
 """The roles that count as volunteer tasks. All other roles are formal positions."""
 
 SPHERES = ("party", "public")
-Role = Annotated[str, one_of(ROLES)]
-Sphere = Annotated[str, one_of(SPHERES)]
-Days = Annotated[int, between(0)]
+Role = Annotated[str, Word(*ROLES)]
+Sphere = Annotated[str, Word(*SPHERES)]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     """A member started an assignment (a role or a task) in a unit.
 
@@ -50,14 +49,14 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     member_id: UUID
     unit: UnitCode
     role: Role
-    sphere: Sphere | None
+    sphere: Sphere | None = None
     started_on: date
     first: bool
-    days_since_joined: Days
+    days_since_joined: int
     revision: Revision | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class AssignmentEnded(MembershipFact, subject="assignment/{assignment_id}"):
     """An assignment ended.
 
@@ -68,14 +67,14 @@ class AssignmentEnded(MembershipFact, subject="assignment/{assignment_id}"):
     member_id: UUID
     unit: UnitCode
     role: Role
-    sphere: Sphere | None
+    sphere: Sphere | None = None
     ended_on: date
     first: bool
-    days_since_joined: Days
+    days_since_joined: int
     revision: Revision | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class AssignmentVoided(MembershipFact, subject="assignment/{assignment_id}"):
     """The earlier events about an assignment were wrong.
 
@@ -87,9 +86,9 @@ class AssignmentVoided(MembershipFact, subject="assignment/{assignment_id}"):
     member_id: UUID
     unit: UnitCode
     role: Role
-    sphere: Sphere | None
+    sphere: Sphere | None = None
     started_on: date
     first: bool
-    days_since_joined: Days
+    days_since_joined: int
     revision: Revision
     ended_on: date | None = None

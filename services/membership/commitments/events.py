@@ -2,15 +2,19 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from infra.events.schema_hints import SchemaHint, UnitCode
+from marshmallow import fields, validate
+
+from infra.validation.fields import UnitCode
 from services.membership.events import MembershipFact
 
 CommitmentKey = Annotated[
-    str, SchemaHint({"pattern": "^[a-z_]+[.][a-z_]+$", "examples": ["planning.open_activity"]})
+    str,
+    fields.String(metadata={"examples": ["planning.open_activity"]}),
+    validate.Regexp("^[a-z_]+[.][a-z_]+$"),
 ]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
     """A unit fulfilled a commitment of the reform programme."""
 
@@ -19,7 +23,7 @@ class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
     fulfilled_on: date
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class CommitmentReopened(MembershipFact, subject="unit/{unit}"):
     """A commitment that was fulfilled is no longer fulfilled.
 

@@ -56,11 +56,11 @@ def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
             continue
         if before is not None:
             reopened_on = _reopened_on(session, before, day)
-            outbox.append(session, CommitmentReopened(unit, key, reopened_on))
+            outbox.append(session, CommitmentReopened(unit=unit, key=key, reopened_on=reopened_on))
             session.delete(before)
             session.flush()
         if day is not None:
-            outbox.append(session, CommitmentFulfilled(unit, key, day))
+            outbox.append(session, CommitmentFulfilled(unit=unit, key=key, fulfilled_on=day))
             session.add(PublishedCommitment(unit=unit, year=year, key=key, fulfilled_on=day))
 
 

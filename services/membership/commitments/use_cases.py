@@ -35,7 +35,7 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
         _check(tree, kind, unit, day)
         commitment = Commitment(unit=unit, key=key, year=year, fulfilled_on=day)
         if insert_ignore(session, Commitment, [commitment], "unit"):
-            outbox.append(session, CommitmentFulfilled(unit, key, day))
+            outbox.append(session, CommitmentFulfilled(unit=unit, key=key, fulfilled_on=day))
     stored = session.get_one(Commitment, (unit, key, year))
     if stored.fulfilled_on != day:
         raise Conflict(

@@ -73,7 +73,9 @@ def void_merge(
     member.revision = (member.revision or 0) + 1
     session.delete(merge)
     session.flush()
-    outbox.append(session, MergeVoided(member_id, into_id, member.revision))
+    outbox.append(
+        session, MergeVoided(member_id=member_id, into_id=into_id, revision=member.revision)
+    )
     memberships = published_memberships(session, member, MembershipVoided, was_prospect=None)
     publish_memberships(session, memberships)
     _return_references(session, member, target, details)

@@ -2,12 +2,12 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode
+from infra.validation.fields import UnitCode
 from services.membership.events import MembershipFact
 from services.membership.members.events import Source
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ProspectSignedUp(MembershipFact, subject="prospect/{prospect_id}"):
     """A person signed up for an activity on the public page. The sign-up is unverified.
 
@@ -20,7 +20,7 @@ class ProspectSignedUp(MembershipFact, subject="prospect/{prospect_id}"):
     signup_id: UUID
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ProspectSignupWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
     """A sign-up from the public page was withdrawn, and the person stays a prospect."""
 
@@ -29,7 +29,7 @@ class ProspectSignupWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
     signup_id: UUID
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ProspectWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
     """All of a prospect's public form requests were withdrawn or discarded as spam.
 
@@ -41,4 +41,4 @@ class ProspectWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
     unit: UnitCode
     source: Source
     registered_on: date
-    asked_on: date | None
+    asked_on: date | None = None

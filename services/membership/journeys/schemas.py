@@ -3,7 +3,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Count, Text, UnitCode
+from infra.validation.fields import Text, UnitCode, Version
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.assignments.schemas import VacancyResponse
@@ -19,7 +19,7 @@ class ObligationData:
     member_id: UUID
     kind: Annotated[str, Text(1, 40)]
     opened_on: date
-    version: Annotated[int, Count(1)]
+    version: Version
     due_on: date | None = None
     offered_on: date | None = None
 

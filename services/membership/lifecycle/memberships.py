@@ -118,13 +118,19 @@ def _facts(membership: MembershipVoided, *, has_rejoined: bool) -> Iterator[Fact
         prospect_id=None,
     )
     for each in membership.transfers:
-        yield MemberTransferred(member_id, each.from_unit, each.to_unit, each.on, revision)
+        yield MemberTransferred(
+            member_id=member_id,
+            from_unit=each.from_unit,
+            to_unit=each.to_unit,
+            on=each.on,
+            revision=revision,
+        )
     if membership.left_on and membership.left_unit and membership.reason:
         yield MemberLeft(
-            member_id,
-            membership.left_unit,
-            membership.left_on,
-            membership.reason,
-            revision,
-            has_rejoined or None,
+            member_id=member_id,
+            unit=membership.left_unit,
+            left_on=membership.left_on,
+            reason=membership.reason,
+            revision=revision,
+            rejoined=has_rejoined or None,
         )

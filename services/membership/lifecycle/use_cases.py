@@ -41,7 +41,16 @@ def end_membership(
             return member, False
     new = member.leave(left_on, reason)
     if new:
-        outbox.append(session, MemberLeft(member.id, member.unit, left_on, reason, member.revision))
+        outbox.append(
+            session,
+            MemberLeft(
+                member_id=member.id,
+                unit=member.unit,
+                left_on=left_on,
+                reason=reason,
+                revision=member.revision,
+            ),
+        )
         end_assignments_and_mentorships(session, member.id, left_on)
     return member, new
 
@@ -82,7 +91,12 @@ def transfer_member(
     from_unit = member.unit
     member.move(tree, unit, on)
     session.add(Transfer(member_id=member.id, from_unit=from_unit, to_unit=unit, on=on))
-    outbox.append(session, MemberTransferred(member.id, from_unit, unit, on, member.revision))
+    outbox.append(
+        session,
+        MemberTransferred(
+            member_id=member.id, from_unit=from_unit, to_unit=unit, on=on, revision=member.revision
+        ),
+    )
     assignments = lock_open_assignments(session, member.id)
     end_assignments(session, [each for each in assignments if not tree.within(unit, each.unit)], on)
     return member, True

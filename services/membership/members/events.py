@@ -3,21 +3,21 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode, between, one_of
+from infra.validation.fields import Count, UnitCode, Word
 from services.membership.events import MembershipFact
 
 SOURCES = ("digital", "recruiter", "conversation", "activity", "union", "import")
 LEAVE_REASONS = ("own_request", "unpaid", "death", "exclusion")
-Source = Annotated[str, one_of(SOURCES)]
-LeaveReason = Annotated[str, one_of(LEAVE_REASONS)]
-Revision = Annotated[int, between(1)]
+Source = Annotated[str, Word(*SOURCES)]
+LeaveReason = Annotated[str, Word(*LEAVE_REASONS)]
+Revision = Annotated[int, Count(1)]
 """A counter that increases with each correction.
 
 Subscribers should treat events with a lower revision as void.
 """
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class MemberJoined(MembershipFact, subject="member/{member_id}"):
     """A person joined or rejoined the party.
 
@@ -36,7 +36,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     prospect_id: UUID | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class MemberLeft(MembershipFact, subject="member/{member_id}"):
     """A membership ended.
 
@@ -52,7 +52,7 @@ class MemberLeft(MembershipFact, subject="member/{member_id}"):
     rejoined: bool | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class MemberTransferred(MembershipFact, subject="member/{member_id}"):
     """A member moved to another unit. This does not count as joining or leaving the party."""
 
@@ -63,14 +63,14 @@ class MemberTransferred(MembershipFact, subject="member/{member_id}"):
     revision: Revision | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class UndoneTransfer:
     from_unit: UnitCode
     to_unit: UnitCode
     on: date
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class MemberMerged(MembershipFact, subject="member/{member_id}"):
     """A duplicate member was merged into the member `into_id`.
 
@@ -92,7 +92,7 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
     revision: Revision | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class MembershipVoided(MembershipFact, subject="member/{member_id}"):
     """The earlier events about a membership were wrong.
 
@@ -116,7 +116,7 @@ class MembershipVoided(MembershipFact, subject="member/{member_id}"):
     reason: LeaveReason | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class MergeVoided(MembershipFact, subject="member/{member_id}"):
     """An earlier merge of a member into `into_id` was a mistake and has been undone.
 
@@ -128,7 +128,7 @@ class MergeVoided(MembershipFact, subject="member/{member_id}"):
     revision: Revision
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class MemberErased(MembershipFact, subject="member/{member_id}"):
     """A former member was erased.
 

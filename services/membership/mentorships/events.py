@@ -2,11 +2,11 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode
+from infra.validation.fields import UnitCode
 from services.membership.events import MembershipFact
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class MentorshipStarted(MembershipFact, subject="mentorship/{mentorship_id}"):
     """A member got a mentor."""
 
@@ -15,7 +15,7 @@ class MentorshipStarted(MembershipFact, subject="mentorship/{mentorship_id}"):
     started_on: date
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class MentorshipEnded(MembershipFact, subject="mentorship/{mentorship_id}"):
     """A mentorship ended."""
 
@@ -24,7 +24,7 @@ class MentorshipEnded(MembershipFact, subject="mentorship/{mentorship_id}"):
     ended_on: date
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class MentorshipVoided(MembershipFact, subject="mentorship/{mentorship_id}"):
     """A mentorship was ended by mistake on `ended_on`, and has been reopened.
 

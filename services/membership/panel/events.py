@@ -2,13 +2,13 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode, between
+from infra.validation.fields import Count, UnitCode
 from services.membership.events import MembershipFact
 
-Grade = Annotated[int, between(1, 5)]
+Grade = Annotated[int, Count(1, 5)]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class PanelAnswered(MembershipFact, subject="panel_wave/{wave_id}", anonymous=True):
     """A member answered the member survey. The event reveals neither the member nor the day.
 
@@ -24,7 +24,7 @@ class PanelAnswered(MembershipFact, subject="panel_wave/{wave_id}", anonymous=Tr
     wave_id: UUID
     unit: UnitCode
     participated: bool
-    rewarding: Grade | None
+    rewarding: Grade | None = None
     voice_matters: Grade
     influence_local: Grade
     influence_regional: Grade

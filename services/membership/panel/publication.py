@@ -31,14 +31,17 @@ def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> l
     events = []
     for unit, of_unit in answers.items():
         for digits in of_unit:
-            participated, rewarding, *grades = map(int, digits)
+            participated, rewarding, voice, local, regional, national = map(int, digits)
             events.append(
                 PanelAnswered(
-                    wave_id,
-                    unit if unit in published_units else ROOT,
-                    bool(participated),
-                    (rewarding or None) if shows_rewarding else None,
-                    *grades,
+                    wave_id=wave_id,
+                    unit=unit if unit in published_units else ROOT,
+                    participated=bool(participated),
+                    rewarding=(rewarding or None) if shows_rewarding else None,
+                    voice_matters=voice,
+                    influence_local=local,
+                    influence_regional=regional,
+                    influence_national=national,
                 )
             )
     return events

@@ -67,7 +67,7 @@ def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[M
         # `_erase` removes.
         delete_same_person(session, each.id, reaches)
         _erase(session, each)
-    outbox.append(session, *(MemberErased(each.id) for each in not_erased))
+    outbox.append(session, *(MemberErased(member_id=each.id) for each in not_erased))
     return member, bool(not_erased)
 
 

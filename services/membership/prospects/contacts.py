@@ -48,5 +48,8 @@ def contact_prospect(
     )
     if new:
         prospect.ask(request.asked_on, request.answer)
-        outbox.append(session, ProspectAsked(prospect.id, prospect.unit, request.asked_on))
+        outbox.append(
+            session,
+            ProspectAsked(prospect_id=prospect.id, unit=prospect.unit, asked_on=request.asked_on),
+        )
     return contact, new

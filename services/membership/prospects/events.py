@@ -2,12 +2,12 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode
+from infra.validation.fields import UnitCode
 from services.membership.events import MembershipFact
 from services.membership.members.events import Source
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ProspectRegistered(MembershipFact, subject="prospect/{prospect_id}"):
     """A person agreed on `registered_on` to be contacted about membership."""
 
@@ -17,7 +17,7 @@ class ProspectRegistered(MembershipFact, subject="prospect/{prospect_id}"):
     registered_on: date
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ProspectAsked(MembershipFact, subject="prospect/{prospect_id}"):
     """A prospect was asked to join the party."""
 

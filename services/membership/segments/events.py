@@ -2,8 +2,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from infra.events.schema_hints import UnitCode, between, one_of
 from infra.security.cell_suppression import MIN_PEOPLE
+from infra.validation.fields import Count, UnitCode, Word
 from services.membership.events import MembershipFact
 
 SEGMENTS = (
@@ -15,10 +15,10 @@ SEGMENTS = (
     "union_official_recruited",
 )
 
-Segment = Annotated[str, one_of(SEGMENTS)]
+Segment = Annotated[str, Word(*SEGMENTS)]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class SegmentCounted(MembershipFact, subject="unit/{unit}"):
     """The number of members in a segment on a given day, for a district or the party.
 
@@ -30,4 +30,4 @@ class SegmentCounted(MembershipFact, subject="unit/{unit}"):
     unit: UnitCode
     on: date
     segment: Segment
-    count: Annotated[int, between(MIN_PEOPLE)]
+    count: Annotated[int, Count(MIN_PEOPLE)]

@@ -81,7 +81,9 @@ def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) 
     counts = publication.counts()
     rows = [{"unit": u, "segment": s, "word": "", "count": n} for u, s, n in counts]
     store_counts(session, run, rows)
-    outbox.append(session, *(SegmentCounted(u, today, s, n) for u, s, n in counts))
+    outbox.append(
+        session, *(SegmentCounted(unit=u, on=today, segment=s, count=n) for u, s, n in counts)
+    )
     session.execute(delete(SegmentCount).where(SegmentCount.run < run))
     return True
 

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from infra.organisation.assignments import StartedData
 from infra.organisation.merges import MergeData
-from infra.validation.fields import Count, Text, UnitCode
+from infra.validation.fields import Count, Text, UnitCode, Version
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -93,7 +93,7 @@ class ObligationData(UnitFact):
     due_on: date | None = None
     offered_on: date | None = None
     on_time: bool | None = None
-    version: Annotated[int, Count(1)]
+    version: Version
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -103,7 +103,7 @@ class ActivityData(UnitFact):
     held_on: date
     members: int
     guests: int
-    version: Annotated[int, Count(1)]
+    version: Version
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -182,4 +182,4 @@ class YearData(UnitFact):
     year: Annotated[int, Count(1900, 9998)]
     volunteers: int
     workplaces: int
-    version: Annotated[int, Count(1)]
+    version: Version

@@ -3,18 +3,20 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from infra.events.schema_hints import UnitCode, Version, between, one_of
+from marshmallow import validate
+
+from infra.validation.fields import UnitCode, Version, Word
 from services.metrics.events import GoalKey, MetricsFact, Year
 from services.metrics.programme.pace import STATUSES
 
-Status = Annotated[str, one_of(STATUSES)]
-Target = Annotated[float, between(0)]
+Status = Annotated[str, Word(*STATUSES)]
+Target = Annotated[float, validate.Range(0)]
 
 # The value can be negative if a correction is counted before the event that it corrects.
-Value = Annotated[float, between(-(2**53))]
+Value = Annotated[float, validate.Range(-(2**53))]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class GoalStatusChanged(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
     """The status of a goal changed for the party, a district or a branch.
 

@@ -58,7 +58,7 @@ def break_target_down(
         session, values = reader.session, {code: parts.get(code) for code in nodes}
         use_cases.set_targets(session, goal, year, values, local=False, how="broken_down", by=by)
         if any(value != targets.assigned(goal, code) for code, value in values.items()):
-            outbox.append(session, TargetBrokenDown(goal.key, unit, year))
+            outbox.append(session, TargetBrokenDown(goal=goal.key, unit=unit, year=year))
     children = [
         schemas.PartResponse(
             unit=code,

@@ -1,10 +1,10 @@
 from dataclasses import dataclass
 
-from infra.events.schema_hints import UnitCode
+from infra.validation.fields import UnitCode
 from services.metrics.events import GoalKey, MetricsFact, Year
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class TargetBrokenDown(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
     """A unit's target for a year was divided among its child units."""
 

@@ -2,12 +2,12 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode
+from infra.validation.fields import UnitCode
 from services.training.courses.models import CourseKind
 from services.training.events import TrainingFact
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class CompletionFact(TrainingFact):
     """The fields shared by course completion events.
 
@@ -23,12 +23,12 @@ class CompletionFact(TrainingFact):
     completed_on: date
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class CourseCompleted(CompletionFact, subject="session/{session_id}"):
     """A member completed a course. This is published once per member, course and year."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class CourseCompletionVoided(CompletionFact, subject="session/{session_id}"):
     """A completion was voided as a mistake.
 

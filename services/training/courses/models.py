@@ -6,7 +6,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
 from infra.database.idempotent_create import Replayable
-from infra.events.schema_hints import one_of
+from infra.validation.fields import Word
 
 OBLIGATION_KINDS = ("digital_introduction", "member_education", "leader_education")
 COURSE_KINDS = (
@@ -19,7 +19,7 @@ COURSE_KINDS = (
     "study_circle",
     "argument_training",
 )
-CourseKind = Annotated[str, one_of(COURSE_KINDS)]
+CourseKind = Annotated[str, Word(*COURSE_KINDS)]
 
 
 class Course(Replayable):

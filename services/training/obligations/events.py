@@ -3,17 +3,17 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import UnitCode, Version, between, one_of
+from infra.validation.fields import Count, UnitCode, Version, Word
 from services.training.courses.models import OBLIGATION_KINDS
 from services.training.events import TrainingFact
 
 STATUSES = ("open", "met", "met_late", "overdue", "cancelled")
-Status = Annotated[str, one_of(STATUSES)]
-ObligationKind = Annotated[str, one_of(OBLIGATION_KINDS)]
-Days = Annotated[int, between(7, 30)]
+Status = Annotated[str, Word(*STATUSES)]
+ObligationKind = Annotated[str, Word(*OBLIGATION_KINDS)]
+Days = Annotated[int, Count(7, 30)]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ObligationFact(TrainingFact):
     """The state of a training obligation after a change.
 
@@ -33,22 +33,22 @@ class ObligationFact(TrainingFact):
     status: Status | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ObligationOpened(ObligationFact, subject="obligation/{obligation_id}"):
     """A member must be offered a kind of training, by `due_on` if there is a deadline."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ObligationMet(ObligationFact, subject="obligation/{obligation_id}"):
     """The member was offered the training. `on_time` says whether the deadline was met."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ObligationOverdue(ObligationFact, subject="obligation/{obligation_id}"):
     """The deadline passed before the member was offered the training."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
     """A training obligation was cancelled.
 
@@ -56,7 +56,7 @@ class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
     """
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ObligationDueSoon(ObligationFact, subject="obligation/{obligation_id}"):
     """A reminder that a training obligation is due within `days` days (30 or 7).
 
@@ -66,7 +66,7 @@ class ObligationDueSoon(ObligationFact, subject="obligation/{obligation_id}"):
     days: Days = 30
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ObligationReopened(ObligationFact, subject="obligation/{obligation_id}"):
     """A training obligation was reopened.
 
@@ -74,7 +74,7 @@ class ObligationReopened(ObligationFact, subject="obligation/{obligation_id}"):
     """
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class ObligationMoved(ObligationFact, subject="obligation/{obligation_id}"):
     """The unit or opening date of a training obligation changed.
 

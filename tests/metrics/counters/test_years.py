@@ -61,7 +61,14 @@ def feed_reader(metrics: Metrics, campaign: Database) -> FeedReader:
 def report(campaign: Database, count: int) -> None:
     with campaign.transaction() as session:
         for code in YEARS.units:
-            fact = ConversationLogged(uuid4(), code, "door", False, YEARS.last, count)
+            fact = ConversationLogged(
+                conversation_id=uuid4(),
+                unit=code,
+                arena="door",
+                online=False,
+                held_on=YEARS.last,
+                count=count,
+            )
             outbox.append(session, fact)
     with campaign.transaction() as session:
         outbox.sequence(session)

@@ -8,12 +8,13 @@ from typing import Annotated, Any
 from uuid import UUID
 
 import pytest
+from marshmallow import validate
 
 from infra import clock
 from infra.events.event import Fact
 from infra.events.outbox import encode
-from infra.events.schema_hints import SchemaHint, UnitCode, between, one_of
 from infra.ids import new_id
+from infra.validation.fields import Count, Text, UnitCode, Word
 from samtal.published import schema
 from samtal.published.compatibility import breaking_changes
 
@@ -31,10 +32,10 @@ class ThingHappened(SampleFact, subject="thing/{thing_id}"):
 
     thing_id: UUID
     unit: UnitCode
-    kind: Annotated[str, one_of(("good", "bad"))]
-    count: Annotated[int, between(1, 9)]
-    topics: Annotated[list[Annotated[str, one_of(("a", "b"))]], SchemaHint({"maxItems": 3})]
-    note: Annotated[str, one_of(("x", "y"))] | None = None
+    kind: Annotated[str, Word("good", "bad")]
+    count: Annotated[int, Count(1, 9)]
+    topics: Annotated[list[Annotated[str, Word("a", "b")]], validate.Length(max=3)]
+    note: Annotated[str, Word("x", "y")] | None = None
 
 
 def field(name: str, **keywords: Any) -> Callable[[Schema], None]:
@@ -157,10 +158,14 @@ def test_second_version_has_own_type_and_routing_key() -> None:
     ("hint", "said"),
     [
         (str, "has no limits"),
-        (int, "has no limits"),
+        (Annotated[str, Text(1, 80)], "has no limits"),
+        (float, "has no limits"),
+        (dict[str, int], "has no limits"),
+        (Any, "has no limits"),
         (list[str], "has no limits"),
-        (bytes, "has a type that"),
-        (list[UUID | None], "cannot be None"),
+        (bytes, "There is no field for"),
+        (list[UUID | None], "items cannot be None"),
+        (list[ThingHappened], "nested fields cannot be None"),
     ],
 )
 def test_unbounded_or_unsupported_field_type_is_refused(hint: Any, said: str) -> None:

@@ -43,7 +43,7 @@ SHARED_SYSTEMS = {
     ),
     "embedded": re.compile(
         r"tests/access/(?!party_accounts)"
-        r"|tests/contract/test_linted"
+        r"|tests/contract/test_clients"
         r"|tests/infra/http/test_(docs_page|http)\.py"
         r"|tests/membership/interest_form/test_routes"
         r"|tests/metrics/board_page/"

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Annotated, Any, Generic, TypeVar
 from uuid import UUID
 
-from marshmallow import ValidationError
+from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
 from infra.chunks import in_chunks
@@ -28,11 +28,19 @@ VALIDATION_CHUNK_ITEMS = 50
 Item = TypeVar("Item")
 
 
+class BatchItems(fields.List[Any]):
+    """The items of a batch. OpenAPI describes them as `classes`; `store_items` validates them."""
+
+    def __init__(self, *classes: type[Any]) -> None:
+        super().__init__(fields.Raw(allow_none=True), validate=Length(max=MAX_ITEMS))
+        self.classes = classes
+
+
 @dataclass(frozen=True, kw_only=True)
 class Batch:
-    """A batch of up to 1,000 items. Each item is validated separately."""
+    """A batch of up to 1,000 items. Each subclass names the class of its items."""
 
-    items: Annotated[list[Any], Length(max=MAX_ITEMS)]
+    items: Annotated[list[Any], BatchItems()]
 
 
 @dataclass(frozen=True)

@@ -4,20 +4,21 @@ import base64
 import hashlib
 import mimetypes
 import re
+import sys
 from functools import cache
 from importlib import resources
+from inspect import getdoc
+from pathlib import PurePosixPath
 from typing import Any
 
 from apispec import APISpec
-from apispec.ext.marshmallow import MarshmallowPlugin
 from eventlet.semaphore import Semaphore
 from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
 from infra.api.declaration import PATH_VARIABLE, Route
 from infra.errors import NotFound
+from infra.http.openapi_schemas import SchemaPlugin, Schemas
 from infra.http.route import HttpEntrypoint
-from infra.validation.fields import Code, Day, Id, Word
-from infra.validation.schema import schema_of
 
 PAGE = """<!doctype html>
 <html lang="en">
@@ -46,6 +47,34 @@ PAGE_HEADERS = {
     "Referrer-Policy": "no-referrer",
 }
 
+TEXT = {"schema": {"type": "string"}}
+FILE_CONTENT = {
+    ".csv": {"text/csv": TEXT},
+    ".ics": {"text/calendar": TEXT},
+    # Generators that do not know JSON Lines fall back on the second type, and return the bytes.
+    ".jsonl": {
+        "application/x-ndjson": TEXT,
+        "application/octet-stream": {"schema": {"type": "string", "format": "binary"}},
+    },
+}
+"""The content of a route that returns a file, by the suffix of its URL."""
+
+PROBLEM = {
+    "type": "object",
+    "description": "An error, as in RFC 9457. `errors` has the messages for each wrong field.",
+    "properties": {
+        "type": {"type": "string"},
+        "title": {"type": "string"},
+        "status": {"type": "integer"},
+        "detail": {"type": "string"},
+        "errors": {
+            "type": "object",
+            "additionalProperties": {"type": "array", "items": {"type": "string"}},
+        },
+    },
+    "required": ["type", "title", "status"],
+}
+
 
 _building = Semaphore()
 
@@ -58,25 +87,38 @@ def document(service_cls: type) -> dict[str, Any]:
 
 @cache
 def _build_document(service_cls: type) -> dict[str, Any]:
-    plugin = MarshmallowPlugin(schema_name_resolver=_schema_name)
+    name = service_cls.name  # type: ignore[attr-defined]
+    routes = [pair for pair in list_routes(service_cls) if is_documented(pair[1])]
+    tags = dict(_tag(method) for method, _ in routes)
+    plugin = SchemaPlugin(schema_name_resolver=lambda schema: type(schema).__name__)
     spec = APISpec(
-        title=f"Samtal {service_cls.name}",  # type: ignore[attr-defined]
+        title=f"Samtal {name}",
         version="1",
         openapi_version="3.1.0",
         plugins=[plugin],
+        info={"description": f"The HTTP API of Samtal's {name} service."},
         # A relative URL also works behind a gateway.
         servers=[{"url": "."}],
+        tags=[{"name": tag, "description": tags[tag]} for tag in sorted(tags)],
     )
-    plugin.map_to_openapi_type(Id, "string", "uuid")  # type: ignore[no-untyped-call]
-    plugin.map_to_openapi_type(Day, "string", "date")  # type: ignore[no-untyped-call]
-    plugin.map_to_openapi_type(Code, "string", None)  # type: ignore[no-untyped-call]
-    plugin.map_to_openapi_type(Word, "string", None)  # type: ignore[no-untyped-call]
     bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
     spec.components.security_scheme("token", bearer)
-    spec.components.schema("Problem", _problem_schema())
-    for method, route in list_routes(service_cls):
-        spec.path(PATH_VARIABLE.sub(r"{\2}", route.url), operations=_operation(route, method))
+    spec.components.schema("Problem", PROBLEM)
+    schemas = plugin.converter
+    # Requests come first, so that the remaining classes are known to be responses.
+    for _, route in routes:
+        if route.body is not None:
+            schemas.reference(route.body)
+    schemas.in_responses = True
+    for method, route in routes:
+        operation = _operation(route, method, schemas)
+        spec.path(PATH_VARIABLE.sub(r"{\2}", route.url), operations=operation)
     return spec.to_dict()
+
+
+def is_documented(route: Route) -> bool:
+    """Whether a route returns data. Pages, their files and Prometheus metrics do not."""
+    return route.response is not None or PurePosixPath(route.url).suffix in FILE_CONTENT
 
 
 def page(service: str) -> bytes:
@@ -103,32 +145,41 @@ def list_routes(service_cls: type) -> list[tuple[Any, Route]]:
     return sorted(routes, key=lambda pair: (pair[1].url, pair[1].method))
 
 
-def _operation(route: Route, method: Any) -> dict[str, Any]:
-    status = "201" if route.creates else "200"
+def _tag(method: Any) -> tuple[str, str]:
+    """Return the name and description of the feature that defines a method."""
+    package = method.__module__.rpartition(".")[0]
+    if package.startswith("infra."):
+        return "service", "What every service has: health checks, its feed and dead letters."
+    return package.rpartition(".")[2], getdoc(sys.modules[package]) or ""
+
+
+def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
+    summary, _, details = (getdoc(method) or "").partition("\n")
+    access = "Needs no token." if route.scope is None else f"Needs the scope `{route.scope}`."
+    if route.keyed:
+        access += " A `key` in the query replaces the token."
+    done = {"description": "Done", "content": _content(route, schemas)}
+    problem = {"application/problem+json": {"schema": "Problem"}}
     operation: dict[str, Any] = {
         "operationId": method.__name__,
-        "summary": (method.__doc__ or "").strip().splitlines()[0],
-        "parameters": [_path_parameter(match) for match in PATH_VARIABLE.finditer(route.url)],
+        "tags": [_tag(method)[0]],
+        "summary": summary,
+        "description": f"{details}\n\n{access}".strip(),
+        "parameters": [
+            *map(_path_parameter, PATH_VARIABLE.finditer(route.url)),
+            *schemas.parameters(route.query, "query"),
+            *schemas.parameters(route.headers, "header"),
+        ],
         "responses": {
-            status: _response(route),
-            "4XX": _problem("Refused"),
-            "503": _problem("Unavailable; try again after `Retry-After`"),
+            **dict.fromkeys(("201", "200") if route.creates else ("200",), done),
+            "4XX": {"description": "Refused", "content": problem},
+            "503": {"description": "Try again after `Retry-After`", "content": problem},
         },
         "security": [{"token": []}] if route.scope is not None else [],
     }
-    if route.creates:
-        operation["responses"]["200"] = _response(route)
-    if route.query is not None:
-        operation["parameters"].append({"in": "query", "schema": schema_of(route.query)})
-    if route.headers is not None:
-        operation["parameters"].append({"in": "header", "schema": schema_of(route.headers)})
     if route.body is not None:
-        content = {"application/json": {"schema": schema_of(route.body)}}
+        content = {"application/json": {"schema": schemas.reference(route.body)}}
         operation["requestBody"] = {"required": True, "content": content}
-    if route.scope is not None:
-        operation["description"] = f"Needs the scope `{route.scope}`."
-        if route.keyed:
-            operation["description"] += " A `key` in the query replaces the token."
     return {route.method.lower(): operation}
 
 
@@ -139,42 +190,8 @@ def _path_parameter(match: re.Match[str]) -> dict[str, Any]:
     return {"in": "path", "name": match["name"], "required": True, "schema": schema}
 
 
-def _response(route: Route) -> dict[str, Any]:
-    response: dict[str, Any] = {"description": "Done"}
+def _content(route: Route, schemas: Schemas) -> dict[str, Any]:
     if route.response is None:
-        return response
-    schema: Any = schema_of(route.response)
-    if route.many:
-        schema = {
-            "type": "object",
-            "properties": {
-                "items": {"type": "array", "items": schema_of(route.response)},
-                "next": {"type": ["string", "null"]},
-            },
-        }
-    response["content"] = {"application/json": {"schema": schema}}
-    return response
-
-
-def _problem(description: str) -> dict[str, Any]:
-    content = {"application/problem+json": {"schema": "Problem"}}
-    return {"description": f"{description}; RFC 9457", "content": content}
-
-
-def _problem_schema() -> dict[str, Any]:
-    messages = {"type": "array", "items": {"type": "string"}}
-    return {
-        "type": "object",
-        "properties": {
-            "type": {"type": "string"},
-            "title": {"type": "string"},
-            "status": {"type": "integer"},
-            "detail": {"type": "string"},
-            "errors": {"type": "object", "additionalProperties": messages},
-        },
-    }
-
-
-def _schema_name(schema: Any) -> str:
-    cls = schema if isinstance(schema, type) else type(schema)
-    return cls.__name__
+        return FILE_CONTENT[PurePosixPath(route.url).suffix]
+    reference = schemas.page if route.many else schemas.reference
+    return {"application/json": {"schema": reference(route.response)}}

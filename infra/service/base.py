@@ -28,6 +28,7 @@ from infra.service.dependencies import (
     UnitsProvider,
 )
 from infra.service.feed_revocations import FeedRevocationRoutes, check_not_revoked
+from infra.service.schemas import FeedPage, Liveness, Readiness
 from infra.service.unit_access import UnitAccess
 from infra.validation.fields import QueryCount, QueryNames
 
@@ -93,12 +94,12 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         """Raise Unavailable if the settings are incompatible with the stored data."""
 
     @route("GET", "/health/live", None)
-    def check_live(self) -> dict[str, str]:
+    def check_live(self) -> Liveness:
         """Check that the process responds."""
-        return {"status": "live"}
+        return Liveness()
 
     @route("GET", "/health/ready", None)
-    def check_ready(self) -> dict[str, Any]:
+    def check_ready(self) -> Readiness:
         """Check that the service is ready to take requests.
 
         The database must be migrated. In embedded mode, the organisation must also be loaded.
@@ -112,7 +113,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
             units = len(self.units.tree(session))
         if is_loading or (self.settings.embedded and units == 0):
             raise Unavailable("The organisation is not loaded yet. Try again in a few seconds.")
-        return {"status": "ready", "units": units, "demo": self.settings.plays_demo}
+        return Readiness(units=units, demo=self.settings.plays_demo)
 
     @route("GET", "/prometheus", None)
     def get_prometheus_metrics(self) -> Raw:
@@ -153,7 +154,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""
 
-    @route("GET", "/events", "events:read")
+    @route("GET", "/events", "events:read", response=FeedPage)
     def list_events(self, query: EventsQuery) -> Raw:
         """List the events that this service has published, in order of position."""
         after = self._start_position(query)

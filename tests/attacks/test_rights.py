@@ -78,6 +78,7 @@ FROM_ANY_UNIT = {
     "GET /goals/{key}/breakdown",
     "GET /goals/{key}/comparison",
     "GET /goals/{key}/series",
+    "GET /goals/{key}/series.csv",
     "GET /goals/{key}/waves",
     "GET /snapshots/{name}",
     "GET /targets",

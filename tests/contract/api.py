@@ -10,8 +10,11 @@ from uuid import uuid4
 
 import requests
 
+from infra.api.declaration import PATH_VARIABLE
 from infra.config import SERVICES
+from infra.http.openapi import is_documented, list_routes
 from infra.security.auth import SCOPES
+from samtal.run import service_class
 from tests.conftest import System
 from tests.contract.client import Answer, Client
 from tests.process import answer_token
@@ -58,9 +61,10 @@ class Operation:
 
     @property
     def is_list(self) -> bool:
-        """Whether this is a GET operation whose response contains `items`."""
+        """Whether this is a GET operation whose response contains `items`, other than the feed."""
         answer = self.resolved(self.answers.get(200) or {})
-        return self.method == "GET" and "items" in answer.get("properties", {})
+        has_items = "items" in answer.get("properties", {})
+        return self.method == "GET" and has_items and self.path != "/events"
 
     def resolved(self, schema: Schema) -> Schema:
         """Resolve a `$ref` schema. If the reference is nullable, add `null` to its type."""
@@ -79,6 +83,7 @@ class Api:
         self.system = system
         self.documents = {name: self._document(name) for name in SERVICES}
         self.operations = [op for name in SERVICES for op in self._operations(name)]
+        self.operations += [op for name in SERVICES for op in _pages(name)]
         self.respondents: dict[str, str] = {}
         """Maps each consultation id to the id of the member who answers it."""
         self._tokens: dict[tuple[str, str], str] = {}
@@ -197,6 +202,19 @@ class Api:
                     },
                     document["components"]["schemas"],
                 )
+
+
+def _pages(service: str) -> Iterator[Operation]:
+    """Yield the routes that the document leaves out, since they get bad input too."""
+    for _, route in list_routes(service_class(service)):
+        if not is_documented(route):
+            path = PATH_VARIABLE.sub(r"{\2}", route.url)
+            values = {
+                match["name"]: {"type": "string"} for match in PATH_VARIABLE.finditer(route.url)
+            }
+            yield Operation(
+                service, route.method, path, route.scope, None, {}, values, [], {200: None}, {}
+            )
 
 
 def types(schema: Schema) -> set[str]:

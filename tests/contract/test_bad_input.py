@@ -184,6 +184,7 @@ def wrong_queries(op: Operation) -> Iterator[tuple[str, str]]:
     """Yield invalid query strings, as (expected error field, query string) pairs."""
     for name, schema in op.query.items():
         good = IN_QUERY.get(name) or str((schema.get("enum") or ["1"])[0])
+        good = "true" if schema["type"] == "boolean" else good
         values = [quote(value, safe="") for value in wrong_query(schema, good)]
         if name == "cursor":
             values += [urlsafe_b64encode(text.encode()).decode() for text in CURSORS]

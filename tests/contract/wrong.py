@@ -28,6 +28,8 @@ MAY_BE_FUTURE = {
     "to",
     "until",
 }
+CHECKED_LATER = {"items", "coordinates"}
+"""Lists whose items have errors and tests of their own: those of a batch, and of a polygon."""
 UNKNOWN_FIELDS = (
     "x",
     "__proto__",
@@ -151,7 +153,7 @@ def _value(
         yield (), value, name
     if isinstance(good, dict):
         yield from _object(op, schema, good, closed)
-    if isinstance(good, list) and schema.get("items"):
+    if isinstance(good, list) and schema.get("items") and name not in CHECKED_LATER:
         last = len(good) - 1
         items = _value(op, op.resolved(schema["items"]), name, good[last], closed)
         for path, value, leaf in items:
@@ -225,6 +227,8 @@ def wrong_query(schema: Schema, good: str) -> Iterator[str]:
         bounds = (schema["minimum"] - 1, schema["maximum"] + 1)
         yield from chain(NO_NUMBERS, map(str, bounds), ("9" * 40, "9" * 5000, str(10**30)))
         return
+    if "boolean" in types(schema):
+        schema = {"enum": ["true", "false"]}
     if schema.get("format") == "date":
         yield from ("", f"{MARK}day", *NO_DAYS, "2026-01-01\x00")
         return

@@ -33,7 +33,9 @@ class Rings(fields.Field[list[list[Any]]]):
 
     def __init__(self) -> None:
         about = f"Closed rings of [longitude, latitude], outer first. At most {MAX_POINTS} points."
-        super().__init__(metadata={"type": "array", "description": about})
+        point = {"type": "array", "items": {"type": "number"}, "minItems": 2, "maxItems": 2}
+        shape = {"type": "array", "items": {"type": "array", "items": point}, "description": about}
+        super().__init__(metadata=shape)
 
     def _deserialize(
         self, value: Any, attr: str | None, data: Any, **kwargs: Any

@@ -1,5 +1,5 @@
-from dataclasses import replace
-from typing import Any
+from dataclasses import dataclass, replace
+from typing import Annotated, Any
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
 from infra.http import Created, Raw, batch, exports, route
-from infra.http.batch import Batch, LoadedItems
+from infra.http.batch import Batch, BatchItems, LoadedItems
 from infra.organisation.tree import Tree
 from infra.service import Service
 from infra.validation.schema import from_attributes
@@ -21,6 +21,13 @@ from services.campaign.volunteers.permissions import (
     check_reference,
     is_volunteer,
 )
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConversationsBatch(Batch):
+    """Up to 1,000 reports of conversations. Each item is validated separately."""
+
+    items: Annotated[list[Any], BatchItems(schemas.ConversationRequest)]
 
 
 class ConversationRoutes(Service):
@@ -39,7 +46,7 @@ class ConversationRoutes(Service):
         return Created(_response(body, stored), new)
 
     @route("POST", "/conversations/batch", "campaign:report")
-    def log_batch(self, body: Batch) -> schemas.ReportsResponse:
+    def log_batch(self, body: ConversationsBatch) -> schemas.ReportsResponse:
         """Log up to 1,000 reports and return a result for each."""
         return self._log_all(body.items)
 

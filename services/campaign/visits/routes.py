@@ -1,5 +1,7 @@
 from collections import Counter
 from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Annotated, Any
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -7,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.idempotent_create import Outcome
 from infra.http import Created, batch, route
-from infra.http.batch import PART_ITEMS, Batch, LoadedItems
+from infra.http.batch import PART_ITEMS, Batch, BatchItems, LoadedItems
 from infra.organisation.tree import Tree
 from infra.service import Service
 from infra.validation.schema import from_attributes
@@ -20,6 +22,13 @@ from services.campaign.visits.models import Tally, Visit
 from services.campaign.visits.tallies import log_tally
 from services.campaign.volunteers.limits import DailyLimits
 from services.campaign.volunteers.permissions import check_day, check_own, is_volunteer
+
+
+@dataclass(frozen=True, kw_only=True)
+class VisitsBatch(Batch):
+    """Up to 1,000 visits. Each item is validated separately."""
+
+    items: Annotated[list[Any], BatchItems(schemas.VisitRequest)]
 
 
 class VisitRoutes(Service):
@@ -49,7 +58,7 @@ class VisitRoutes(Service):
         return Created(response, new)
 
     @route("POST", "/visits/batch", "campaign:report")
-    def log_visits(self, body: Batch) -> ReportsResponse:
+    def log_visits(self, body: VisitsBatch) -> ReportsResponse:
         """Log up to 1,000 visits and return a result for each."""
         dropped: dict[UUID, list[str]] = {}
 

@@ -238,4 +238,4 @@ class ShownMemberResponse(MemberResponse):
     `personal` requires the `X-Purpose` header and the `membership:personal` scope.
     """
 
-    personal: PersonalResponse
+    personal: PersonalResponse = UNSET

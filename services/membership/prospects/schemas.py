@@ -111,7 +111,7 @@ class ShownProspectResponse(ProspectResponse):
     `personal` requires the `X-Purpose` header and the `membership:personal` scope.
     """
 
-    personal: ProspectPersonResponse
+    personal: ProspectPersonResponse = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

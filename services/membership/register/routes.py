@@ -1,14 +1,14 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any
+from typing import Annotated, Any
 
 from sqlalchemy.orm import Session
 
 from infra.database.idempotent_create import Outcome
 from infra.errors import invalid
 from infra.http import route
-from infra.http.batch import Batch, LoadedItems, store_items
+from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
 from infra.ids import new_id
 from infra.validation.batch_results import BatchResponse
 from services.membership.lifecycle.joins import JOINING, join_all
@@ -36,6 +36,7 @@ class MembersBatch(Batch):
     With `dry_run`, nothing is stored, and the response shows what would happen.
     """
 
+    items: Annotated[list[Any], BatchItems(MemberRequest, RegisterRow)]
     compare: bool = False
     update: bool = False
     dry_run: bool = False

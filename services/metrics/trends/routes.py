@@ -19,19 +19,21 @@ from services.metrics.trends.units_behind import units_behind_target
 
 
 class TrendRoutes(Service):
-    @route("GET", "/goals/<key>/series", "metrics:read", response=schemas.SeriesResponse)
-    def get_goal_series(self, key: str, query: schemas.SeriesQuery) -> schemas.SeriesResponse | Raw:
-        """A time series of one goal for a unit. Use `format=csv` to get CSV."""
+    @route("GET", "/goals/<key>/series", "metrics:read")
+    def get_goal_series(self, key: str, query: schemas.SeriesQuery) -> schemas.SeriesResponse:
+        """A time series of one goal for a unit."""
         goal, today = get_goal(key), clock.today()
         last = query.last or max(today, query.first or today)
         span = (query.first or date(last.year, 1, 1), last, query.step)
         with self.database.read_only() as session:
             tree = self.units.tree(session)
             leavers.check_read(self.caller, key, tree.path(query.unit))
-            series = goal_series(session, tree, goal, query.unit, span, today)
-        if query.format == "csv":
-            return Raw(series_as_csv(series), csv.CONTENT_TYPE)
-        return series
+            return goal_series(session, tree, goal, query.unit, span, today)
+
+    @route("GET", "/goals/<key>/series.csv", "metrics:read")
+    def export_goal_series(self, key: str, query: schemas.SeriesQuery) -> Raw:
+        """Export a time series of one goal for a unit as CSV."""
+        return Raw(series_as_csv(self.get_goal_series(key, query)), csv.CONTENT_TYPE)
 
     @route("GET", "/goals/<key>/comparison", "metrics:read")
     def get_goal_comparison(self, key: str, query: GoalsQuery) -> schemas.ComparisonResponse:

@@ -33,7 +33,6 @@ class SeriesQuery:
     first: Annotated[date | None, SeriesDay(data_key="from")] = None
     last: Annotated[date | None, SeriesDay(data_key="to")] = None
     step: Annotated[str, Word(*STEPS)] = "day"
-    format: Annotated[str, Word("json", "csv")] = "json"
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,16 +1,25 @@
+from dataclasses import dataclass
 from functools import partial
+from typing import Annotated, Any
 from uuid import UUID
 
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import get_row
 from infra.http import Created, batch, route
-from infra.http.batch import Batch, LoadedItems
+from infra.http.batch import Batch, BatchItems, LoadedItems
 from infra.service import Service
 from infra.validation.batch_results import BatchResponse
 from services.training.completions import schemas, use_cases
 from services.training.members.locks import lock_known_members
 from services.training.records.models import Completion
 from services.training.sessions.models import CourseSession
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionsBatch(Batch):
+    """Up to 1,000 completions. Each item is validated separately."""
+
+    items: Annotated[list[Any], BatchItems(schemas.SessionCompletionRequest)]
 
 
 class CompletionRoutes(Service):
@@ -34,7 +43,7 @@ class CompletionRoutes(Service):
             return Created(*use_cases.complete_course(session, reaches, course_session, body))
 
     @route("POST", "/completions/batch", "training:write")
-    def complete_courses(self, body: Batch) -> BatchResponse:
+    def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
         """Record up to 1,000 completions, and return a result for each."""
         return batch.store_items(schemas.SessionCompletionRequest, body.items, self._complete)
 

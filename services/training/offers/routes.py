@@ -1,9 +1,11 @@
+from dataclasses import dataclass
 from functools import partial
+from typing import Annotated, Any
 from uuid import UUID
 
 from infra.database.idempotent_create import Outcome
 from infra.http import Created, batch, route
-from infra.http.batch import Batch, LoadedItems
+from infra.http.batch import Batch, BatchItems, LoadedItems
 from infra.service import Service
 from infra.validation.batch_results import BatchResponse
 from services.training.offers import schemas, use_cases
@@ -11,6 +13,13 @@ from services.training.records.models import Offer
 
 BATCH_SIZE = 200
 """Members per transaction. Short transactions reduce the wait for other requests."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class OffersBatch(Batch):
+    """Up to 1,000 offers. Each item is validated separately."""
+
+    items: Annotated[list[Any], BatchItems(schemas.OfferRequest)]
 
 
 class OfferRoutes(Service):
@@ -25,7 +34,7 @@ class OfferRoutes(Service):
             return Created(*use_cases.record_offer(session, reaches, body))
 
     @route("POST", "/offers/batch", "training:write")
-    def record_offers(self, body: Batch) -> BatchResponse:
+    def record_offers(self, body: OffersBatch) -> BatchResponse:
         """Record up to 1,000 training offers, and return a result for each."""
         return batch.store_items(schemas.OfferRequest, body.items, self._store_offers)
 

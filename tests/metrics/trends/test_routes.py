@@ -16,7 +16,7 @@ EVERY_DAY = "/goals/conversations/series"
         (f"{EVERY_DAY}?from=1899-01-01", "from"),
         (f"{EVERY_DAY}?to=3000-01-01", "to"),
         (f"{EVERY_DAY}?from=2026-02-30", "from"),
-        (f"{EVERY_DAY}?format=xml", "format"),
+        (f"{EVERY_DAY}.csv?step=hour", "step"),
         (f"{EVERY_DAY}?unit=nowhere", "unit"),
         ("/goals/conversations/comparison?unit=nowhere", "unit"),
         ("/goals/conversations/comparison?year=1899", "year"),
@@ -38,7 +38,7 @@ def test_unknown_goal_returns_404(running: Running, last: str) -> None:
 
 
 def test_series_is_available_as_csv(running: Running) -> None:
-    url = f"{EVERY_DAY}?unit=1280&from=2026-12-28&to=2027-01-04&step=week&format=csv"
+    url = f"{EVERY_DAY}.csv?unit=1280&from=2026-12-28&to=2027-01-04&step=week"
     response = running.call("GET", "metrics", url)
     assert (response.status_code, response.headers["Content-Type"]) == (
         200,

@@ -1,0 +1,55 @@
+"""What the OpenAPI documents of all services have in common."""
+
+from typing import Any
+
+import orjson
+import pytest
+
+from infra.config import SERVICES
+from infra.http import openapi
+from samtal.run import service_class
+from services.membership.service import MembershipService
+
+EACH_SERVICE = pytest.mark.parametrize("service", SERVICES)
+
+
+def membership() -> dict[str, Any]:
+    return openapi.document(MembershipService)
+
+
+@EACH_SERVICE
+def test_only_public_pages_and_files_are_undocumented(service: str) -> None:
+    for method, route in openapi.list_routes(service_class(service)):
+        if not openapi.is_documented(route):
+            assert (route.method, route.scope) == ("GET", None), method.__name__
+    assert not {"/", "/docs", "/web/{name}"} & set(
+        openapi.document(service_class(service))["paths"]
+    )
+
+
+@EACH_SERVICE
+def test_no_default_is_null(service: str) -> None:
+    assert b'"default":null' not in orjson.dumps(openapi.document(service_class(service)))
+
+
+@EACH_SERVICE
+def test_schema_names_need_no_number_to_be_unique(service: str) -> None:
+    names = openapi.document(service_class(service))["components"]["schemas"]
+    assert [name for name in names if name[-1].isdigit()] == []
+
+
+def test_operation_is_named_after_method_and_feature() -> None:
+    operation = membership()["paths"]["/members"]["post"]
+    assert (operation["operationId"], operation["tags"]) == ("join", ["members"])
+
+
+def test_field_with_default_is_required_only_in_responses() -> None:
+    schemas = membership()["components"]["schemas"]
+    assert "population" not in schemas["UnitRequest"]["required"]
+    assert "population" in schemas["UnitResponse"]["required"]
+    assert "personal" not in schemas["ShownMemberResponse"]["required"]
+
+
+def test_body_default_is_stated_in_description() -> None:
+    dry_run = membership()["components"]["schemas"]["MembersBatch"]["properties"]["dry_run"]
+    assert dry_run == {"type": "boolean", "description": "The default is `false`."}

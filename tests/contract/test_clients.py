@@ -37,7 +37,7 @@ const batch: components["schemas"]["ConversationsBatch"] = { items: [report] };
 const nonsense: components["schemas"]["ConversationsBatch"] = { items: [42] };
 const withoutCount: typeof report = { unit: "1280", arena: "door", held_on: "2026-05-01" };
 
-declare const board: Json<metrics["board"]["responses"][200]>;
+declare const board: Json<metrics["get_goals"]["responses"][200]>;
 const key: string = board.goals[0].key;
 declare const page: Json<operations["list_conversations"]["responses"][200]>;
 const count: number = page.items[0].count;
@@ -156,7 +156,7 @@ def test_python_client_counts_join_conversation_and_course(clients: Clients, uni
     report = campaign.ConversationRequest(unit=unit, arena=door, held_on=today, count=3)
     clients.call("campaign.conversations.log_conversation", body=report)
     batch = campaign.ConversationsBatch(items=[report])
-    assert clients.call("campaign.conversations.log_batch", body=batch).created == 1
+    assert clients.call("campaign.conversations.log_conversations", body=batch).created == 1
     clients.system.settle()
     kind = training.CourseRequestKind.MEMBER_EDUCATION
     plan = training.CourseRequest(unit=unit, title="Grunderna", kind=kind, always_open=True)
@@ -165,7 +165,7 @@ def test_python_client_counts_join_conversation_and_course(clients: Clients, uni
     clients.call("training.completions.complete_course", course.id, body=completion)
     clients.system.settle()
 
-    board = clients.call("metrics.goals.board", unit=unit)
+    board = clients.call("metrics.goals.get_goals", unit=unit)
 
     values = {goal.key: goal.value for goal in board.goals}
     assert (values["members_recruited"], values["conversations"]) == (1, 6)

@@ -46,7 +46,7 @@ class ConversationRoutes(Service):
         return Created(_response(body, stored), new)
 
     @route("POST", "/conversations/batch", "campaign:report")
-    def log_batch(self, body: ConversationsBatch) -> schemas.ReportsResponse:
+    def log_conversations(self, body: ConversationsBatch) -> schemas.ReportsResponse:
         """Log up to 1,000 reports and return a result for each."""
         return self._log_all(body.items)
 

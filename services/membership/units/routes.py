@@ -21,13 +21,13 @@ class UnitRoutes(MembershipRoutesBase):
                 outbox.sequence(session)
 
     @route("GET", "/units", "membership:read", response=schemas.UnitResponse)
-    def get_units(self, query: schemas.UnitsQuery) -> Page[Unit]:
+    def list_units(self, query: schemas.UnitsQuery) -> Page[Unit]:
         """List units in code order, optionally filtered by kind or parent."""
         with self.database.read_only() as session:
             return use_cases.list_units(session, query)
 
     @route("GET", "/units/<code>", "membership:read", response=schemas.UnitResponse)
-    def read_unit(self, code: str) -> Unit:
+    def get_unit(self, code: str) -> Unit:
         """Read a unit."""
         with self.database.read_only() as session:
             return use_cases.get_unit(session, code)

@@ -35,7 +35,7 @@ class GoalRoutes(WithLag):
         self.boards.invalidate()
 
     @route("GET", "/goals", "metrics:read")
-    def board(self, query: schemas.BoardQuery) -> schemas.BoardResponse:
+    def get_goals(self, query: schemas.BoardQuery) -> schemas.BoardResponse:
         """All goals of a unit in a year, or as of a past day."""
         return self._board(query.unit, requested_period(query.year, query.as_of))
 

@@ -253,14 +253,13 @@ def join(session: Session, *members: UUID) -> None:
 
 def course(session: Session, tree: Tree, *required: UUID, **changes: Any) -> Course:
     """Create a course. The default is a party-wide member education course."""
-    fields = {"id": None, "kind": EDUCATION, "title": "Grundkurs", "unit": "SE"}
+    fields = {"kind": EDUCATION, "title": "Grundkurs", "unit": "SE"}
     request = request_of(CourseRequest, {**fields, "required": list(required), **changes})
     return get_row(session, Course, create_course(session, tree, request)[0].id)
 
 
 def session_fields(course_id: UUID, **changes: Any) -> dict[str, Any]:
     return {
-        "id": None,
         "course_id": course_id,
         "unit": "1280",
         "starts_on": None,

@@ -99,17 +99,14 @@ class Id(fields.Field[UUID]):
 
 
 class _IdOrNew(Id):
-    def __init__(self) -> None:
-        super().__init__(allow_none=True)
-
     def deserialize(
         self, value: Any, attr: str | None = None, data: Any = None, **kwargs: Any
     ) -> Any:
-        return super().deserialize(value, attr, data, **kwargs) or new_id()
+        return new_id() if value is None else super().deserialize(value, attr, data, **kwargs)
 
 
 NewId = Annotated[UUID, _IdOrNew()]
-"""A client-chosen id for a new record. An id is generated if the client sends null or none."""
+"""A client-chosen id for a new record. Its default is `new_id`, and null counts as left out."""
 
 
 class Day(fields.Field[date]):

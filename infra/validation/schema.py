@@ -1,9 +1,11 @@
 """Builds marshmallow schemas from dataclasses.
 
-id: UUID                            # required, because it has no default
-name: Annotated[str, Text(1, 100)]  # a field or validators refine the type
-email: Email | None = None          # may be null, and may be left out
-note: str = UNSET                   # stays UNSET if it is left out
+The type and the default of a field say everything about it:
+
+    id: UUID                            # required, because it has no default
+    name: Annotated[str, Text(1, 100)]  # a field or validators refine the type
+    email: Email | None = None          # may be null, and may be left out
+    note: str = UNSET                   # stays UNSET if it is left out
 """
 
 import sys
@@ -91,8 +93,6 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
     declared = {}
     for each in dataclass_fields(cls):
         field = declared[each.name] = _field_of(hints[each.name], ignore_unknown)
-        if field.load_default is not missing:
-            continue
         default = each.default if _has_own_default(cls, each.name) else MISSING
         field.required = default is MISSING and each.default_factory is MISSING
         # The dataclass fills in its defaults. This only shows them in OpenAPI.
@@ -115,6 +115,10 @@ def _field_of(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
     origin, arguments = get_origin(hint), get_args(hint)
     if origin is Annotated:
         given = [each for each in arguments[1:] if isinstance(each, fields.Field)]
+        if any(
+            each.required or each.allow_none or each.load_default is not missing for each in given
+        ):
+            raise TypeError("Use a default and `| None`, not required, load_default or allow_none.")
         # An alias shares its field among all its uses.
         field = copy(given[-1]) if given else _field_of(arguments[0], ignore_unknown)
         field.validators = [*field.validators, *filter(callable, arguments[1:])]
@@ -169,31 +173,6 @@ def _length_check(kind: type[Any], length: validate.Length) -> Callable[[Any], A
         return length(value) if isinstance(value, kind) and len(value) > high else value
 
     return check
-
-
-def nested(cls: type[Any], **kwargs: Any) -> fields.Nested:
-    return fields.Nested(schema_of(cls), **kwargs)
-
-
-class ListOf(fields.List[Any]):
-    """A fast response field for a list of dataclass instances.
-
-    It skips marshmallow's per-value conversion and lets orjson serialise the values. This is ten
-    times faster than a list of nested fields.
-    """
-
-    def __init__(self, cls: type[Any], **kwargs: Any) -> None:
-        super().__init__(nested(cls), **kwargs)
-        self._names = [
-            (field.data_key or name, field.attribute or name)
-            for name, field in schema_of(cls).fields.items()
-        ]
-
-    def _serialize(self, value: Any, attr: str | None, obj: Any, **kwargs: Any) -> Any:
-        return [
-            {key: field for key, name in self._names if (field := getattr(item, name)) is not UNSET}
-            for item in value
-        ]
 
 
 def load(cls: type[Loaded], values: Any) -> Loaded:

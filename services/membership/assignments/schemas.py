@@ -16,7 +16,7 @@ from infra.validation.schema import UNSET
 from infra.validation.text_fields import Label
 from services.membership.assignments.events import ROLES, SPHERES
 from services.membership.assignments.models import UNIT_KINDS_OF_ROLE
-from services.membership.personal_data.contacts import Contact
+from services.membership.personal_data.contacts import ContactResponse
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -52,7 +52,7 @@ class AssignmentResponse(AssignmentRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ListedAssignment(AssignmentResponse):
-    contact: Contact = UNSET
+    contact: ContactResponse = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

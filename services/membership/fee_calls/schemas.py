@@ -7,7 +7,7 @@ from infra.validation.fields import QueryCount, QueryFlag, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.fee_calls.models import ANSWERS
-from services.membership.personal_data.contacts import Contact
+from services.membership.personal_data.contacts import ContactResponse
 from services.membership.personal_data.unions import UnionQuery
 from services.membership.vocabulary.filters import WordsQuery
 
@@ -52,4 +52,4 @@ class LapsingResponse:
     joined_on: date
     paid_until: date
     call: FeeCallResponse | None
-    contact: Contact = UNSET
+    contact: ContactResponse = UNSET

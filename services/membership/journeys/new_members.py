@@ -66,7 +66,7 @@ def list_new_members(session: Session, tree: Tree, query: WelcomeQuery) -> Page[
 
 def units_without_welcome_officer(session: Session, tree: Tree, unit: str) -> Sequence[Row[Any]]:
     all_units = len(tree.subtree(unit))
-    query = VacanciesQuery(unit=unit, role="welcome_officer", limit=all_units, cursor=None)
+    query = VacanciesQuery(unit=unit, role="welcome_officer", limit=all_units)
     return list_vacancies(session, tree, query).items
 
 

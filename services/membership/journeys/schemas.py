@@ -8,7 +8,7 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.assignments.schemas import VacancyResponse
 from services.membership.facts.schemas import CourseData
-from services.membership.personal_data.contacts import Contact
+from services.membership.personal_data.contacts import ContactResponse
 from services.membership.personal_data.unions import UnionQuery
 from services.membership.vocabulary.filters import WordsQuery
 
@@ -73,7 +73,7 @@ class Newcomer(Steps):
     unit: UnitCode
     joined_on: date
     due_on: date | None
-    contact: Contact = UNSET
+    contact: ContactResponse = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

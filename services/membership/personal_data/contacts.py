@@ -5,18 +5,14 @@ from typing import Any
 
 @dataclass(frozen=True, kw_only=True)
 class ContactResponse:
-    """A person's contact details, without any other personal data."""
+    """A person's contact details, without any other personal data.
+
+    In a list item, they require the `X-Purpose` header and the `membership:contacts` scope.
+    """
 
     name: str | None
     phone: str | None
     email: str | None
-
-
-Contact = ContactResponse
-"""Contact details in a list item.
-
-They require the `X-Purpose` header and the `membership:contacts` scope.
-"""
 
 
 def contact_of(personal: Mapping[str, Any]) -> ContactResponse:

@@ -10,7 +10,7 @@ from infra.validation.schema import UNSET
 from services.membership.fields import CONSENT_PERIOD, Email, Phone, VocabularyWords
 from services.membership.members.events import SOURCES
 from services.membership.members.schemas import UnionRequest, UnionResponse
-from services.membership.personal_data.contacts import Contact
+from services.membership.personal_data.contacts import ContactResponse
 from services.membership.personal_data.unions import UnionQuery
 from services.membership.prospects.models import ANSWERS, STATUSES, WISHES
 from services.membership.vocabulary.filters import InterestQuery
@@ -86,7 +86,7 @@ class ListedProspect(ProspectResponse):
     """
 
     wishes: list[Wish]
-    contact: Contact = UNSET
+    contact: ContactResponse = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -6,7 +6,7 @@ from marshmallow import ValidationError
 from infra.validation.fields import Text, UnitCode
 from services.membership.fields import Email, PersonalNumber, Phone
 from services.membership.members.schemas import ShownMemberResponse
-from services.membership.personal_data.contacts import Contact
+from services.membership.personal_data.contacts import ContactResponse
 from services.membership.personal_data.spelling import typed_words
 from services.membership.prospects.schemas import ProspectResponse
 
@@ -49,7 +49,7 @@ class SearchRequest(PersonSearchRequest):
 class FoundMember(ShownMemberResponse):
     """A member with contact details. `personal` needs the scope `membership:personal`."""
 
-    contact: Contact
+    contact: ContactResponse
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -65,7 +65,7 @@ class SearchResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class FoundProspect(ProspectResponse):
-    contact: Contact
+    contact: ContactResponse
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -77,10 +77,7 @@ class Board(UnitResponse):
     as_of: date
     goals: list[GoalResponse]
     counters: dict[str, Number]
-    counter_splits: Annotated[
-        dict[str, dict[str, int]],
-        fields.Dict(fields.String(), fields.Dict(fields.String(), fields.Integer())),
-    ]
+    counter_splits: dict[str, CountsByName]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -2,7 +2,7 @@ from dataclasses import dataclass, field
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields, validate
+from marshmallow import validate
 from marshmallow.validate import Length
 
 from infra.ids import new_id
@@ -68,7 +68,7 @@ class CourseResponse(CourseRequest):
     """A course. `grade` is its mean rating, or null if there are too few reviews."""
 
     version: Annotated[int, Count(1)]
-    grade: Annotated[float | None, fields.Float(validate=validate.Range(1, 5))]
+    grade: Annotated[float | None, validate.Range(1, 5)]
     reviews: Annotated[int | None, Count(MIN_PEOPLE)]
 
 

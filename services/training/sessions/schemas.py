@@ -3,7 +3,7 @@ from datetime import UTC, date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import ValidationError, fields, validate
+from marshmallow import ValidationError, validate
 
 from infra.clock import STOCKHOLM
 from infra.ids import new_id
@@ -74,7 +74,7 @@ class SessionResponse(SessionRequest):
     status: Annotated[str, Word(*STATUSES)]
     cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS)]
     version: Annotated[int, Count(1)]
-    grade: Annotated[float | None, fields.Float(validate=validate.Range(1, 5))]
+    grade: Annotated[float | None, validate.Range(1, 5)]
     reviews: Annotated[int | None, Count(MIN_PEOPLE)]
 
 

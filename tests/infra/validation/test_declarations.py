@@ -8,7 +8,8 @@ import pytest
 from marshmallow.validate import Length
 
 from infra.errors import Invalid
-from infra.validation.fields import Text
+from infra.ids import new_id
+from infra.validation.fields import NewId, Text
 from infra.validation.schema import UNSET, dump, load, schema_of
 
 Name = Annotated[str, Text(1, 5)]
@@ -90,3 +91,20 @@ def test_unset_field_is_left_out_of_a_response() -> None:
 def test_type_without_a_field_is_refused() -> None:
     with pytest.raises(TypeError, match="Name one with Annotated"):
         schema_of(make_dataclass("Odd", [("value", int | str)]))
+
+
+@pytest.mark.parametrize("option", ["required", "allow_none", "load_default"])
+def test_option_that_repeats_the_type_is_refused(option: str) -> None:
+    options: dict[str, Any] = {option: True}
+    with pytest.raises(TypeError, match=option):
+        schema_of(make_dataclass("Old", [("name", Annotated[str, Text(**options)])]))
+
+
+def test_new_id_is_generated_if_missing_or_null() -> None:
+    @dataclass(frozen=True, kw_only=True)
+    class Record:
+        id: NewId = field(default_factory=new_id)
+
+    chosen = new_id()
+    assert load(Record, {"id": str(chosen)}).id == chosen
+    assert len({load(Record, values).id.int for values in ({}, {}, {"id": None})}) == 3

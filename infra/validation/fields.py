@@ -178,26 +178,6 @@ class Flag(fields.Boolean):
         return value
 
 
-class Items(fields.List[Any]):
-    """A list with a minimum length (`low`) and a maximum length (`high`).
-
-    If `distinct` is true, duplicates are rejected.
-    """
-
-    def __init__(
-        self,
-        item: fields.Field[Any],
-        high: int,
-        low: int | None = None,
-        *,
-        distinct: bool = False,
-        **kwargs: Any,
-    ) -> None:
-        super().__init__(item, validate=validate.Length(min=low, max=high), **kwargs)
-        if distinct:
-            self.validators.append(check_distinct)
-
-
 class QueryCount(Count):
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> int:
         if not re.fullmatch(r"[0-9]{1,16}", value):

@@ -5,7 +5,9 @@ import select
 import signal
 import socket
 from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import closing, contextmanager
+from itertools import islice
 from uuid import uuid4
 
 import psycopg2
@@ -111,3 +113,31 @@ def test_truncated_body_returns_400(alone: Running) -> None:
         client.shutdown(socket.SHUT_WR)
         assert status(client) == 400
     assert "request_failed" not in alone.log.read_text(encoding="utf-8")
+
+
+def batch_of_reports() -> dict[str, object]:
+    report = {"unit": "1280", "arena": "door", "held_on": "2026-05-04"}
+    return {"items": [{"id": str(uuid4()), **report} for _ in range(100)]}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("system", ["real"], indirect=True)
+def test_excess_batches_get_503_while_small_requests_flow(
+    system: System, databases: PostgresServer
+) -> None:
+    excess = 6
+    with (
+        ThreadPoolExecutor(admission.MAX_HEAVY + excess) as senders,
+        closing(psycopg2.connect(databases.url("campaign"))) as holding,
+    ):
+        holding.cursor().execute("LOCK TABLE conversation")
+        sent = [
+            senders.submit(system.call, "POST", "campaign", "/conversations/batch", body)
+            for body in [batch_of_reports() for _ in range(admission.MAX_HEAVY + excess)]
+        ]
+        assert system.call("GET", "campaign", "/areas?limit=1").status_code == 200
+        refused = [each.result() for each in islice(as_completed(sent), excess)]
+        holding.rollback()
+    assert {(each.status_code, each.headers["Retry-After"]) for each in refused} == {(503, "1")}
+    stored = [each.result().json()["created"] for each in sent if each.result().ok]
+    assert stored == [100] * admission.MAX_HEAVY

@@ -24,6 +24,7 @@ CHECKS = [
     content_type_conformance,
     response_schema_conformance,
 ]
+MAX_LINE_BYTES = 8192
 UNITS = ("SE", "skane", "1280", "1281")
 
 
@@ -83,11 +84,20 @@ def send_many(system: System, service: str, count: int, number: int = 0) -> Mapp
             known.put_into(case, random)
             response = case.call(base_url=url, session=session, headers=headers, timeout=30)
             status_counts[response.status_code] += 1
+            if _has_long_line(response.request) and response.status_code in (400, 414):
+                return
             case.validate_response(response, checks=CHECKS)
             known.learn(case, response)
 
         send()
     return status_counts
+
+
+def _has_long_line(request: requests.PreparedRequest) -> bool:
+    """Whether eventlet refuses the request itself, which it does without a problem document."""
+    headers = (f"{name}: {value!s}\r\n" for name, value in request.headers.items())
+    lines = (f"{request.method} {request.path_url} HTTP/1.1\r\n", *headers)
+    return max(map(len, lines)) >= MAX_LINE_BYTES
 
 
 def _noun(case: Case) -> str:

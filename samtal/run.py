@@ -6,7 +6,7 @@ import click
 
 from infra import config
 from infra.config import SERVICES
-from infra.startup import preflight
+from samtal import preflight
 
 
 @click.command("run")

@@ -1,6 +1,5 @@
-"""Encrypts personal data for storage, and computes blind indexes for lookups."""
+"""Encrypts personal data for storage."""
 
-import hmac
 from collections.abc import Iterable
 from typing import Any
 
@@ -39,17 +38,3 @@ class Cipher:
         except InvalidToken:
             return False
         return True
-
-
-class BlindIndex:
-    """Computes keyed hashes, so encrypted personal data can be looked up by exact value."""
-
-    def __init__(self, key: bytes) -> None:
-        self._key = key
-
-    def index(self, kind: str, value: str) -> bytes:
-        """Return the 32-byte HMAC of `value`.
-
-        `kind` is a prefix, so equal values of different kinds get different hashes.
-        """
-        return hmac.digest(self._key, f"{kind}:{value}".encode(), "sha256")

@@ -5,7 +5,7 @@ It opens transactions with `self.database.transaction()` and `self.database.read
 """
 
 from infra.service.base import Service
-from infra.service.dependencies import Provider, RebuildProvider
+from infra.service.dependencies import Provider
 from infra.service.subscribe import subscribe
 
-__all__ = ["Provider", "RebuildProvider", "Service", "subscribe"]
+__all__ = ["Provider", "Service", "subscribe"]

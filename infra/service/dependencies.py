@@ -1,8 +1,6 @@
 """The nameko dependency providers that every service uses."""
 
-from collections.abc import Sequence
 from contextlib import suppress
-from functools import partial
 from typing import Any
 
 from nameko.extensions import DependencyProvider
@@ -10,11 +8,9 @@ from nameko.extensions import DependencyProvider
 from infra import context
 from infra.config import Config
 from infra.context import Context
-from infra.database import DATABASE_ERRORS, Base, Database, migrate
+from infra.database import DATABASE_ERRORS, Database, migrate
 from infra.errors import ConfigError, Unavailable
 from infra.events import local_bus
-from infra.events.rebuild import Rebuilds
-from infra.events.rebuild.job import Plan
 from infra.events.relay import Relay
 from infra.organisation.units import TREE_CHANGED, Units
 from infra.rabbitmq.publisher import Publisher
@@ -136,35 +132,3 @@ class SubscriptionProvider(DependencyProvider):
 
     def get_dependency(self, worker_ctx: Any) -> SubscriptionRunner:
         return self.runner
-
-
-class RebuildProvider(Provider):
-    """Provides `self.rebuilds`, which rebuilds tables by replaying the event feeds.
-
-    `models` lists the tables to rebuild. The `first` argument names the service whose feed is
-    replayed before the others.
-
-    A rebuild runs the event handlers on a separate database. Handlers must therefore use only the
-    session that they receive.
-    """
-
-    runner = SubscriptionRunner()
-
-    def __init__(self, models: Sequence[type[Base]], first: str) -> None:
-        self._models = models
-        self._first = first
-
-    def setup(self) -> None:
-        spawn = partial(spawn_thread, self.container)
-        self._rebuilds = Rebuilds(self.resources.database, self._plan, spawn)
-
-    def get_dependency(self, worker_ctx: Any) -> Rebuilds:
-        return self._rebuilds
-
-    def stop(self) -> None:
-        self._rebuilds.stop()
-
-    def _plan(self) -> Plan:
-        live, feeds = self.runner.subscription, self.runner.feeds()
-        sources = sorted(live.sources, key=lambda source: source != self._first)
-        return Plan(live, {source: feeds[source] for source in sources}, self._models)

@@ -1,1 +1,1 @@
-"""Runs startup checks, then starts the services in this process."""
+"""Starts the services in this process."""

@@ -7,7 +7,7 @@ import click
 
 from infra import config
 from infra.config import SERVICES, Config
-from infra.startup import preflight
+from samtal import preflight
 from samtal.client import Client, Refused, sign_token
 from samtal.demo import separation
 from samtal.demo.plan import DEFAULT_SCALE, DEFAULT_SEED

@@ -1,4 +1,4 @@
-"""Provides the event lag, which tells clients how up to date the counters are."""
+"""Provides the event lag, which tells how up to date the counters are, and rebuilds."""
 
 from contextlib import suppress
 from functools import partial
@@ -8,10 +8,13 @@ import eventlet
 from nameko.extensions import DependencyProvider
 
 from infra.database import DATABASE_ERRORS
-from infra.events.lag import LagWatch
-from infra.service import Service
+from infra.service import Provider, Service
 from infra.service.subscribe import SubscriptionRunner
 from infra.workers import spawn_thread
+from services.metrics.goals.lag import LagWatch
+from services.metrics.rebuilds.replay import Plan
+from services.metrics.rebuilds.tables import REBUILT_TABLES
+from services.metrics.rebuilds.use_cases import Rebuilds
 
 REFRESH_SECONDS = 5.0
 
@@ -42,3 +45,30 @@ def _refresh(watch: LagWatch) -> None:
 
 class WithLag(Service):
     lag_watch = LagProvider()
+
+
+class RebuildProvider(Provider):
+    """Provides `self.rebuilds`, which rebuilds the counters by replaying the event feeds.
+
+    A rebuild runs the event handlers on a separate database. Handlers must therefore use only the
+    session that they receive.
+    """
+
+    runner = SubscriptionRunner()
+
+    def setup(self) -> None:
+        spawn = partial(spawn_thread, self.container)
+        self._rebuilds = Rebuilds(self.resources.database, self._plan, spawn)
+
+    def get_dependency(self, worker_ctx: Any) -> Rebuilds:
+        return self._rebuilds
+
+    def stop(self) -> None:
+        self._rebuilds.stop()
+
+    def _plan(self) -> Plan:
+        live, feeds = self.runner.subscription, self.runner.feeds()
+        # Membership's events come first. They build the unit tree, so later counts do not have to
+        # be moved between ancestors.
+        sources = sorted(live.sources, key=lambda source: source != "membership")
+        return Plan(live, {source: feeds[source] for source in sources}, REBUILT_TABLES)

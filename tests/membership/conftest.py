@@ -11,7 +11,8 @@ from sqlalchemy import text
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.security.encryption import BlindIndex, Cipher
+from infra.security.encryption import Cipher
+from services.membership.personal_data.blind_index import BlindIndex
 from services.membership.personal_data.vault import Vault
 from services.membership.units.organisation_file import reference_units
 from services.membership.units.use_cases import load_edition

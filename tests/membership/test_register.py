@@ -35,7 +35,7 @@ from infra.database import Database, migrate
 from infra.errors import Conflict
 from infra.events.outbox import OutboxRow
 from infra.organisation.units import load_tree
-from infra.security.encryption import BlindIndex, Cipher
+from infra.security.encryption import Cipher
 from services.membership.assignments.corrections import void_assignment
 from services.membership.assignments.schemas import AssignmentRequest
 from services.membership.assignments.use_cases import start_assignment
@@ -53,6 +53,7 @@ from services.membership.members.schemas import (
     RejoinRequest,
     TransferRequest,
 )
+from services.membership.personal_data.blind_index import BlindIndex
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.units.schemas import UnitPatch

@@ -13,9 +13,9 @@ from infra.database import Base, Database
 from infra.events.event import Event, data_class_of
 from infra.events.feed_table import Entry, Page
 from infra.events.inbox import Handled
-from infra.events.rebuild.job import Plan
 from infra.events.subscription import Handle, Handler, Subscription
 from infra.service.subscribe import Subscribe
+from services.metrics.rebuilds.replay import Plan
 from services.metrics.rebuilds.tables import REBUILT_TABLES
 from services.metrics.service import MetricsService
 

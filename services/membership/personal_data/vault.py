@@ -11,7 +11,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, Database, insert_ignore
 from infra.errors import Unavailable
-from infra.security.encryption import BlindIndex, Cipher
+from infra.security.encryption import Cipher
+from services.membership.personal_data.blind_index import BlindIndex
 
 
 class WrongDataKey(Unavailable):

@@ -1,18 +1,16 @@
 """Routes for rebuilding the counters."""
 
 from infra.errors import Forbidden
-from infra.events.rebuild.model import Rebuild
 from infra.http import Created, route
 from infra.organisation.tree import ROOT
-from infra.service import RebuildProvider, Service
+from infra.service import Service
+from services.metrics.dependencies import RebuildProvider
+from services.metrics.rebuilds.models import Rebuild
 from services.metrics.rebuilds.schemas import RebuildRequest, RebuildResponse
-from services.metrics.rebuilds.tables import REBUILT_TABLES
 
 
 class RebuildRoutes(Service):
-    # Replay the membership service's events first. They build the unit tree, so later counts do not
-    # have to be moved between ancestors.
-    rebuilds = RebuildProvider(REBUILT_TABLES, first="membership")
+    rebuilds = RebuildProvider()
 
     @route("POST", "/rebuild", "ops", response=RebuildResponse)
     def begin_rebuild(self, body: RebuildRequest) -> Created[Rebuild]:

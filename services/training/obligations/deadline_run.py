@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 from sqlalchemy.sql.dml import ReturningUpdate
 
 from infra.database import Row
-from infra.events.bulk_update import update_with_events
+from services.training.obligations.bulk_update import update_with_events
 from services.training.obligations.events import ObligationDueSoon, ObligationOverdue
 from services.training.obligations.models import DUE_SOON, DUE_VERY_SOON, Obligation
 

@@ -1,18 +1,19 @@
 """Tests feed epochs, which keep event positions unambiguous after a database restore."""
 
 from infra.database import Database
-from infra.events import feed_epoch, feed_table, inbox
+from infra.events import feed_table, inbox
 from infra.events.feed import LocalFeed, parse, render
 from infra.events.feed_reader import Cursor, FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
+from samtal.begin_epoch import begin_epoch as begin_in_session
 from tests.infra.samples import published
 from tests.infra.takes import TYPE, Takes, ThingData
 
 
 def begin_epoch(database: Database) -> str:
     with database.transaction() as session:
-        return feed_epoch.begin_epoch(session)
+        return begin_in_session(session)
 
 
 def test_new_epoch_applies_only_to_later_events(database: Database) -> None:

@@ -16,7 +16,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Problem
 from infra.organisation.units import load_tree
-from infra.security.encryption import BlindIndex, Cipher
+from infra.security.encryption import Cipher
 from services.membership.checks import reaches_all
 from services.membership.lifecycle import joins as members_joins
 from services.membership.lifecycle.use_cases import end_membership
@@ -32,6 +32,7 @@ from services.membership.members.identity_indexes import (
 from services.membership.members.models import Member
 from services.membership.members.personal_details import personal_part
 from services.membership.members.schemas import LeaveRequest, MemberRequest
+from services.membership.personal_data.blind_index import BlindIndex
 from services.membership.personal_data.vault import PersonalData, Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.units.use_cases import load_edition, lock_tree

@@ -13,12 +13,13 @@ from sqlalchemy import LargeBinary, Table, delete, update
 
 from infra.database import Base, Database
 from infra.database.queries import get_row
-from infra.security.encryption import BlindIndex, Cipher
+from infra.security.encryption import Cipher
 from services.membership.checks import reaches_all
 from services.membership.lifecycle.joins import join
 from services.membership.members.erased_people import Erased
 from services.membership.members.identity_indexes import IDENTIFYING_INDEXES, LIKELY_INDEXES
 from services.membership.members.models import Member
+from services.membership.personal_data.blind_index import BlindIndex
 from services.membership.personal_data.vault import BlindKey, Vault, Vaults, WrongDataKey, check_key
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.key_rotation import (

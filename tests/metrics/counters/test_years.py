@@ -13,9 +13,9 @@ from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.inbox import Handled
 from infra.events.lag_report import LagReport
-from infra.events.rebuild import Rebuilds
 from services.campaign.conversations.events import ConversationLogged
 from services.metrics.counters.models import DayCounter, YearCounter
+from services.metrics.rebuilds.use_cases import Rebuilds
 from tests import bulk_data
 from tests.bulk_data import Years
 from tests.databases import new_database
@@ -79,7 +79,7 @@ def test_counters_can_be_built_and_rebuilt_from_partitioned_feed(
     databases: PostgresServer, stack: ExitStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(partitions, "PARTITION_POSITIONS", COUNT // 16)
-    monkeypatch.setattr("infra.events.rebuild.job.BATCH_PAUSE_SECONDS", 0.0)
+    monkeypatch.setattr("services.metrics.rebuilds.replay.BATCH_PAUSE_SECONDS", 0.0)
     name, campaign = create_database(databases, "campaign", stack)
     bulk_data.fill_campaign(databases, name, YEARS)
     partitioned = "SELECT count(*) FROM pg_partition_tree('feed') WHERE isleaf"

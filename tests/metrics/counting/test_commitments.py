@@ -10,8 +10,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra import clock
-from infra.events.rebuild import Rebuilds
 from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
+from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.concurrency import during
 from tests.conftest import System
 from tests.example_counts import tried

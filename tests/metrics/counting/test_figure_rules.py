@@ -11,11 +11,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra import clock
-from infra.events.rebuild import Rebuilds
 from infra.organisation import units
 from services.metrics.goals.board_figures import days_to_first_task
 from services.metrics.goals.reader import GoalReader
 from services.metrics.programme.period import Period
+from services.metrics.rebuilds.use_cases import Rebuilds
 from tests import people
 from tests.concurrency import during
 from tests.conftest import System

@@ -9,9 +9,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra import clock
-from infra.events.rebuild import Rebuilds
 from infra.organisation import units
 from services.metrics.programme.goals import GOALS
+from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.trends.series import goal_series
 from tests import people
 from tests.concurrency import during

@@ -12,8 +12,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.events.rebuild import Rebuilds
 from services.metrics.counters.models import DayCounter, YearCounter
+from services.metrics.rebuilds.use_cases import Rebuilds
 from tests import people
 from tests.conftest import System
 from tests.databases import new_database

@@ -8,8 +8,8 @@ from uuid import UUID, uuid4
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.events.rebuild import Rebuilds
 from services.metrics.counters.intervals import interval_steps
+from services.metrics.rebuilds.use_cases import Rebuilds
 from tests import people
 from tests.concurrency import during
 from tests.conftest import System

@@ -7,7 +7,7 @@ import pytest
 from infra import clock
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import Page
-from infra.events.lag import STALE_AFTER_SECONDS, LagSummary, LagWatch
+from services.metrics.goals.lag import STALE_AFTER_SECONDS, LagSummary, LagWatch
 from tests.metrics.factories import registered
 from tests.metrics.feeds import Metrics
 

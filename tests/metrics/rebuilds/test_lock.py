@@ -2,7 +2,7 @@
 
 from sqlalchemy import func, select
 
-from infra.events.rebuild import lock
+from services.metrics.rebuilds import lock
 from tests.metrics.feeds import Metrics
 
 

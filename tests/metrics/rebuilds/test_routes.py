@@ -15,9 +15,10 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import Conflict
 from infra.events import inbox
-from infra.events.rebuild import Rebuilds, model
-from infra.events.rebuild.job import END_OF_FEED
-from infra.events.rebuild.shadow_database import ShadowDatabase
+from services.metrics.rebuilds import models
+from services.metrics.rebuilds.replay import END_OF_FEED
+from services.metrics.rebuilds.shadow_database import ShadowDatabase
+from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.databases import copied, new_database
 from tests.metrics.factories import run_inline, unit_data
 from tests.metrics.feeds import Metrics, rows
@@ -54,8 +55,8 @@ The marked tests always run on PostgreSQL, but on SQLite only in the long test s
 @pytest.fixture(autouse=True)
 def small_pages(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make rebuilds read the feeds in small pages, without pauses."""
-    monkeypatch.setattr("infra.events.rebuild.job.BATCH_SIZE", 50)
-    monkeypatch.setattr("infra.events.rebuild.job.BATCH_PAUSE_SECONDS", 0.0)
+    monkeypatch.setattr("services.metrics.rebuilds.replay.BATCH_SIZE", 50)
+    monkeypatch.setattr("services.metrics.rebuilds.replay.BATCH_PAUSE_SECONDS", 0.0)
 
 
 def day(rng: random.Random) -> str:
@@ -366,10 +367,10 @@ def test_crashed_rebuild_does_not_block_next_rebuild(
     before = rows(briefly_counted.database)
     dead = UUID(int=1)
     with briefly_counted.database.transaction() as session:
-        model.begin(session, dead)
+        models.begin(session, dead)
     ShadowDatabase(briefly_counted.database, dead.hex).create()
     status = rebuilds(briefly_counted).status()
-    assert (status.state, status.error) == ("failed", model.PROCESS_GONE)
+    assert (status.state, status.error) == ("failed", models.PROCESS_GONE)
     assert_done(rebuild(briefly_counted))
     assert rows(briefly_counted.database) == before
     assert leftover_tables(briefly_counted.database) == []
@@ -456,7 +457,7 @@ def test_rebuild_fails_if_feed_epoch_changes_midway(
 def test_rebuild_fails_if_source_is_unreachable(
     briefly_counted: Metrics, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("infra.events.rebuild.job.BACKOFF_SECONDS", (0.0,))
+    monkeypatch.setattr("services.metrics.rebuilds.replay.BACKOFF_SECONDS", (0.0,))
 
     def refuse(_: int) -> None:
         raise ConnectionError("nobody answers")

@@ -8,10 +8,10 @@ import orjson
 from sqlalchemy import func, select
 
 from infra.database import Database
-from infra.events.lag import LagSummary
 from infra.events.outbox import OutboxRow
 from infra.organisation.tree import Node, Tree
 from infra.organisation.units import Units
+from services.metrics.goals.lag import LagSummary
 from services.metrics.programme.goals import GOALS
 from services.metrics.rebuilds.tables import REBUILT_TABLES
 from services.metrics.service import MetricsService

@@ -9,7 +9,7 @@ import pytest
 
 from infra.config import Config, load
 from infra.errors import ConfigError
-from infra.startup import preflight
+from samtal import preflight
 
 
 @pytest.fixture

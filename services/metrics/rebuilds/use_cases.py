@@ -10,10 +10,10 @@ from sqlalchemy import select
 
 from infra.database import DATABASE_ERRORS, Database
 from infra.errors import Conflict
-from infra.events.rebuild import lock, model
-from infra.events.rebuild.job import Plan, RebuildFailed, RebuildJob
-from infra.events.rebuild.lock import Release
-from infra.events.rebuild.model import Rebuild
+from services.metrics.rebuilds import lock, models
+from services.metrics.rebuilds.lock import Release
+from services.metrics.rebuilds.models import Rebuild
+from services.metrics.rebuilds.replay import Plan, RebuildFailed, RebuildJob
 
 log = structlog.get_logger(__name__)
 
@@ -47,7 +47,7 @@ class Rebuilds:
                     return rebuild, False
                 if release is None:
                     raise Conflict("Another rebuild is running. Wait until it has ended.")
-                rebuild = model.begin(session, rebuild_id)
+                rebuild = models.begin(session, rebuild_id)
             is_started = True
             self._thread = self._spawn(partial(self.run, rebuild_id, release))
             return rebuild, True
@@ -63,7 +63,7 @@ class Rebuilds:
             # Read again: the rebuild has either just finished, or its process was killed.
             latest = self._latest() or rebuild
             if latest.id == rebuild.id and latest.state == "running":
-                latest.state, latest.error = "failed", model.PROCESS_GONE
+                latest.state, latest.error = "failed", models.PROCESS_GONE
             return latest
         return rebuild
 
@@ -87,7 +87,7 @@ class Rebuilds:
 
     def _latest(self) -> Rebuild | None:
         with self._database.read_only() as session:
-            return model.latest(session)
+            return models.latest(session)
 
     def _check(self) -> None:
         if self._stopping:
@@ -98,9 +98,9 @@ class Rebuilds:
         reason = str(error) if is_ours else f"{type(error).__name__}: {error}"
         try:
             with self._database.transaction() as session:
-                rebuild = model.running(session, rebuild_id)
+                rebuild = models.running(session, rebuild_id)
                 if rebuild is not None:
-                    model.finish(rebuild, "failed", reason[:1000])
+                    models.finish(rebuild, "failed", reason[:1000])
         except DATABASE_ERRORS:
             # `status` will still report the rebuild as failed, because its lock is released.
             log.warning("rebuild_status_lost", rebuild=str(rebuild_id))

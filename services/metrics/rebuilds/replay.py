@@ -20,11 +20,11 @@ from infra.events.dead_letters import DeadLetter
 from infra.events.feed import Feed
 from infra.events.feed_table import Page
 from infra.events.inbox import Handled
-from infra.events.rebuild import model
-from infra.events.rebuild.model import SourceStatus
-from infra.events.rebuild.shadow_database import ShadowDatabase, shadow_database
 from infra.events.subscription import Subscription
 from infra.organisation import units
+from services.metrics.rebuilds import models
+from services.metrics.rebuilds.models import SourceStatus
+from services.metrics.rebuilds.shadow_database import ShadowDatabase, shadow_database
 
 log = structlog.get_logger(__name__)
 
@@ -112,7 +112,7 @@ class RebuildJob:
                 page = self._read(source.feed, source.position)
                 self._process(subscription, source, page, head)
                 with self._live.transaction() as session:
-                    model.note(session, self._id, [each.status() for each in self._sources])
+                    models.note(session, self._id, [each.status() for each in self._sources])
                 time.sleep(BATCH_PAUSE_SECONDS)
         return is_far_behind
 
@@ -147,7 +147,7 @@ class RebuildJob:
     ) -> None:
         name = self._plan.live.name
         with self._live.transaction() as session:
-            rebuild = model.running(session, self._id)
+            rebuild = models.running(session, self._id)
             if rebuild is None:
                 raise RebuildFailed("Another rebuild has begun.")
             inbox.lock_marks(session)
@@ -168,7 +168,7 @@ class RebuildJob:
                     inbox.merge_marks(session, name, batch)
             units.changed(session)
             rebuild.sources = [source.status() for source in self._sources]
-            model.finish(rebuild, "done")
+            models.finish(rebuild, "done")
 
     def _check_dead_letters(self, session: Session, shadow: ShadowDatabase) -> None:
         """Raise RebuildFailed if the replay failed on an event that the live service handled."""

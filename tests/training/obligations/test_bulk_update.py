@@ -9,12 +9,15 @@ from sqlalchemy import Table, select, update
 
 from infra.context import Context, working_on
 from infra.database import Database
-from infra.events import bulk_update
 from infra.events.outbox import APPENDED, OutboxRow, encode
 from infra.organisation.units import Unit
+from services.training.obligations import bulk_update
+from tests.infra import conftest
 from tests.infra.samples import SampleFact
 
 OPENED = date(2015, 1, 1)
+
+database = conftest.database
 
 
 @dataclass(frozen=True)

@@ -97,6 +97,10 @@ class Caller:
     resource: str | None = None
     issued: float = 0
 
+    def __repr__(self) -> str:
+        """Return only the logged name, because tracers print a worker's context data."""
+        return self.logged_as
+
     @property
     def logged_as(self) -> str:
         """The caller's name in logs. For a token tied to one resource, that is the resource."""

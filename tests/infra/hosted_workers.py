@@ -1,0 +1,145 @@
+"""nameko's extensions see every entrypoint, but no personal data and no token."""
+
+import logging
+from collections import defaultdict
+from types import SimpleNamespace
+from uuid import uuid4
+
+import pytest
+from nameko.extensions import DependencyProvider
+from nameko.testing.services import dummy, entrypoint_hook
+
+from examples.private_tracer import PrivateTracer
+from infra import clock, config
+from infra.errors import Problem
+from infra.rpc.client import RpcClient
+from infra.security.auth import SCOPES, Caller, Tokens
+from infra.workers import container_config
+from services.campaign.service import CampaignService
+from services.membership.members import routes
+from services.membership.service import MembershipService
+from tests.process import eventually, session
+
+PEOPLE = {
+    "HttpEntrypoint": {"name": "Åsa Öberg", "email": "asa.oberg@example.org"},
+    "RpcEntrypoint": {"name": "Bo Ekholm", "email": "bo.ekholm@example.org"},
+}
+HOOKS = ["setup", "result", "teardown"]
+
+
+class Client:
+    name = "access"
+    call_membership = RpcClient("membership")
+
+    @dummy
+    def call(self, method, token, arguments):
+        try:
+            return self.call_membership(method, token, **arguments)
+        except Problem as problem:
+            return problem.document()
+
+
+@pytest.fixture
+def site(container_factory, caplog):
+    """Membership and campaign with a tracer, and functions that call membership in both ways."""
+    hooks = defaultdict(list)
+
+    class Recorder(DependencyProvider):
+        def worker_setup(self, worker_ctx):
+            hooks[worker_ctx.call_id].append("setup")
+
+        def worker_result(self, worker_ctx, result=None, exc_info=None):
+            hooks[worker_ctx.call_id].append("result")
+
+        def worker_teardown(self, worker_ctx):
+            hooks[worker_ctx.call_id].append("teardown")
+
+    caplog.set_level(logging.DEBUG, "nameko")
+    caplog.set_level(logging.DEBUG, "nameko_tracer")
+    settings, client = config.load(), container_factory(Client, {})
+    for cls in (MembershipService, CampaignService):
+        traced = type("Traced", (cls,), {"tracer": PrivateTracer(), "recorder": Recorder()})
+        container_factory(traced, container_config(settings, cls.name)).start()
+    client.start()
+    token = Tokens(settings.secrets).sign("registrar", " ".join(SCOPES), "SE", 3600)
+
+    def http(method, path, body=None):
+        headers = {"Authorization": f"Bearer {token}", "X-Purpose": "test"}
+        url = settings.url("membership") + path
+        with session() as connection:
+            return connection.request(method, url, json=body, headers=headers).json()
+
+    def rpc(method, **arguments):
+        with entrypoint_hook(client, "call") as call:
+            return call(method, token, arguments)
+
+    def records():
+        return caplog.get_records("setup") + caplog.get_records("call")
+
+    def traces():
+        return [each.nameko_trace for each in records() if hasattr(each, "nameko_trace")]
+
+    return SimpleNamespace(
+        http=http, rpc=rpc, token=token, hooks=hooks, records=records, traces=traces
+    )
+
+
+def join(site, kind, **changes):
+    body = {"unit": "1280", "joined_on": str(clock.today()), "source": "digital"}
+    body |= PEOPLE[kind] | changes
+    is_http = kind == "HttpEntrypoint"
+    return site.http("POST", "/members", body) if is_http else site.rpc("join", body=body)
+
+
+def results(site, method):
+    traces = [each for each in site.traces() if each["stage"] == "response"]
+    return [each for each in traces if each["entrypoint_name"] == method]
+
+
+def test_tracer_sees_all_entrypoints_but_no_personal_data(site, monkeypatch):
+    def fail(_session, _tree, body, *_):
+        raise ValueError(f"{body.name} at {body.email}")
+
+    for kind, person in PEOPLE.items():
+        member = join(site, kind)["id"]
+        assert join(site, kind, id=member, source="union")["status"] == 409
+        assert person["email"] in str(site.http("GET", f"/members/{member}"))
+        read = site.rpc("get_member", member_id=member, headers={"X-Purpose": "test"})
+        assert person["email"] in str(read)
+    monkeypatch.setattr(routes, "join", fail)
+    assert [join(site, kind)["status"] for kind in PEOPLE] == [500, 500]
+    eventually(lambda: results(site, "copy_units") and results(site, "close_waves"), "traced", 20)
+
+    for kind in PEOPLE:
+        joins = [each for each in results(site, "join") if each["entrypoint_type"] == kind]
+        assert [each.get("exception_type") for each in joins] == [None, "Conflict", "ValueError"]
+        assert joins[0]["context_data"]["caller"] == "registrar"
+    traces = [*results(site, "join"), *results(site, "copy_units"), *results(site, "close_waves")]
+    assert {each["entrypoint_type"] for each in traces} == {*PEOPLE, "Subscribe", "Job"}
+    assert [site.hooks[each["call_id"]] for each in traces] == [HOOKS] * len(traces)
+    logged = "\n".join(f"{logging.Formatter().format(each)} {vars(each)}" for each in site.records())
+    assert "Failed to log" not in logged
+    assert "calling handler for <WorkerContext [membership.join]" in logged
+    for secret in (site.token, member, *(text for each in PEOPLE.values() for text in each.values())):
+        assert secret not in logged
+
+
+def test_anonymous_routes_leave_no_trace(site):
+    report = {"unit": "SE", "text": "Something happened."}
+    site.http("POST", "/harassment-reports", report)
+    site.rpc("report_harassment", body=report)
+    questions = ("voice_matters", "influence_local", "influence_regional", "influence_national")
+    answer = {"token": "invitation", "participated": False} | dict.fromkeys(questions, 3)
+    site.http("POST", "/panel/answers", answer)
+    join(site, "HttpEntrypoint")
+
+    methods = [call_id.split(".")[1] for call_id in site.hooks]
+    assert (methods.count("report_harassment"), methods.count("answer_panel")) == (2, 1)
+    traced = {each["entrypoint_name"] for each in site.traces()}
+    assert traced & {"join", "report_harassment", "answer_panel"} == {"join"}
+
+
+def test_traced_caller_of_consultation_link_hides_the_member():
+    member, consultation = str(uuid4()), str(uuid4())
+    caller = Caller(member, frozenset({"campaign:answer"}), "SE", 0, resource=consultation)
+    assert member not in f"{caller} {caller!r}"

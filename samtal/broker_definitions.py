@@ -52,9 +52,10 @@ def external_users(subscribers: Sequence[str], callers: Sequence[str]) -> list[U
 
     Raises ValueError for an invalid name.
     """
-    if both := sorted({*subscribers} & {*callers}):
-        raise ValueError(f"{', '.join(both)}: a subscriber or a caller, not both")
-    return [*map(users.subscriber, subscribers), *map(users.caller, callers)]
+    by_name = {name: users.subscriber(name) for name in subscribers}
+    for name in dict.fromkeys(callers):
+        by_name[name] = users.with_rpc(by_name[name]) if name in by_name else users.caller(name)
+    return list(by_name.values())
 
 
 def _read_passwords(folder: Path, everyone: Sequence[User]) -> dict[str, str]:

@@ -46,14 +46,20 @@ def create(
     events: Sequence[type[Fact]],
     max_events: int,
     password: str | None,
+    *,
+    rpc: bool,
 ) -> None:
     """Create the subscriber's user, queue and bindings if they do not exist.
 
-    An existing user keeps its password if `password` is None.
+    An existing user keeps its password if `password` is None. It also keeps its permission to call
+    RPC methods.
     """
     vhost, queue = management.vhost, topology.subscriber_queue(name, max_events)
     passwords = {} if password is None else {name: password}
-    definitions = users.definitions(vhost, [users.reader(name)], passwords)
+    user, caller = users.reader(name), users.with_rpc(users.reader(name))
+    if rpc or management.get("permissions", vhost, name) == users.permissions(caller, vhost):
+        user = caller
+    definitions = users.definitions(vhost, [user], passwords)
     definitions["queues"] = [
         {
             "name": name,
@@ -136,7 +142,8 @@ def _check_kind(management: ManagementApi, name: str) -> None:
 
 def _is_subscriber(permissions: dict[str, Any]) -> bool:
     try:
-        expected = users.permissions(users.reader(permissions["user"]), permissions["vhost"])
+        reader = users.reader(permissions["user"])
     except ValueError:
         return False
-    return permissions == expected
+    kinds = (reader, users.with_rpc(reader))
+    return permissions in [users.permissions(user, permissions["vhost"]) for user in kinds]

@@ -36,7 +36,7 @@ def _find_events(
     ctx: click.Context, parameter: click.Parameter, value: Sequence[str]
 ) -> list[type[Fact]]:
     selected: dict[str, type[Fact]] = {}
-    for name in ",".join(value).split(","):
+    for name in ",".join(value).split(",") if value else ():
         matching = {
             fact.type(): fact
             for fact in facts()
@@ -68,12 +68,18 @@ EVENTS = click.option(
 
 @click.group("subscriber")
 def command() -> None:
-    """Manage external systems that consume events from their own RabbitMQ queue."""
+    """Manage external systems that consume events from their own queue, or call over RPC."""
 
 
 @command.command("add")
 @NAME
-@EVENTS
+@click.option(
+    "--events",
+    multiple=True,
+    callback=_find_events,
+    help="Events, such as campaign.conversation_logged, or all events of a service: campaign.",
+)
+@click.option("--rpc", is_flag=True, help="Let the system call RPC methods, with a token.")
 @click.option(
     "--max-events",
     default=MAX_EVENTS,
@@ -97,6 +103,7 @@ def command() -> None:
 def add(
     name: str,
     events: list[type[Fact]],
+    rpc: bool,
     max_events: int,
     new_password: bool,
     ttl: int,
@@ -108,6 +115,8 @@ def add(
     Run the command again to subscribe to more events. A full queue drops its oldest events, but the
     external system can still read them from the feeds.
     """
+    if not events and not rpc:
+        raise click.UsageError("Use --events, --rpc or both.")
     settings, management = _connect()
     password = None
     if new_password or not rabbitmq_subscribers.exists(management, name):
@@ -117,7 +126,7 @@ def add(
     rabbitmq_subscribers.check_creatable(management, name, max_events)
     if new_password:
         _revoke_tokens(settings, name)
-    rabbitmq_subscribers.create(management, name, events, max_events, password)
+    rabbitmq_subscribers.create(management, name, events, max_events, password, rpc=rpc)
     if password is None:
         click.echo(
             f"{name} keeps its password and its token. To replace them, or to let it read the "
@@ -138,7 +147,7 @@ def _print_feeds(
         # The gateway serves each service under a path with the service's name.
         url = f"{gateway.rstrip('/')}/{source}" if gateway else settings.url(source)
         click.echo(f"{source.upper()}_URL={url}")
-    if settings.secrets.can_sign:
+    if sources and settings.secrets.can_sign:
         token = Tokens(settings.secrets).sign(name, "events:read", ROOT, ttl, sources)
         click.echo(f"FEED_TOKEN={token}")
 

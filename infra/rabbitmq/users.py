@@ -98,9 +98,16 @@ def reader(name: str) -> User:
 def caller(name: str) -> User:
     """Define the broker user of an external RPC client, with access to reply queues."""
     _check(name)
-    own = rf"^(rpc\.reply-.*|{RPC_EXCHANGE})$"
-    methods = rf"^({_any_of(SERVICES)})\."
-    return User(name, own, own, own, Topics(RPC_EXCHANGE, methods, f"^{REPLY_KEY}$"))
+    return with_rpc(User(name, "^$", "^$", "^$"))
+
+
+def with_rpc(user: User) -> User:
+    """Return the user with the added permissions to send calls and to read their replies."""
+    rpc = rf"^(rpc\.reply-.*|{RPC_EXCHANGE})$"
+    patterns = (user.configure, user.write, user.read)
+    configure, write, read = (rpc if each == "^$" else f"{each}|{rpc}" for each in patterns)
+    topics = Topics(RPC_EXCHANGE, rf"^({_any_of(SERVICES)})\.", f"^{REPLY_KEY}$")
+    return User(user.name, configure, write, read, topics)
 
 
 def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str]) -> dict[str, Any]:

@@ -225,3 +225,22 @@ def test_missing_broker_or_management_api_is_reported(operator: Operator) -> Non
     assert "SAMTAL_BROKER_API" in operator.says("list", ok=False, SAMTAL_BROKER_API="").stderr
     embedded = {"SAMTAL_AMQP_URI": "", "SAMTAL_DATABASE_URL": ""}
     assert "Embedded mode has no broker" in operator.says("list", ok=False, **embedded).stderr
+
+
+def test_rpc_permission_is_kept_and_allows_only_calls(operator: Operator) -> None:
+    operator.says("add", "kompass", ok=False)
+    printed = operator.says("add", "kompass", "--rpc").stdout
+    settings = dict(line.split("=", 1) for line in printed.splitlines())
+    assert set(settings) == {"AMQP_URI", "AMQP_QUEUE"}
+    operator.add("kompass")
+    assert "kompass" in operator.says("list").stdout
+    with pika.BlockingConnection(pika.URLParameters(settings["AMQP_URI"])) as connection:
+        channel = connection.channel()
+        channel.confirm_delivery()
+        channel.basic_publish("nameko-rpc", "metrics.get_goals", b"")
+        for exchange, key in [("nameko-rpc", "a-reply"), ("campaign.events", "x"), ("", "kompass")]:
+            channel = connection.channel()
+            channel.confirm_delivery()
+            with pytest.raises(ChannelClosedByBroker, match="ACCESS_REFUSED"):
+                channel.basic_publish(exchange, key, b"")
+    operator.says("remove", "kompass")

@@ -52,9 +52,14 @@ def test_reserved_or_malformed_user_name_is_rejected(name: str, tmp_path: Path) 
     assert (refused.returncode, refused.stdout) == (2, "")
 
 
-def test_user_cannot_be_both_subscriber_and_rpc_caller() -> None:
-    with pytest.raises(ValueError, match="not both"):
-        external_users(["atlas"], ["atlas"])
+def test_subscribing_caller_has_exactly_the_permissions_of_both() -> None:
+    [user] = external_users(["atlas"], ["atlas"])
+    own = ["atlas.door", "nameko-rpc", "rpc.reply-atlas-1"]
+    others = ["", "amq.default", "rpc-metrics", "metrics.subscription", "campaign.events"]
+    assert reaches(user.configure, *own, *others) == own
+    assert reaches(user.write, *own, *others) == own
+    assert reaches(user.read, *own, *others) == [*own, "campaign.events"]
+    assert user.topics == users.caller("atlas").topics
 
 
 def test_password_is_stored_as_salted_hash() -> None:

@@ -27,4 +27,6 @@ class PrivateAdapter(DefaultAdapter):
 
 class PrivateTracer(Tracer):
     def adapter_factory(self, worker_ctx):
-        return PrivateAdapter(logging.getLogger("nameko_tracer"), {"hostname": socket.gethostname()})
+        return PrivateAdapter(
+            logging.getLogger("nameko_tracer"), {"hostname": socket.gethostname()}
+        )

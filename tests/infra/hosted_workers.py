@@ -14,7 +14,6 @@ from infra import clock, config
 from infra.errors import Problem
 from infra.rpc.client import RpcClient
 from infra.security.auth import SCOPES, Caller, Tokens
-from infra.workers import container_config
 from services.campaign.service import CampaignService
 from services.membership.members import routes
 from services.membership.service import MembershipService
@@ -59,7 +58,9 @@ def site(container_factory, caplog):
     settings, client = config.load(), container_factory(Client, {})
     for cls in (MembershipService, CampaignService):
         traced = type("Traced", (cls,), {"tracer": PrivateTracer(), "recorder": Recorder()})
-        container_factory(traced, container_config(settings, cls.name)).start()
+        # Without `container_config`, the settings come from the environment.
+        address = settings.listen_address(cls.name)
+        container_factory(traced, {"WEB_SERVER_ADDRESS": address}).start()
     client.start()
     token = Tokens(settings.secrets).sign("registrar", " ".join(SCOPES), "SE", 3600)
 
@@ -117,10 +118,16 @@ def test_tracer_sees_all_entrypoints_but_no_personal_data(site, monkeypatch):
     traces = [*results(site, "join"), *results(site, "copy_units"), *results(site, "close_waves")]
     assert {each["entrypoint_type"] for each in traces} == {*PEOPLE, "Subscribe", "Job"}
     assert [site.hooks[each["call_id"]] for each in traces] == [HOOKS] * len(traces)
-    logged = "\n".join(f"{logging.Formatter().format(each)} {vars(each)}" for each in site.records())
+    logged = "\n".join(
+        f"{logging.Formatter().format(each)} {vars(each)}" for each in site.records()
+    )
     assert "Failed to log" not in logged
     assert "calling handler for <WorkerContext [membership.join]" in logged
-    for secret in (site.token, member, *(text for each in PEOPLE.values() for text in each.values())):
+    for secret in (
+        site.token,
+        member,
+        *(text for each in PEOPLE.values() for text in each.values()),
+    ):
         assert secret not in logged
 
 

@@ -17,6 +17,7 @@ nav:
   - Tutorial: tutorial.md
   - How to:
       - Use the pages: pages.md
+      - Call it: calling.md
       - Subscribe to its events: subscribing.md
       - Operate it:
           - operating/index.md

@@ -16,6 +16,7 @@ import pytest
 
 from infra import clock
 from infra.config import SERVICES
+from tests.calling_guide import examples
 from tests.conftest import System
 from tests.process import PROJECT
 
@@ -200,3 +201,14 @@ def test_python_client_returns_exports_and_feed(clients: Clients, unit: str) -> 
     assert [row["id"] for row in csv.DictReader(table.splitlines())] == [logged]
     assert [json.loads(line)["id"] for line in lines.payload] == [logged]
     assert f"conversation/{logged}" in [event.subject for event in feed.items]
+
+
+@pytest.mark.usefixtures("clients")
+def test_guide_example_works_with_python_client(
+    embedded: System, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv("CAMPAIGN_URL", embedded.url("campaign"))
+    monkeypatch.setenv("TOKEN", embedded.token("campaign:write", "1280"))
+    script, output = examples("python", generated=True)
+    exec(script, {})
+    assert re.fullmatch(output, capsys.readouterr().out.strip())

@@ -181,8 +181,8 @@ def _restrict_sqlite_file(connection: sqlite3.Connection, _record: object) -> No
 def _prepare_sqlite(connection: DBAPIConnection, _record: object) -> None:
     connection.isolation_level = None  # `_begin_sqlite` begins the transactions.
     cursor = connection.cursor()
-    # With FULL, a commit survives a power failure.
-    for pragma in ("busy_timeout=5000", "synchronous=FULL", "foreign_keys=ON"):
+    # With FULL, a commit survives a power failure. Bulk inserts would spill to temporary files.
+    for pragma in ("busy_timeout=5000", "synchronous=FULL", "foreign_keys=ON", "temp_store=MEMORY"):
         cursor.execute(f"PRAGMA {pragma}")
     _enable_wal(cursor)
     cursor.close()

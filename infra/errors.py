@@ -85,6 +85,10 @@ class Unavailable(Problem):
     status, title = 503, "Try again in a moment"
 
 
+PROBLEMS = {each.status: each for each in Problem.__subclasses__()}
+"""The types of Problem that callers see, by status."""
+
+
 class ConfigError(Exception):
     """A setting is missing or invalid. The message names the variable and the fix."""
 

@@ -36,7 +36,7 @@ SHARED_SYSTEMS = {
     "platform": re.compile(r"tests/e2e/test_(deaths|losses|outages|real|repeats)\.py"),
     "real": re.compile(
         r"tests/e2e/test_(?!kill|permissions|rebuild|traces)"
-        r"|tests/infra/(events/test_unroutable|rabbitmq/test_connections)"
+        r"|tests/infra/(events/test_unroutable|rabbitmq/test_connections|rpc/)"
         r"|tests/samtal/(dead_letters/test_broker_queue|doctor/test_(broker|permissions))"
         r"|tests/samtal/test_subscriber"
         r"|.*[\[-]real[\]-]"

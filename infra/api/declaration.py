@@ -64,11 +64,10 @@ class Route:
     max_body: int = SMALL_BODY
     """The maximum size of the request body in bytes."""
 
-    def authorise(self, caller: Caller, path_values: Mapping[str, Any]) -> None:
-        """Raise Forbidden unless the caller's token allows this request."""
+    def authorise(self, caller: Caller) -> None:
+        """Name the caller in the logs. Raise Forbidden unless the token has the scope."""
         context.begin(context.current().of(caller.logged_as, caller.unit))
         caller.require(self.scope or "")
-        caller.check_resource(path_values.values())
 
     def load(
         self, caller: Caller | None, query: Mapping[str, str], headers: Mapping[str, str], body: Any

@@ -114,7 +114,8 @@ class HttpEntrypoint(HttpRequestHandler):
         if self.route.scope is None or (self.route.keyed and "key" in request.args):
             return None
         caller = self.resources.tokens.caller(request.headers.get("Authorization"))
-        self.route.authorise(caller, request.path_values)
+        self.route.authorise(caller)
+        caller.check_resource(request.path_values.values())
         return caller
 
     def _respond(self, request: Any, caller: Caller | None, body: bytes) -> Response:

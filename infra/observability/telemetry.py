@@ -17,7 +17,7 @@ disable_created_metrics()  # type: ignore[no-untyped-call]
 
 REQUESTS = Histogram(
     "samtal_http_request_seconds",
-    "Time to answer a request",
+    "Time to answer a request or an RPC call",
     ["service", "route", "status"],
     buckets=(0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5),
 )

@@ -17,6 +17,9 @@ SILENCE_TIMEOUT_SECONDS = 3.0
 FIRST_CONNECT_TIMEOUT_SECONDS = 1.0
 """The short timeout used on the first pass over a cluster's nodes."""
 
+MAX_IDLE = 8
+"""How many unused connections a pool keeps after a burst."""
+
 
 def time_limit(seconds: float = SILENCE_TIMEOUT_SECONDS) -> eventlet.Timeout:
     """Return a context manager that raises OSError after `seconds`."""
@@ -97,15 +100,13 @@ class ChannelPool:
         connection = channel.connection
         try:
             yield channel
-        except BaseException:
-            connection.collect()
-            raise
-        try:
-            with time_limit():
+            with suppress(*AMQP_ERRORS), time_limit():
                 channel.close()
-            self._idle.append(connection)
-        except AMQP_ERRORS:
-            connection.collect()
+                if len(self._idle) < MAX_IDLE:
+                    self._idle.append(connection)
+        finally:
+            if connection not in self._idle:
+                connection.collect()
 
     def close(self) -> None:
         while self._idle:

@@ -9,15 +9,12 @@ import eventlet
 from nameko.exceptions import deserialize
 from nameko.extensions import DependencyProvider
 
-from infra import errors
-from infra.errors import Problem, Unavailable
+from infra.errors import PROBLEMS, Problem, Unavailable
 from infra.formats import json
 from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool
 from infra.rabbitmq.topology import RPC_EXCHANGE
 from infra.rpc.server import embedded_servers, json_message
 from infra.workers import Resources
-
-PROBLEMS = {each.status: each for each in errors.Problem.__subclasses__()}
 
 
 class RpcClient(DependencyProvider):
@@ -66,9 +63,9 @@ class RpcClient(DependencyProvider):
         if self._channels is None:
             if self._service not in embedded_servers:
                 raise OSError("the service does not run in this process")
-            answer = embedded_servers[self._service].answer
+            server = embedded_servers[self._service]
             # The call goes on in its own thread if the time limit interrupts this one.
-            return eventlet.spawn(answer, method, payload, headers).wait()  # type: ignore[no-any-return]
+            return bytes(server.calls.spawn(server.answer, method, payload, headers).wait())
         key, replies = str(uuid4()), []  # type: ignore[var-annotated]
         queue = f"rpc.reply-{self.container.service_name}-{key}"
         # The broker drops a call that no service has taken when the time is up.

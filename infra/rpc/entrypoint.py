@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 import structlog
+from kombu.utils import json as kombu_json
 from marshmallow import ValidationError
 from nameko.exceptions import IncorrectSignature, MalformedRequest
 from nameko.extensions import Entrypoint
@@ -14,8 +15,9 @@ from infra import context
 from infra.api.admission import Admission
 from infra.api.declaration import PATH_VARIABLE, Route, check_size, parse_body
 from infra.api.results import Raw, as_json, as_problem
-from infra.errors import Unauthorized, invalid
-from infra.observability import tracing
+from infra.errors import Malformed, Unauthorized, invalid
+from infra.formats import json
+from infra.observability import telemetry, tracing
 from infra.rpc.server import RpcServer
 from infra.validation.fields import Count, Id, Text, safe_field_name
 from infra.workers import Resources, run_worker
@@ -52,7 +54,7 @@ class RpcEntrypoint(Entrypoint):
     def handle_call(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         """Run the call in a message, and return its result as JSON."""
         service, anonymous = self.container.service_name, self.route.anonymous
-        about, span, error = context.Context(service=service), None, None
+        about, span, error, status = context.Context(service=service), None, None, 200
         if not anonymous:
             parent = headers.get("nameko.traceparent")
             span = tracing.start(service, f"call {self.method_name}", "SERVER", parent)
@@ -65,12 +67,14 @@ class RpcEntrypoint(Entrypoint):
             except Exception as raised:
                 is_nameko = isinstance(raised, IncorrectSignature | MalformedRequest)
                 reported = raised if is_nameko else as_problem(raised)
-                error = type(reported).__name__
+                error, status = type(reported).__name__, getattr(reported, "status", 400)
                 raise reported from None
             finally:
                 tracing.finish(span)
+                seconds = time.perf_counter() - started
+                telemetry.REQUESTS.labels(service, self.route.url, str(status)).observe(seconds)
                 if not anonymous:
-                    ms = round((time.perf_counter() - started) * 1000, 2)
+                    ms = round(seconds * 1000, 2)
                     log.info("call_answered", method=self.method_name, ms=ms, error=error)
 
     def _run(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
@@ -78,14 +82,15 @@ class RpcEntrypoint(Entrypoint):
         if not isinstance(token, str) or not token:
             raise Unauthorized('Send the token as context_data={"auth_token": …}.')
         caller = self.resources.tokens.caller(f"Bearer {token}")
+        route.authorise(caller)
         check_size(len(payload), route.max_body)
         with self.admission.reserve_memory(len(payload)), self.admission.admit(route, len(payload)):
-            given = self._keyword_arguments(parse_body(payload))
+            given = self._keyword_arguments(_parse(payload))
             arguments = _path_values(route, given)
-            route.authorise(caller, arguments)
+            caller.check_resource(arguments.values())
             sent = {name.lower(): text for name, text in _texts(given, "headers").items()}
             arguments |= route.load(caller, _texts(given, "query"), sent, given.get("body", {}))
-            stack = _call_ids(headers.get("nameko.call_id_stack"))
+            stack = [] if route.anonymous else _call_ids(headers.get("nameko.call_id_stack"))
             result = run_worker(self, (), arguments, caller=caller, call_id_stack=stack)
             if isinstance(result, Raw) and isinstance(result.body, bytes):
                 return result.body
@@ -101,6 +106,15 @@ class RpcEntrypoint(Entrypoint):
             expected = ", ".join(names) or "none"
             raise IncorrectSignature(f"Send only these arguments, each by its name: {expected}.")
         return given
+
+
+def _parse(payload: bytes) -> Any:
+    """Parse a call. The UUIDs, dates and times that kombu has wrapped become texts."""
+    call = parse_body(payload)
+    try:
+        return json.plain(kombu_json.loads(payload)) if b'"__type__"' in payload else call
+    except Exception:
+        raise Malformed("Send only JSON values, UUIDs, dates and times.") from None
 
 
 def _path_values(route: Route, given: Mapping[str, Any]) -> dict[str, Any]:

@@ -19,7 +19,7 @@ from nameko.extensions import SharedExtension
 
 from infra import context
 from infra.config import SERVICES
-from infra.errors import Problem
+from infra.errors import PROBLEMS, Problem
 from infra.formats import json
 from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool, Nodes, connect, time_limit
 from infra.rabbitmq.topology import RPC_EXCHANGE
@@ -46,9 +46,9 @@ class RpcServer(SharedExtension):
 
     def __init__(self) -> None:
         self.methods: dict[str, Any] = {}
-        self._calls = eventlet.GreenPool(MAX_CALLS)
+        self.calls = eventlet.GreenPool(MAX_CALLS)
         self._replying = Semaphore(2)
-        self._stopping = False
+        self._stopping = self._is_disconnected = False
         self._last_tag = 0
 
     def start(self) -> None:
@@ -64,12 +64,15 @@ class RpcServer(SharedExtension):
         self._stopping = True
         if self.resources.settings.embedded:
             embedded_servers.pop(self.container.service_name, None)
+            self.calls.waitall()
         else:
             self._thread.wait()
+            self.calls.waitall()
             self._channels.close()
 
     def answer(self, method: str, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         """Run a call, and return the reply in nameko's format. Errors are part of the reply."""
+        context.begin(context.Context(service=self.container.service_name))
         try:
             if method not in self.methods:
                 log.info("call_answered", error="MethodNotFound")
@@ -80,21 +83,19 @@ class RpcServer(SharedExtension):
         return b'{"error":null,"result":%s}' % result
 
     def _run(self) -> None:
-        is_connected = True
         while not self._stopping:
             try:
                 # Find a responsive node, then reconnect to it with heartbeats enabled.
                 self._nodes.connect().collect()
                 connection = connect(self._nodes.at, HEARTBEAT_SECONDS)
                 try:
-                    is_connected = True
                     self._consume(connection)
                 finally:
                     connection.collect()
             except AMQP_ERRORS as error:
-                if is_connected:
+                if not self._is_disconnected:
                     log.warning("rpc_disconnected", error=str(error)[:300])
-                is_connected = False
+                self._is_disconnected = True
                 eventlet.sleep(RETRY_SECONDS)
 
     def _consume(self, connection: amqp.Connection) -> None:
@@ -107,39 +108,42 @@ class RpcServer(SharedExtension):
             channel.queue_declare(queue, durable=True, auto_delete=False)
             channel.queue_bind(queue, RPC_EXCHANGE, f"{service}.*")
             channel.basic_qos(0, MAX_CALLS, False)
-            channel.basic_consume(queue, callback=self._receive)
+            consumer = channel.basic_consume(queue, callback=self._receive)
+        self._is_disconnected = False
         try:
             while not self._stopping:
                 with suppress(TimeoutError):
                     connection.drain_events(timeout=0.2)
                 connection.heartbeat_tick()
+            with time_limit():
+                # New calls go to the other replicas while this one finishes its own.
+                channel.basic_cancel(consumer)
+            self.calls.waitall()
+            with time_limit():
+                # Closing waits until the broker has received every acknowledgement.
+                connection.close()
         except Exception as error:
             if not _is_decoding_error(error):
                 raise
             # py-amqp cannot read on after the next message's properties, so we reconnect.
             log.warning("call_dropped", reason="Its headers cannot be decoded.")
             channel.basic_reject(self._last_tag + 1, requeue=False)
-            self._calls.waitall()
+            self.calls.waitall()
             eventlet.sleep(RETRY_SECONDS)
-            return
-        self._calls.waitall()
-        with time_limit():
-            # Closing waits until the broker has received every acknowledgement.
-            connection.close()
 
     def _receive(self, message: amqp.Message) -> None:
         self._last_tag = message.delivery_tag
         # A message that stays unacknowledged is redelivered to another replica.
         if not self._stopping:
-            self._calls.spawn(self._handle, message)
+            self.calls.spawn(self._handle, message)
 
     def _handle(self, message: amqp.Message) -> None:
         context.begin(context.Context(service=self.container.service_name))
         reply_to = message.properties.get("reply_to")
         # A `reply_to` that names a service method would turn the reply into a call.
         is_method = str(reply_to).partition(".")[0] in SERVICES
-        if not reply_to or is_method or message.properties.get("content_type") != CONTENT_TYPE:
-            log.warning("call_dropped", reason="It is not JSON, or has no reply address.")
+        if not reply_to or is_method:
+            log.warning("call_dropped", reason="It has no valid reply address.")
         else:
             method = message.delivery_info["routing_key"].rpartition(".")[2]
             body = self.answer(method, bytes(message.body or b""), message.headers or {})
@@ -156,6 +160,8 @@ class RpcServer(SharedExtension):
             try:
                 with self._replying, self._channels.borrow() as channel, time_limit():
                     channel.basic_publish_confirm(reply, RPC_EXCHANGE, reply_to)
+            except amqp.exceptions.MessageNacked:
+                break
             except AMQP_ERRORS:
                 if self._stopping:
                     break
@@ -177,12 +183,12 @@ def json_message(body: bytes, **properties: Any) -> amqp.Message:
     return amqp.Message(body, content_type=CONTENT_TYPE, content_encoding="utf-8", **properties)
 
 
-def _serialise(error: Exception) -> dict[str, Any]:
-    serialised: dict[str, Any] = serialize(error)
-    if isinstance(error, Problem):
-        # nameko's clients show only `value`, so it names the fields too.
-        fields = [f"{name}: {' '.join(texts)}" for name, texts in error.errors.items()]
-        more = [f"{name}: {value}" for name, value in error.more.items()]
-        serialised["value"] = "\n".join([str(error), *fields, *more])
-        serialised["problem"] = error.document()
-    return serialised
+def _serialise(error: Exception) -> Any:
+    if not isinstance(error, Problem):
+        return serialize(error)
+    # nameko's clients show only the type and the text, so the text names the fields too.
+    fields = [f"{name}: {' '.join(texts)}" for name, texts in error.errors.items()]
+    more = [f"{name}: {value}" for name, value in error.more.items()]
+    # The name of a subclass, such as Erased, could say more than the HTTP response does.
+    shown = PROBLEMS.get(error.status, Problem)("\n".join([str(error), *fields, *more]))
+    return serialize(shown) | {"problem": error.document()}

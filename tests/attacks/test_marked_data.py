@@ -14,6 +14,7 @@ import random
 import secrets
 from base64 import b64encode
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
@@ -28,6 +29,7 @@ from tests import fork_server, process
 from tests.attacks.marks import Person, Search, word
 from tests.attacks.sites import Site, embedded, real
 from tests.process import eventually
+from tests.rpc import PlainCaller
 
 WHY = {"X-Purpose": "Granskning"}
 LEAVING = {"left_on": "2024-09-01", "reason": "own_request"}
@@ -98,6 +100,26 @@ def send_what_is_no_request(site: Site, person: Person) -> None:
     for name in ("Authorization", "traceparent", "Cookie", "Referer", "User-Agent"):
         headers = {name.replace("-", "_"): f"Bearer {person.email}"}
         site.tell("GET", "membership", "/members", **headers)
+
+
+def call_over_rpc(site: Site, person: Person) -> None:
+    """Join over RPC, and send markers as arguments, tokens and method names."""
+    with closing(PlainCaller(site.env["SAMTAL_AMQP_URI"])) as caller:
+        token, texts = site.system.token(), (person.name, person.email, person.number)
+        joined = caller.call("membership.join", token, {"body": person.joining(site.unit)})
+        site.said.append(str(joined["result"]["id"]))
+        calls = [{"body": body} for body in wrong_bodies(site, person) if type(body) is not bytes]
+        for arguments in (*calls, *({text: text} for text in texts)):
+            site.said.append(str(caller.call("membership.join", token, arguments)))
+        for text in texts:
+            for address, sent, arguments in (
+                ("membership.get_member", text, {}),
+                ("membership.get_member", token, {"member_id": text}),
+                ("membership.get_unit", token, {"code": text}),
+                ("membership.list_members", token, {"query": {text: [text]}}),
+                (f"membership.{person.mailbox}", token, {}),
+            ):
+                site.said.append(str(caller.call(address, sent, arguments)))
 
 
 def look_and_go(site: Site, person: Person, member_id: str) -> None:
@@ -282,9 +304,11 @@ def read_all(site: Site) -> None:
 @pytest.mark.long
 def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path) -> None:
     chance = random.Random(secrets.token_hex())
-    people, text = [Person(chance) for _ in range(8)], word(chance)
+    people, text = [Person(chance) for _ in range(9)], word(chance)
     member_id = join_in_every_way(site, people[0], people[1])
     send_what_is_no_request(site, people[2])
+    if site.system.mode == "real":
+        call_over_rpc(site, people[8])
     ask_a_prospect(site, people[5])
     write_texts(site, people[6], text)
     search_and_report(site, people[0], member_id)

@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 
+from tests.attacks.over_rpc import OVER_RPC
 from tests.attacks.test_rights import FROM_ANY_UNIT, FROM_THE_ROOT, place
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
@@ -93,7 +94,7 @@ def attacker(given: Given) -> Given:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("system", ["embedded"], indirect=True)
+@pytest.mark.parametrize(("system", "way"), [("embedded", "http"), OVER_RPC], indirect=["system"])
 def test_district_token_cannot_read_or_change_another_district(
     given: Given, attacker: Given, api: Api
 ) -> None:

@@ -9,6 +9,7 @@ import pytest
 
 from infra.config import SERVICES
 from infra.security.auth import INCLUDED_SCOPES, SCOPES
+from tests.attacks.over_rpc import BOTH_WAYS, RpcApi
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.given import Given
@@ -135,6 +136,7 @@ def refused(answer: Answer) -> bool:
     return bool(results) and all(set(r.get("errors", {})) == {"unit"} for r in results)
 
 
+@BOTH_WAYS
 def test_all_routes_except_public_ones_require_token(given: Given, api: Api) -> None:
     assert {op.path for op in api.operations if op.scope is None} == OPEN | BY_A_TOKEN_OF_ITS_OWN
     for op in api.operations:
@@ -144,7 +146,8 @@ def test_all_routes_except_public_ones_require_token(given: Given, api: Api) -> 
         # No identity provider is configured, so the callback returns 404.
         status = 404 if op.path == "/sign-in/callback" else status
         assert answer.status_code == (status if op.scope is None else 401), str(op)
-        assert op.scope is None or answer.headers["WWW-Authenticate"] == "Bearer"
+        if not isinstance(api, RpcApi):
+            assert op.scope is None or answer.headers["WWW-Authenticate"] == "Bearer"
 
 
 def test_routes_use_only_known_scopes(api: Api) -> None:
@@ -160,6 +163,7 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
             assert right != ("write" if op.method == "GET" else "read"), str(op)
 
 
+@BOTH_WAYS
 def test_token_without_required_scope_is_refused(given: Given, api: Api) -> None:
     for op in api.operations:
         if op.scope is not None:
@@ -173,6 +177,7 @@ def test_token_without_required_scope_is_refused(given: Given, api: Api) -> None
             assert refused(send(api.token(f"{op.scope}x {op.scope.upper()}"))), str(op)
 
 
+@BOTH_WAYS
 def test_scope_is_checked_before_body_validation(given: Given, api: Api) -> None:
     for op in api.operations:
         if op.body is not None and op.scope is not None:
@@ -182,6 +187,7 @@ def test_scope_is_checked_before_body_validation(given: Given, api: Api) -> None
 
 
 @pytest.mark.parametrize("service", SERVICES)
+@BOTH_WAYS
 def test_token_for_another_unit_is_refused(given: Given, api: Api, service: str) -> None:
     acting = [op for op in api.of(service) if op.scope and place(op) not in FROM_ANY_UNIT]
     for op in acting:
@@ -190,6 +196,7 @@ def test_token_for_another_unit_is_refused(given: Given, api: Api, service: str)
             assert refused(send(api.token(op.scope, unit))), f"{op} from {unit}"
 
 
+@BOTH_WAYS
 def test_unit_parameter_defaults_to_the_unit_in_the_token(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and "{" not in op.path]
     assert lists
@@ -205,6 +212,7 @@ def test_unit_parameter_defaults_to_the_unit_in_the_token(given: Given, api: Api
 
 
 @pytest.mark.parametrize("service", SERVICES)
+@BOTH_WAYS
 def test_party_wide_routes_refuse_unit_scoped_tokens(given: Given, api: Api, service: str) -> None:
     for op in api.of(service):
         if op.scope and place(op) in FROM_THE_ROOT:
@@ -213,6 +221,7 @@ def test_party_wide_routes_refuse_unit_scoped_tokens(given: Given, api: Api, ser
                 assert refused(send(api.token(op.scope, unit))), f"{op} from {unit}"
 
 
+@BOTH_WAYS
 def test_units_and_goals_are_readable_from_any_unit(given: Given, api: Api) -> None:
     for op in api.operations:
         if place(op) in FROM_ANY_UNIT:
@@ -220,6 +229,7 @@ def test_units_and_goals_are_readable_from_any_unit(given: Given, api: Api) -> N
             assert answer.ok, str(op)
 
 
+@BOTH_WAYS
 def test_branch_token_cannot_list_district_wide_data(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and place(op) not in FROM_ANY_UNIT]
     assert lists

@@ -42,7 +42,7 @@ MISTAKES = [
     ("tests/mutants.toml", "events/test_marks.py", "near.py", "there is no tests/infra/near.py"),
     ("tests/mutants.toml", "e2e/test_outages.py", "far.py", "there is no tests/far.py"),
     ("tests/e2e/test_load.py", "CLIENTS", "AT_ONCE", ": AT_ONCE: not at_once"),
-    ("tests/e2e/test_rpc.py", "def test_", "def test_what_", "test_rpc.py: test_what_"),
+    ("tests/e2e/test_deaths.py", "def test_", "def test_what_", "test_deaths.py: test_what_"),
     ("tests/e2e/test_real.py", "def test_", "def test_" + "x_" * 10, "test_real.py: test_x_x_"),
     ("bench/page.py", "import SERVICES", "import SERVICES\nA, TURN = 1, 2", ": TURN: not turn"),
     ("infra/clock.py", "def now()", "def tell_time()", ": tell_time: not tell, but publish"),

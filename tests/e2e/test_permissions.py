@@ -1,8 +1,6 @@
 """Every service works with a least-privilege broker user."""
 
 import json
-import subprocess
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -17,6 +15,7 @@ from tests import fork_server, process
 from tests.conftest import System, migrate, own_databases
 from tests.e2e.test_subscribers import Subscriber
 from tests.process import eventually
+from tests.rpc import stock_proxy
 from tests.servers import PostgresServer, RabbitServer, free_ports
 
 pytestmark = pytest.mark.long
@@ -25,7 +24,6 @@ SUBSCRIBERS = ("plain_nameko", "bare_pika", "with_faststream")
 CALLER = "ombud"
 USERS = ("samtal", *SERVICES, *SUBSCRIBERS, CALLER)
 LOGGED = "conversation_logged"
-CLIENT = Path(__file__).parent / "rpc_client.py"
 
 
 def publish(exchange: str, key: str = LOGGED) -> dict[str, Any]:
@@ -156,29 +154,10 @@ def test_subscriber_with_restricted_permissions_receives_events(
         subscriber.stop()
 
 
-def test_malformed_rpc_calls_do_not_crash_services(site: Site) -> None:
-    assert answered(site)["unit"] == "1280"
-    poison = Path(__file__).parent / "rpc_poison.py"
-    subprocess.run([sys.executable, str(poison), site.uri(CALLER)], check=True, timeout=30)
-    assert answered(site)["unit"] == "1280"
-    log = site.system.running["metrics"].log.read_text(encoding="utf-8")
-    assert "call_dropped" in log
-    assert "rpc_disconnected" not in log
-
-
-def answered(site: Site) -> dict[str, Any]:
-    """Call `get_goals` through a plain nameko proxy and return the result."""
-    call = json.dumps([site.system.token(), "metrics", "get_goals", ["1280", 2026]])
-    result = subprocess.run(
-        [sys.executable, str(CLIENT), site.uri(CALLER), call],
-        capture_output=True,
-        text=True,
-        timeout=60,
-        check=False,
-    )
-    assert result.returncode == 0, result.stderr
-    found: dict[str, Any] = json.loads(result.stdout)["result"]
-    return found
+def test_every_service_answers_calls_with_restricted_permissions(site: Site) -> None:
+    with stock_proxy(site.uri(CALLER), site.system.token()) as rpc:
+        for name in SERVICES:
+            assert "current" in rpc[name].get_lag()
 
 
 FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {

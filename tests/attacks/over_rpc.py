@@ -1,0 +1,69 @@
+"""Sends the requests of the attack tests as RPC calls."""
+
+import json
+from collections.abc import Mapping
+from http.client import HTTPMessage
+from typing import Any
+
+import pytest
+
+from tests.contract.api import HEADERS, Api, Operation
+from tests.contract.client import Answer
+from tests.process import answer_token
+from tests.rpc import PlainCaller
+
+OVER_RPC = pytest.param("real", "rpc", marks=pytest.mark.long)
+BOTH_WAYS = pytest.mark.parametrize(
+    ("system", "way"),
+    [("embedded", "http"), pytest.param("real", "http", marks=pytest.mark.long), OVER_RPC],
+    indirect=["system"],
+)
+"""Runs a test over HTTP in both modes, and over RPC through the broker."""
+
+
+class RpcApi(Api):
+    """Calls each JSON operation that takes a token over RPC, and the others over HTTP."""
+
+    def __init__(self, http: Api, caller: PlainCaller) -> None:
+        vars(self).update(vars(http))
+        self.caller = caller
+
+    def is_method(self, op: Operation) -> bool:
+        return op.scope is not None and any(each is not None for each in op.answers.values())
+
+    def address(self, op: Operation) -> str:
+        operation = self.documents[op.service]["paths"][op.path][op.method.lower()]
+        return f"{op.service}.{operation['operationId']}"
+
+    def send(
+        self,
+        op: Operation,
+        path_values: Mapping[str, str] | None = None,
+        body: Any = None,
+        query: Mapping[str, Any] | str | None = None,
+        token: str | None = None,
+        more_headers: Mapping[str, str] | None = None,
+    ) -> Answer:
+        """Make the call, and return its result or its problem document as if from HTTP."""
+        if not self.is_method(op):
+            return super().send(op, path_values, body, query, token, more_headers)
+        arguments: dict[str, Any] = {
+            name: int(value) if op.in_path[name].get("type") == "integer" else value
+            for name, value in (path_values or {}).items()
+            if name in op.in_path
+        }
+        headers = {**op.said(), **HEADERS.get(str(op), {}), **(more_headers or {})}
+        arguments |= {name: part for name, part in (("query", query), ("headers", headers)) if part}
+        if op.body is not None:
+            arguments["body"] = body
+        if token is None and op.scope == "campaign:answer":
+            asked_in = arguments["consultation_id"]
+            token = answer_token(self.respondents[asked_in], asked_in)
+        reply = self.caller.call(
+            self.address(op), self.token() if token is None else token, arguments
+        )
+        if reply["error"] is None:
+            return Answer(200, HTTPMessage(), json.dumps(reply["result"]).encode())
+        assert "problem" in reply["error"], f"{op}: {reply}"
+        problem = reply["error"]["problem"]
+        return Answer(problem["status"], HTTPMessage(), json.dumps(problem).encode())

@@ -1,0 +1,56 @@
+"""A stand-in for access, which calls other services as `POST /calls` asks.
+
+In embedded mode, membership runs in the same process.
+"""
+
+from infra.startup import runner  # noqa: I001  it patches the standard library, so it comes first
+
+import json
+import sys
+from dataclasses import dataclass
+from typing import Annotated, Any
+
+from infra import config
+from infra.errors import Problem
+from infra.http import route
+from infra.rpc.client import RpcClient
+from infra.service.dependencies import CallerProvider
+from infra.validation.fields import Text
+from samtal.run import service_class
+
+TIMEOUT_SECONDS = 4
+
+
+@dataclass(frozen=True, kw_only=True)
+class Call:
+    service: str
+    method: str
+    token: Annotated[str, Text(1, 5000)]
+    arguments: Annotated[str, Text(1, 5000)]
+
+
+class Calling:
+    name = "access"
+    hosts_others = False
+    caller = CallerProvider()
+    membership = RpcClient("membership", TIMEOUT_SECONDS)
+    training = RpcClient("training", TIMEOUT_SECONDS)
+
+    @route("GET", "/health/ready", None)
+    def check_ready(self) -> dict[str, Any]:
+        return {}
+
+    @route("POST", "/calls", None)
+    def call(self, body: Call) -> dict[str, Any]:
+        try:
+            call = getattr(self, body.service)
+            return {"result": call(body.method, body.token, **json.loads(body.arguments))}
+        except Problem as problem:
+            return {"error": type(problem).__name__, "fields": problem.errors, **problem.more}
+        except Exception as error:
+            return {"error": type(error).__name__}
+
+
+settings = config.load(decrypts=True)
+services: list[Any] = [service_class("membership"), Calling] if settings.embedded else [Calling]
+sys.exit(runner.Runner(services, settings).run())

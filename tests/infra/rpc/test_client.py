@@ -1,0 +1,169 @@
+"""Tests `RpcClient` in embedded mode, and in real mode with the broker user of access."""
+
+import json
+import time
+from collections.abc import Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+import pytest
+import requests
+
+from infra.config import SERVICES
+from infra.rabbitmq.connections import MAX_IDLE
+from tests import fork_server, process
+from tests.chaos.proxy import Proxy
+from tests.infra.rpc.conftest import VHOST, Site
+from tests.infra.rpc.test_entrypoint import joining
+from tests.process import Running, eventually
+from tests.servers import free_ports
+
+SCRIPT = Path(__file__).parent / "calling_service.py"
+TIMEOUT_SECONDS = 4
+UNAVAILABLE = {"error": "Unavailable", "fields": {}}
+
+
+@contextmanager
+def started(home: Path, services: list[str], env: Mapping[str, str]) -> Iterator[Running]:
+    ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
+    full, log = process.environment(home, ports, env), home / "calling.log"
+    with log.open("ab") as output:
+        forked = fork_server.fork([str(SCRIPT)], full, output.fileno(), output.fileno())
+    running = Running(forked, services, ports, full, log)  # type: ignore[arg-type]
+    try:
+        running.wait_ready()
+        yield running
+        assert running.stop() == 0
+    finally:
+        running.close()
+
+
+@pytest.fixture(scope="module")
+def proxy(site: Site) -> Proxy:
+    return site.network.proxy(site.broker.nodes[0].port)
+
+
+@pytest.fixture(scope="module")
+def by_broker(site: Site, proxy: Proxy) -> Iterator[Running]:
+    env = {**site.env, "SAMTAL_AMQP_URI": site.uri("access", proxy)}
+    with started(site.home, ["access"], env) as running:
+        yield running
+
+
+@pytest.fixture(scope="module")
+def directly(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+    with started(tmp_path_factory.mktemp("directly"), ["access", "membership"], {}) as running:
+        yield running
+
+
+@pytest.fixture(params=["directly", "by_broker"])
+def access(request: pytest.FixtureRequest) -> Running:
+    running: Running = request.getfixturevalue(request.param)
+    return running
+
+
+def call(access: Running, address: str, token: str = "", **arguments: Any) -> dict[str, Any]:
+    service, method = address.split(".")
+    body = {"service": service, "method": method, "arguments": json.dumps(arguments)}
+    response = requests.post(
+        f"{access.url('access')}/calls",
+        json={**body, "token": token or access.token()},
+        headers={"X-Request-Id": f"asked-for-{method}"},
+        timeout=60,
+    )
+    assert response.ok, response.text
+    found: dict[str, Any] = response.json()
+    return found
+
+
+def get_unit(access: Running) -> dict[str, Any]:
+    return call(access, "membership.get_unit", code="1280")
+
+
+def fails_in_time(access: Running) -> bool:
+    began = time.monotonic()
+    return get_unit(access) == UNAVAILABLE and time.monotonic() - began < TIMEOUT_SECONDS + 2
+
+
+def test_result_is_returned_and_correlation_id_passed_on(access: Running) -> None:
+    assert get_unit(access)["result"]["name"] == "Malmö"
+    logs = "".join(log.read_text(encoding="utf-8") for log in access.log.parent.glob("*.log"))
+    calls = [json.loads(line) for line in logs.splitlines() if "asked-for-get_unit" in line]
+    assert ("call_answered", "membership") in [(each["event"], each["service"]) for each in calls]
+
+
+def test_problems_keep_their_type_and_fields(access: Running) -> None:
+    invalid = call(access, "membership.join", body=joining(email="none"))
+    assert (invalid["error"], list(invalid["fields"])) == ("Invalid", ["email"])
+    first, second = (joining(personal_number="19121212-1212") for _ in range(2))
+    assert "result" in call(access, "membership.join", body=first)
+    duplicate = call(access, "membership.join", body=second)
+    assert (duplicate["error"], duplicate["member_id"]) == ("Conflict", first["id"])
+    assert call(access, "membership.join", "forged")["error"] == "Unauthorized"
+    assert call(access, "membership.join", access.token("ops"))["error"] == "Forbidden"
+    assert call(access, "membership.get_unit", code="0000")["error"] == "NotFound"
+    assert call(access, "membership.get_unit", unit="1280")["error"] == "IncorrectSignature"
+    assert call(access, "membership.nothing")["error"] == "MethodNotFound"
+
+
+def test_service_that_never_ran_is_unavailable(access: Running) -> None:
+    assert call(access, "training.list_courses") == UNAVAILABLE
+
+
+@pytest.mark.long
+def test_call_to_absent_service_fails_and_never_runs(site: Site, by_broker: Running) -> None:
+    site.proxy.cut()
+    try:
+        eventually(lambda: "rpc-membership\t0" in queues(site, "consumers"), "membership is away")
+        assert fails_in_time(by_broker)
+        eventually(lambda: "rpc-membership\t0" in queues(site, "messages"), "the call expires")
+    finally:
+        site.proxy.heal()
+    eventually(lambda: "result" in get_unit(by_broker), "membership is back")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("fault", [Proxy.swallow, Proxy.cut])
+def test_call_fails_in_time_until_the_broker_returns(
+    by_broker: Running, proxy: Proxy, fault: Any
+) -> None:
+    assert "result" in get_unit(by_broker)
+    fault(proxy)
+    try:
+        assert fails_in_time(by_broker)
+    finally:
+        proxy.heal()
+    assert "result" in get_unit(by_broker)
+
+
+def test_connections_lost_while_idle_fail_no_call(by_broker: Running, proxy: Proxy) -> None:
+    assert "result" in get_unit(by_broker)
+    proxy.cut()
+    proxy.heal()
+    assert "result" in get_unit(by_broker)
+
+
+@pytest.mark.long
+def test_burst_leaves_no_queue_and_few_connections(site: Site, by_broker: Running) -> None:
+    assert "result" in get_unit(by_broker)
+    site.proxy.swallow()
+    with ThreadPoolExecutor(MAX_IDLE + 4) as pool:
+        answers = [pool.submit(get_unit, by_broker) for _ in range(MAX_IDLE + 4)]
+        try:
+            eventually(lambda: connections(site) > MAX_IDLE, "the calls wait side by side", 30)
+        finally:
+            site.proxy.heal()
+    assert all("result" in answer.result() for answer in answers)
+    eventually(lambda: connections(site) == MAX_IDLE, "the other connections are closed", 30)
+    assert "rpc.reply-access" not in queues(site, "messages")
+
+
+def queues(site: Site, column: str) -> str:
+    return site.broker.ctl("list_queues", "-p", VHOST, "name", column)
+
+
+def connections(site: Site) -> int:
+    listed = requests.get(f"{site.broker.api}/api/vhosts/{VHOST}/connections", timeout=60).json()
+    return [each["user"] for each in listed].count("access")

@@ -1,0 +1,129 @@
+"""Calls membership with nameko's stock client, as a broker user made by `--caller`."""
+
+from collections.abc import Iterator
+from datetime import UTC, date, datetime
+from decimal import Decimal
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from nameko.exceptions import IncorrectSignature, MethodNotFound, RemoteError
+
+from tests.infra.rpc.conftest import Site
+from tests.rpc import stock_proxy
+
+NAME = "Signe Hemlig"
+
+
+@pytest.fixture
+def membership(site: Site, token: str) -> Iterator[Any]:
+    with stock_proxy(site.uri("ombud"), token) as rpc:
+        yield rpc.membership
+
+
+def joining(**changes: object) -> dict[str, Any]:
+    body = {"id": str(uuid4()), "unit": "1280", "joined_on": "2026-05-04", "source": "digital"}
+    return {**body, "name": NAME, **changes}
+
+
+def refusal(method: Any, **arguments: Any) -> RemoteError:
+    with pytest.raises(RemoteError) as raised:
+        method(**arguments)
+    error: RemoteError = raised.value
+    return error
+
+
+def test_join_is_replayed_by_id_on_both_ways(site: Site, membership: Any) -> None:
+    body = joining()
+    member = membership.join(body=body)
+    assert member["id"] == body["id"]
+    assert membership.join(body=body) == member
+    over_http = site.membership.call("POST", "membership", "/members", body)
+    assert (over_http.status_code, over_http.json()) == (200, member)
+    assert refusal(membership.join, body={**body, "source": "union"}).exc_type == "Conflict"
+
+
+def test_only_the_first_sender_gets_a_replay(site: Site, membership: Any) -> None:
+    body = joining()
+    member = site.membership.call("POST", "membership", "/members", body).json()
+    assert membership.join(body=body) == member
+    with stock_proxy(site.uri("ombud"), site.membership.token(subject="other")) as rpc:
+        assert refusal(rpc.membership.join, body=body).exc_type == "Conflict"
+
+
+def test_personal_data_needs_a_purpose_and_is_logged(membership: Any) -> None:
+    member_id, why = membership.join(body=joining())["id"], {"X-Purpose": "Välkomstsamtal"}
+    assert NAME not in str(membership.get_member(member_id=member_id))
+    assert NAME in str(membership.get_member(member_id=member_id, headers=why))
+    assert "X-Purpose: " in refusal(membership.export_member, member_id=member_id).value
+    rows = membership.list_access_log(member_id=member_id, headers={"X-Purpose": "Insyn"})["items"]
+    assert ("test", "Välkomstsamtal") in [(row["who"], row["purpose"]) for row in rows]
+
+
+def test_uuids_dates_and_times_may_be_objects(membership: Any) -> None:
+    member_id, union = uuid4(), {"organisation": "Kommunal", "consent_at": datetime.now(UTC)}
+    membership.join(body=joining(id=member_id, joined_on=date(2026, 5, 4), union=union))
+    assert membership.get_member(member_id=member_id)["joined_on"] == "2026-05-04"
+    assert "Send only JSON" in refusal(membership.join, body=joining(name=Decimal(1))).value
+
+
+def test_query_takes_numbers_and_pages_by_cursor(membership: Any) -> None:
+    first = membership.list_units(query={"limit": 2})
+    second = membership.list_units(query={"limit": 1, "cursor": first["next"]})
+    assert first["items"] + second["items"] == membership.list_units(query={"limit": 3})["items"]
+
+
+@pytest.mark.parametrize(
+    ("method", "arguments", "kind", "text"),
+    [
+        ("join", {"body": joining(email=NAME)}, "Invalid", "\nemail: "),
+        ("join", {"body": joining(**{NAME: 1})}, "Invalid", "Unknown"),
+        ("join", {"body": None}, "Invalid", ""),
+        ("join", {}, "Invalid", "\nunit: "),
+        ("get_member", {}, "Invalid", "\nmember_id: "),
+        ("get_member", {"member_id": NAME}, "Invalid", "\nmember_id: "),
+        ("get_member", {"member_id": str(uuid4())}, "NotFound", ""),
+        ("get_unit", {"code": "\0"}, "Invalid", "\ncode: "),
+        ("list_units", {"query": {"limit": [1]}}, "Invalid", "\nlimit: "),
+        ("list_units", {"query": NAME}, "Invalid", "\nquery: "),
+    ],
+)
+def test_error_keeps_its_type_and_names_the_field(
+    site: Site, membership: Any, method: str, arguments: dict[str, Any], kind: str, text: str
+) -> None:
+    error = refusal(getattr(membership, method), **arguments)
+    assert (error.exc_type, text in error.value) == (kind, True), error
+    line = site.logged("call_answered")[-1]
+    assert (line["method"], line["error"], line["caller"]) == (method, kind, "test")
+    assert NAME not in error.value + site.membership.log.read_text(encoding="utf-8")
+
+
+def test_error_shows_only_the_type_that_http_shows(membership: Any) -> None:
+    member = membership.join(body=joining(personal_number="19811218-9876"))
+    error = refusal(membership.join, body=joining(personal_number="19811218-9876"))
+    assert (error.exc_type, f"member_id: {member['id']}" in error.value) == ("Conflict", True)
+
+
+def test_wrong_arguments_and_methods_raise_errors_of_nameko(membership: Any) -> None:
+    with pytest.raises(IncorrectSignature, match="by its name: body"):
+        membership.join(joining())
+    with pytest.raises(IncorrectSignature, match="by its name: body"):
+        membership.join(**joining())
+    with pytest.raises(MethodNotFound, match="/docs"):
+        membership.check_live()
+
+
+def test_call_without_token_is_told_where_it_goes(site: Site) -> None:
+    with stock_proxy(site.uri("ombud"), None) as rpc:
+        error = refusal(rpc.membership.join, body=joining())
+    assert (error.exc_type, "auth_token" in error.value) == ("Unauthorized", True)
+    assert site.logged("call_answered")[-1]["error"] == "Unauthorized"
+
+
+def test_anonymous_method_leaves_no_log_line(site: Site, membership: Any) -> None:
+    contacts = {"members": [membership.join(body=joining())["id"] for _ in range(2)]}
+    site.membership.call("PUT", "membership", "/units/skane/harassment-contacts", contacts)
+    before = site.logged("call_answered")
+    assert membership.report_harassment(body={"unit": "skane", "text": "Det hände i går."})
+    assert refusal(membership.report_harassment, body={}).exc_type == "Invalid"
+    assert site.logged("call_answered") == before

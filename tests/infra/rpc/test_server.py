@@ -1,0 +1,164 @@
+"""The RPC server survives any message and an outage, and stops gracefully."""
+
+import signal
+import struct
+from contextlib import closing
+from typing import Any
+from uuid import uuid4
+
+import pika
+import psycopg2
+import pytest
+
+from tests.infra.rpc.conftest import Site
+from tests.infra.rpc.test_entrypoint import NAME, joining
+from tests.process import eventually
+from tests.rpc import EXCHANGE, PlainCaller, payload
+from tests.servers import PostgresServer
+
+GET_UNIT, MALMO = "membership.get_unit", payload(code="1280")
+WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'member'::regclass AND NOT granted"
+
+
+def is_answered(plain: PlainCaller, token: str) -> bool:
+    return bool(plain.call(GET_UNIT, token, {"code": "1280"})["result"]["code"] == "1280")
+
+
+@pytest.mark.parametrize(
+    ("body", "kind"),
+    [
+        (b"", "MalformedRequest"),
+        (b"[1, 2]", "MalformedRequest"),
+        (b'{"args": 5, "kwargs": []}', "MalformedRequest"),
+        (b"\xff\xfe" + NAME.encode(), "Malformed"),
+        (b'{"kwargs": {"body": %s}}' % (b"[" * 20_000 + b"]" * 20_000), "Malformed"),
+        (payload(body={"__type__": "uuid", "__value__": NAME}), "Malformed"),
+        (payload(body={"items": "\ud800", "\ud800": 1}), "Invalid"),
+        (payload(body={"items": [NAME * 850_000]}), "TooLarge"),
+    ],
+    ids=range(8),
+)
+def test_bad_body_gets_an_error_and_a_log_line(
+    site: Site, plain: PlainCaller, token: str, body: bytes, kind: str
+) -> None:
+    plain.send("membership.join_batch", body, headers={"nameko.auth_token": token})
+    error = plain.reply()["error"]
+    assert error["exc_type"] == site.logged("call_answered")[-1]["error"] == kind
+    assert NAME not in str(error) + site.membership.log.read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize("value", [5, None, b"\xff", "\n" * 300, [5, [""]], {"a": 1}], ids=repr)
+def test_odd_context_data_is_ignored_or_refused(plain: PlainCaller, token: str, value: Any) -> None:
+    names = ("call_id_stack", "correlation_id", "traceparent", "caller", "auth_token")
+    headers = {f"nameko.{name}": value for name in names}
+    plain.send(GET_UNIT, MALMO, headers=headers)
+    assert plain.reply()["error"]["exc_type"] == "Unauthorized"
+    plain.send(GET_UNIT, MALMO, headers={**headers, "nameko.auth_token": token})
+    assert plain.reply()["result"]["code"] == "1280"
+
+
+@pytest.mark.parametrize("content_type", [None, "application/x-python-serialize"])
+def test_call_in_another_format_is_told_to_use_json(
+    plain: PlainCaller, token: str, content_type: str | None
+) -> None:
+    plain.send(GET_UNIT, b"\x80", content_type=content_type, headers={"nameko.auth_token": token})
+    assert "not JSON" in plain.reply()["error"]["value"]
+
+
+class RawHeader(pika.BasicProperties):  # type: ignore[misc]
+    """Properties with one header, whose value is already encoded."""
+
+    def __init__(self, value: bytes) -> None:
+        super().__init__()
+        self._table = b"\x01x" + value
+
+    def encode(self) -> list[bytes]:
+        return [struct.pack(">HI", self.FLAG_HEADERS, len(self._table)), self._table]
+
+
+def nested(depth: int) -> bytes:
+    value = b"V"
+    for _ in range(depth):
+        value = b"A" + struct.pack(">I", len(value)) + value
+    return value
+
+
+@pytest.mark.long
+def test_unreadable_calls_are_dropped_and_others_answered(
+    site: Site, plain: PlainCaller, token: str
+) -> None:
+    times = [b"T" + struct.pack(">Q", seconds) for seconds in (2**40, 2**62, 2**64 - 1)]
+    for value in (*times, nested(5000)):
+        plain.channel.basic_publish(EXCHANGE, GET_UNIT, MALMO, RawHeader(value))
+        assert is_answered(plain, token)
+    for properties in (
+        {"reply_to": b"\xff"},
+        {"reply_to": None},
+        {"reply_to": "membership.join"},
+        {"reply_to": "nobody", "content_type": b"\xff"},
+        {"reply_to": "nobody", "headers": {b"\xff": 1}},
+    ):
+        plain.send(GET_UNIT, MALMO, **properties)
+        assert is_answered(plain, token)
+    plain.send(b"membership.\xff", MALMO, reply_to="nobody")
+    assert is_answered(plain, token)
+    assert site.logged("call_dropped")
+    assert_nothing_is_left(site)
+
+
+@pytest.mark.long
+def test_reply_that_the_broker_refuses_is_given_up(
+    site: Site, plain: PlainCaller, token: str
+) -> None:
+    key, full = str(uuid4()), {"x-max-length": 0, "x-overflow": "reject-publish"}
+    plain.channel.queue_declare(f"rpc.reply-{key}", exclusive=True, arguments=full)
+    plain.channel.queue_bind(f"rpc.reply-{key}", EXCHANGE, key)
+    plain.send(GET_UNIT, MALMO, reply_to=key)
+    assert is_answered(plain, token)
+    assert_nothing_is_left(site)
+
+
+def assert_nothing_is_left(site: Site) -> None:
+    def is_empty() -> bool:
+        counts = site.broker.ctl("list_queues", "-p", "calls", "name", "messages")
+        return "rpc-membership\t0" in counts
+
+    eventually(is_empty, "every call is acknowledged", 30)
+    assert site.logged("service_died") == []
+
+
+@pytest.mark.long
+def test_calls_are_answered_again_after_an_outage(
+    site: Site, plain: PlainCaller, token: str
+) -> None:
+    assert is_answered(plain, token)
+    before = len(site.logged("rpc_disconnected"))
+    site.proxy.cut()
+    eventually(lambda: site.logged("rpc_disconnected")[before:], "membership notices")
+    plain.send(GET_UNIT, MALMO, headers={"nameko.auth_token": token})
+    site.proxy.heal()
+    assert plain.reply()["result"]["code"] == "1280"
+    assert len(site.logged("rpc_disconnected")) == before + 1
+
+
+@pytest.mark.long
+def test_stop_answers_the_calls_in_progress(
+    site: Site, plain: PlainCaller, token: str, databases: PostgresServer
+) -> None:
+    def queue() -> Any:
+        return plain.channel.queue_declare("rpc-membership", passive=True).method
+
+    body = joining()
+    with closing(psycopg2.connect(databases.url("calls_membership"))) as holding:
+        holding.cursor().execute("LOCK TABLE member")
+        plain.send("membership.join", payload(body=body), headers={"nameko.auth_token": token})
+        eventually(lambda: databases.execute(WAITING, database="calls_membership") != "0", "waits")
+        site.membership.process.send_signal(signal.SIGTERM)
+        eventually(lambda: queue().consumer_count == 0, "new calls go to other replicas")
+    try:
+        assert plain.reply()["result"]["id"] == body["id"]
+        assert site.membership.process.wait(60) == 0
+        assert queue().message_count == 0
+    finally:
+        site.membership.close()
+        site.start()

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra import config
 from infra.config import SERVICES
-from infra.database import for_update, upsert_all
+from infra.database import upsert_all
 from infra.events.feed_reader import Cursor
 from infra.events.feed_table import FeedEpoch, FeedHead
 from samtal.migrate import open_database
@@ -36,7 +36,7 @@ def begin_epoch(session: Session) -> str:
     broker will not redeliver those events. This function therefore makes the service reread them
     from the producers' feeds.
     """
-    head = session.scalars(for_update(session, select(FeedHead.head))).one()
+    head = session.scalars(select(FeedHead.head).with_for_update()).one()
     epoch = str(uuid4())
     upsert_all(session, FeedEpoch, [{"since": head + 1, "epoch": epoch}], "epoch")
     session.execute(update(FeedHead).values(epoch=epoch))

@@ -55,7 +55,7 @@ def _check_schemas(config: Config, services: Sequence[str]) -> None:
 def _check_ports(config: Config, services: Sequence[str]) -> None:
     problems, alternatives = [], []
     for name in services:
-        host, _, port = (config.listen or config.addresses[name]).rpartition(":")
+        host, _, port = config.listen_address(name).rpartition(":")
         with socket.socket() as candidate:
             # Without this, a port would count as taken for a minute after its process ended.
             candidate.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)

@@ -5,7 +5,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from infra import config
 from infra.config import Config
-from infra.database import Database, for_update
+from infra.database import Database
 from infra.security.encryption import Cipher
 from samtal.migrate import first_line, open_database
 from samtal.terminal import progress
@@ -63,7 +63,7 @@ def _rotate_webhooks(settings: Config, cipher: Cipher) -> int:
         if not store.exists(settings):
             return 0
         with store.open_database(settings).transaction() as session:
-            for webhook in session.scalars(for_update(session, select(Webhook))):
+            for webhook in session.scalars(select(Webhook).with_for_update()):
                 try:
                     secret = cipher.rotate(webhook.secret)
                 except InvalidToken:

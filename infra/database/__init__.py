@@ -7,7 +7,6 @@ SQLite runs one write transaction at a time, and yields to other green threads b
 from infra.database.bulk import (
     Row,
     advisory_lock,
-    for_update,
     increment_all,
     insert_all,
     insert_ignore,
@@ -17,7 +16,6 @@ from infra.database.bulk import (
 )
 from infra.database.columns import Base, BigKey, Instant
 from infra.database.engine import BACKGROUND, DATABASE_ERRORS, STARTED_AT, Database
-from infra.database.functions import days_between
 
 __all__ = [
     "BACKGROUND",
@@ -29,8 +27,6 @@ __all__ = [
     "Instant",
     "Row",
     "advisory_lock",
-    "days_between",
-    "for_update",
     "increment_all",
     "insert_all",
     "insert_ignore",

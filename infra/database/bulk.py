@@ -3,11 +3,10 @@
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from operator import itemgetter
-from typing import Any, TypeVarTuple, cast
+from typing import Any, cast
 
 import orjson
 from sqlalchemy import (
-    Select,
     Table,
     TableValuedAlias,
     Text,
@@ -23,8 +22,6 @@ from sqlalchemy.dialects import postgresql, sqlite
 from sqlalchemy.orm import Session
 
 from infra.database.columns import Base
-
-Columns = TypeVarTuple("Columns")
 
 Row = Mapping[str, object]
 """A mapping from column name to value."""
@@ -197,11 +194,6 @@ def _keys(model: type[Base]) -> list[str]:
 
 def _table(model: type[Base]) -> Table:
     return cast("Table", inspect(model).local_table)
-
-
-def for_update(session: Session, statement: Select[*Columns]) -> Select[*Columns]:
-    """Add FOR UPDATE to `statement`. Does nothing on SQLite, which has a single writer."""
-    return statement.with_for_update() if _is_postgresql(session) else statement
 
 
 def advisory_lock(session: Session, lock_id: int, *, shared: bool = False) -> None:

@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, inspect, select, true
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from infra.database import Base, for_update
+from infra.database import Base
 from infra.errors import NotFound
 from infra.organisation.tree import ROOT, Tree
 
@@ -21,7 +21,7 @@ def get_row(session: Session, model: type[Row], row_id: UUID | str, *, lock: boo
     """
     (id_column,) = inspect(model).primary_key
     query = select(model).where(id_column == row_id).execution_options(populate_existing=lock)
-    row = session.scalars(for_update(session, query) if lock else query).one_or_none()
+    row = session.scalars(query.with_for_update() if lock else query).one_or_none()
     if row is None:
         raise NotFound(f"There is no such {model.__tablename__.replace('_', ' ')}.")
     return row

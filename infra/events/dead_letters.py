@@ -20,7 +20,7 @@ from sqlalchemy import ColumnElement, LargeBinary, String, Text, delete, func, s
 from sqlalchemy.orm import Mapped, Session, defer, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, for_update, insert_ignore
+from infra.database import Base, Instant, insert_ignore
 from infra.database.paging import Page, page
 from infra.errors import DecodeError, NotFound
 from infra.events import inbox
@@ -130,7 +130,7 @@ def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
 def lock_due(session: Session, letter_id: UUID) -> DeadLetter | None:
     """Lock and return the letter, or None if another replica has already retried it."""
     query = select(DeadLetter).where(DeadLetter.id == letter_id, DeadLetter.retry_at <= clock.now())
-    return session.scalars(for_update(session, query)).one_or_none()
+    return session.scalars(query.with_for_update()).one_or_none()
 
 
 def record_failure(letter: DeadLetter, error: Exception) -> None:
@@ -161,7 +161,7 @@ def discard(session: Session, subscription: str, selection: Selection) -> int:
     Their events are marked as handled, so they are not redelivered or counted as lag.
     """
     query = select(DeadLetter.id).where(*_conditions(subscription, selection))
-    ids = session.scalars(for_update(session, query.order_by(DeadLetter.id))).all()
+    ids = session.scalars(query.order_by(DeadLetter.id).with_for_update()).all()
     events: list[Event[Any]] = []
     for start in range(0, len(ids), BATCH_SIZE):
         batch = DeadLetter.id.in_(ids[start : start + BATCH_SIZE])
@@ -241,9 +241,5 @@ def _id_of(subscription: str, body: bytes, event_type: str | None) -> UUID:
 
 
 def _error_text(error: Exception) -> str:
-    return _storable(f"{type(error).__name__}: {error}")[:2000]
-
-
-def _storable(text: str) -> str:
     # An error message may contain a NUL character from the input, which PostgreSQL cannot store.
-    return UNSTORABLE.sub("\N{REPLACEMENT CHARACTER}", text)
+    return UNSTORABLE.sub("\N{REPLACEMENT CHARACTER}", f"{type(error).__name__}: {error}")[:2000]

@@ -84,16 +84,8 @@ class Subscription:
     def routing_keys(self, source: str) -> set[str]:
         return {routing_key(h.type) for h in self.handlers.values() if h.source == source}
 
-    def process(self, bodies: Sequence[bytes]) -> None:
-        """Handle each message, or store it as a dead letter if it fails.
-
-        Afterwards, all the messages can be acknowledged. Raises one of `DATABASE_ERRORS` if the
-        database is unavailable.
-        """
-        self.handle([self.read(body) for body in bodies])
-
     def process_feed(self, source: str, entries: Sequence[Entry]) -> None:
-        """Like `process`, but for entries read from the feed of `source`."""
+        """Decode and handle entries from the feed of `source`."""
         self.handle([self.read(each.body, type_of(source, each.name)) for each in entries])
 
     def read(self, body: bytes, sent_as: str | None = None) -> Message:
@@ -113,7 +105,11 @@ class Subscription:
         return UndecodableMessage(body, DecodeError(FOREIGN))
 
     def handle(self, messages: Sequence[Message]) -> None:
-        """Like `process`, but for messages already decoded by `read`."""
+        """Handle each message from `read`, or store it as a dead letter if it fails.
+
+        Afterwards, all the messages can be acknowledged. Raises one of `DATABASE_ERRORS` if the
+        database is unavailable.
+        """
         events = []
         for message in messages:
             if isinstance(message, UndecodableMessage):

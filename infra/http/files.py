@@ -9,7 +9,6 @@ from infra.errors import NotFound
 
 HEADERS = {
     "Referrer-Policy": "no-referrer",
-    "X-Content-Type-Options": "nosniff",
     # Always revalidate, so that a page never mixes files from two releases.
     "Cache-Control": "no-cache",
 }

@@ -8,20 +8,20 @@ docs/operating/monitor.md.
 import logging
 import sys
 from collections.abc import MutableMapping
-from datetime import UTC, datetime
+from functools import partial
 from typing import Any
 
 import orjson
 import structlog
+from structlog.dev import ConsoleRenderer, plain_traceback
+from structlog.processors import ExceptionRenderer, JSONRenderer
 
-from infra import context
+from infra import clock, context
 from infra.observability import telemetry
 from infra.observability.log_dedup import LogDeduplicator
 
 # Tracebacks omit local variables, which may hold personal data.
-TRACEBACKS = structlog.processors.ExceptionRenderer(
-    structlog.tracebacks.ExceptionDictTransformer(show_locals=False)
-)
+TRACEBACKS = ExceptionRenderer(structlog.tracebacks.ExceptionDictTransformer(show_locals=False))
 ERRORS_ONLY = ("nameko", "eventlet", "amqp", "kombu", "alembic", "sqlalchemy", "urllib3")
 DEDUPLICATOR = LogDeduplicator()
 
@@ -35,12 +35,13 @@ def setup(level: str, form: str, replica: str, service: str | None = None) -> No
     elsewhere. `service` is the service name for lines logged outside any request, event or job.
     """
     as_text = form == "text" or (form == "auto" and sys.stderr.isatty())
+    renderers: list[Any] = [TRACEBACKS, JSONRenderer(_dumps)]
+    if as_text:
+        renderers = [
+            ConsoleRenderer(colors=sys.stderr.isatty(), exception_formatter=plain_traceback)
+        ]
     structlog.configure(
-        processors=[
-            AddContext(replica, service),
-            DEDUPLICATOR,
-            *(_text_renderers() if as_text else _json_renderers()),
-        ],
+        processors=[partial(_add_context, replica, service), DEDUPLICATOR, *renderers],
         wrapper_class=structlog.make_filtering_bound_logger(level),
         logger_factory=lambda *_: StderrLogger(),
         cache_logger_on_first_use=True,
@@ -61,41 +62,24 @@ class StderrLogger:
     debug = info = warning = error = critical = msg
 
 
-class AddContext:
-    """Adds the timestamp, replica and request context to each log line."""
-
-    def __init__(self, replica: str, service: str | None) -> None:
-        self._replica = replica
-        self._service = service
-
-    def __call__(
-        self, _logger: Any, method: str, line: MutableMapping[str, Any]
-    ) -> MutableMapping[str, Any]:
-        about = context.current()
-        fields = {
-            "timestamp": datetime.now(UTC).isoformat(timespec="microseconds")[:-6] + "Z",
-            "level": method,
-            "event": line["event"],
-            "service": about.service or self._service,
-            "replica": self._replica,
-            "correlation_id": about.correlation_id,
-            "causation_id": about.causation_id,
-            "caller": about.caller,
-            "unit": about.unit,
-            **line,
-        }
-        return {name: value for name, value in fields.items() if value is not None}
-
-
-def _json_renderers() -> list[Any]:
-    return [TRACEBACKS, structlog.processors.JSONRenderer(_dumps)]
-
-
-def _text_renderers() -> list[Any]:
-    renderer = structlog.dev.ConsoleRenderer(
-        colors=sys.stderr.isatty(), exception_formatter=structlog.dev.plain_traceback
-    )
-    return [renderer]
+def _add_context(
+    replica: str, service: str | None, _logger: Any, method: str, line: MutableMapping[str, Any]
+) -> MutableMapping[str, Any]:
+    """Add the timestamp, replica and request context to a log line."""
+    about = context.current()
+    fields = {
+        "timestamp": clock.rfc3339(clock.now()),
+        "level": method,
+        "event": line["event"],
+        "service": about.service or service,
+        "replica": replica,
+        "correlation_id": about.correlation_id,
+        "causation_id": about.causation_id,
+        "caller": about.caller,
+        "unit": about.unit,
+        **line,
+    }
+    return {name: value for name, value in fields.items() if value is not None}
 
 
 class StdlibLogHandler(logging.Handler):

@@ -3,14 +3,7 @@
 docs/operating/monitor.md lists them. Alerts and dashboards may use no others.
 """
 
-from prometheus_client import (
-    REGISTRY,
-    Counter,
-    Gauge,
-    Histogram,
-    disable_created_metrics,
-    generate_latest,
-)
+from prometheus_client import Counter, Gauge, Histogram, disable_created_metrics
 
 # The `_created` series make up a third of the output, and no query uses them.
 disable_created_metrics()  # type: ignore[no-untyped-call]
@@ -50,8 +43,3 @@ LOOP_DELAY = Histogram(
     "Delay of the event loop",
     buckets=(0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5),
 )
-
-
-def render() -> bytes:
-    """The metrics of this process in the Prometheus text format."""
-    return generate_latest(REGISTRY)

@@ -14,7 +14,7 @@ from weakref import WeakKeyDictionary
 from sqlalchemy import BigInteger, String, Table, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import STARTED_AT, Base, for_update, upsert_all
+from infra.database import STARTED_AT, Base, upsert_all
 from infra.events.event import Event
 from infra.organisation.tree import Node, Tree
 from infra.validation.fields import Text, UnitCode, Version
@@ -148,7 +148,7 @@ def copy(session: Session, events: Iterable[Event[UnitData]]) -> list[tuple[Unit
     changed(session)
     received = [Unit(**vars(event.data)) for event in events]
     codes = {unit.code for unit in received}
-    rows = session.scalars(for_update(session, select(Unit).where(Unit.code.in_(codes))))
+    rows = session.scalars(select(Unit).where(Unit.code.in_(codes)).with_for_update())
     latest = {unit.code: unit for unit in rows}
     for unit in latest.values():
         session.expunge(unit)

@@ -16,7 +16,7 @@ from infra.observability import telemetry
 from infra.rabbitmq.connections import AMQP_ERRORS, Nodes, time_limit
 from infra.rabbitmq.declarations import declare_subscription, expect_exchange, queue_exists
 from infra.rabbitmq.deliveries import Deliveries
-from infra.rabbitmq.topology import event_type_of, events_of, exchange_of, queue_of
+from infra.rabbitmq.topology import event_type_of, exchange_of, queue_of
 
 log = structlog.get_logger(__name__)
 
@@ -121,7 +121,7 @@ class Consumer:
             # Check the exchanges first, so that a failure cannot leave behind a queue without
             # bindings.
             for source in self._subscription.sources:
-                expect_exchange(connection, events_of(source))
+                expect_exchange(connection, exchange_of(source))
             channel = connection.channel()
             declare_subscription(channel, self._subscription.name)
             for source in self._subscription.sources:

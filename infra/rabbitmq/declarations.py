@@ -7,13 +7,13 @@ import amqp
 
 from infra.errors import DeclarationConflict
 from infra.rabbitmq import topology
-from infra.rabbitmq.topology import Exchange, Queue
+from infra.rabbitmq.topology import Queue
 
 
-def declare_exchange(channel: amqp.Channel, exchange: Exchange) -> None:
+def declare_exchange(channel: amqp.Channel, name: str, kind: str = "topic") -> None:
     """Declare the exchange with the same properties as a plain nameko subscriber uses."""
-    with _conflicts("exchange", exchange.name):
-        channel.exchange_declare(exchange.name, exchange.type, durable=True, auto_delete=False)
+    with _conflicts("exchange", name):
+        channel.exchange_declare(name, kind, durable=True, auto_delete=False)
 
 
 def declare_queue(channel: amqp.Channel, queue: Queue) -> None:
@@ -23,7 +23,7 @@ def declare_queue(channel: amqp.Channel, queue: Queue) -> None:
         )
 
 
-def expect_exchange(connection: amqp.Connection, exchange: Exchange) -> None:
+def expect_exchange(connection: amqp.Connection, name: str) -> None:
     """Declare another service's exchange.
 
     If the broker denies permission, only check that the exchange exists. Raises amqp.NotFound if
@@ -31,19 +31,18 @@ def expect_exchange(connection: amqp.Connection, exchange: Exchange) -> None:
     """
     channel = connection.channel()
     try:
-        declare_exchange(channel, exchange)
+        declare_exchange(channel, name)
     except amqp.AccessRefused:
         channel = connection.channel()
-        channel.exchange_declare(exchange.name, exchange.type, passive=True)
+        channel.exchange_declare(name, "topic", passive=True)
     channel.close()
 
 
 def declare_subscription(channel: amqp.Channel, subscription: str) -> None:
     dead, live = topology.queues(subscription)
-    dead_letter_exchange = topology.dead_letter_exchange(subscription)
-    declare_exchange(channel, dead_letter_exchange)
+    declare_exchange(channel, dead.name, "fanout")
     declare_queue(channel, dead)
-    channel.queue_bind(dead.name, dead_letter_exchange.name)
+    channel.queue_bind(dead.name, dead.name)
     declare_queue(channel, live)
 
 

@@ -15,7 +15,7 @@ from infra.events.feed_table import Entry
 from infra.observability import telemetry, tracing
 from infra.rabbitmq.connections import Nodes, time_limit
 from infra.rabbitmq.declarations import declare_exchange
-from infra.rabbitmq.topology import Exchange, events_of
+from infra.rabbitmq.topology import exchange_of
 
 log = structlog.get_logger(__name__)
 
@@ -53,7 +53,7 @@ class Publisher:
         if self._channel is None:
             # Connect even if there are no events, because a subscriber may be waiting for the
             # exchange.
-            self._channel = ConfirmChannel(self._nodes.connect(), events_of(self._service))
+            self._channel = ConfirmChannel(self._nodes.connect(), exchange_of(self._service))
         # On a new connection, send one event first to find out quickly whether the node works.
         limit = BATCH_SIZE if self._nodes.have_answered else 1
         while self._publish_batch(self._channel, limit) == limit:
@@ -100,8 +100,8 @@ class Publisher:
 class ConfirmChannel:
     """A connection that publishes a whole batch before it waits for the confirms."""
 
-    def __init__(self, connection: amqp.Connection, exchange: Exchange) -> None:
-        self._exchange = exchange.name
+    def __init__(self, connection: amqp.Connection, exchange: str) -> None:
+        self._exchange = exchange
         self._connection = connection
         try:
             with time_limit():

@@ -1,6 +1,6 @@
 """The names and arguments of our exchanges and queues.
 
-Exchanges have no arguments, so plain nameko subscribers can declare them too.
+Exchanges are durable and have no arguments, so plain nameko subscribers can declare them too.
 
 Only a subscription may declare its own queue. When the queue is missing, the subscription knows
 that it has to catch up from the feeds. A queue recreated by anyone else would hide the loss.
@@ -21,14 +21,6 @@ NO_DELIVERY_LIMIT = 1_000_000_000
 
 
 @dataclass(frozen=True, slots=True)
-class Exchange:
-    """A durable exchange without arguments."""
-
-    name: str
-    type: str = "topic"
-
-
-@dataclass(frozen=True, slots=True)
 class Queue:
     """A durable quorum queue."""
 
@@ -40,12 +32,8 @@ class Queue:
 
 
 def exchange_of(service: str) -> str:
-    """The name of the exchange that only `service` publishes to."""
+    """The name of the topic exchange that only `service` publishes to."""
     return f"{service}.events"
-
-
-def events_of(service: str) -> Exchange:
-    return Exchange(exchange_of(service))
 
 
 def event_type_of(exchange: str, key: str) -> str | None:
@@ -61,15 +49,11 @@ def queue_of(subscription: str) -> str:
 
 
 def dead_letter_queue_of(subscription: str) -> str:
-    """Return the name shared by a subscription's dead-letter queue and exchange.
+    """Return the name shared by a subscription's dead-letter queue and its fanout exchange.
 
     A dedicated exchange is needed because services may not use the default exchange.
     """
     return f"{queue_of(subscription)}.dead"
-
-
-def dead_letter_exchange(subscription: str) -> Exchange:
-    return Exchange(dead_letter_queue_of(subscription), "fanout")
 
 
 def queues(subscription: str) -> tuple[Queue, Queue]:

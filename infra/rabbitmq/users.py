@@ -14,14 +14,7 @@ from hashlib import sha256
 from typing import Any
 
 from infra.config import SERVICES
-from infra.rabbitmq.topology import (
-    RPC_EXCHANGE,
-    Exchange,
-    dead_letter_queue_of,
-    events_of,
-    exchange_of,
-    queue_of,
-)
+from infra.rabbitmq.topology import RPC_EXCHANGE, dead_letter_queue_of, exchange_of, queue_of
 
 REPLY_KEY = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 """The pattern of the routing keys of nameko's RPC replies, which are UUIDs."""
@@ -129,7 +122,7 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
         for user in users
         if user.name in passwords
     ]
-    exchanges = [*map(events_of, SERVICES), Exchange(RPC_EXCHANGE)]
+    exchanges = [*map(exchange_of, SERVICES), RPC_EXCHANGE]
     return {
         **({"users": created} if created else {}),
         "vhosts": [{"name": vhost}],
@@ -141,7 +134,8 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
         ],
         "exchanges": [
             {
-                **asdict(exchange),
+                "name": exchange,
+                "type": "topic",
                 "vhost": vhost,
                 "durable": True,
                 "auto_delete": False,

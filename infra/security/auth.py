@@ -107,9 +107,11 @@ class Caller:
         return self.resource or self.subject
 
     def require(self, scope: str) -> None:
-        """Raise Forbidden unless the token has the scope."""
+        """Raise Forbidden unless the token has the scope. `ops` needs a party-wide token."""
         if scope not in self.scopes:
             raise Forbidden(f"The token lacks the scope {scope}. Use a token that has it.")
+        if scope == "ops" and self.unit != ROOT:
+            raise Forbidden("The scope ops needs a token whose unit is the whole organisation.")
 
     def check_resource(self, path_values: Iterable[object]) -> None:
         """Raise Forbidden if the token is limited to a resource that is not in the URL path."""

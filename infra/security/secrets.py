@@ -3,8 +3,10 @@
 import json
 import os
 import secrets as random_source
+from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
+from tempfile import NamedTemporaryFile
 
 from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.fernet import Fernet
@@ -116,19 +118,14 @@ def _create(path: Path) -> None:
     secrets = Secrets(
         token_key=random_source.token_urlsafe(48), data_keys=(Fernet.generate_key().decode(),)
     )
-    draft = path.with_suffix(f".{os.getpid()}")
-    descriptor = os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
-    try:
-        with os.fdopen(descriptor, "w", encoding="utf-8") as file:
-            json.dump(asdict(secrets), file)
-            file.flush()
-            os.fsync(file.fileno())
+    # Only its owner can read a temporary file.
+    with NamedTemporaryFile("w", encoding="utf-8", dir=path.parent) as draft:
+        json.dump(asdict(secrets), draft)
+        draft.flush()
+        os.fsync(draft.fileno())
         # `link` fails if the file exists, so only one of two concurrent processes creates the keys.
-        os.link(draft, path)
-    except FileExistsError:
-        pass
-    finally:
-        draft.unlink()
+        with suppress(FileExistsError):
+            os.link(draft.name, path)
 
 
 def _check_signing_key(key: str) -> None:

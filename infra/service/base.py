@@ -20,7 +20,6 @@ from infra.service.dead_letters import DeadLetters
 from infra.service.dependencies import (
     CallerProvider,
     DatabaseProvider,
-    GaugesProvider,
     RelayProvider,
     SettingsProvider,
     SubscriptionProvider,
@@ -78,7 +77,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     settings = SettingsProvider()
     relay = RelayProvider()
     subscription = SubscriptionProvider()
-    gauges = GaugesProvider()
+    gauges = gauges.Gauges()
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()

@@ -12,12 +12,9 @@ from marshmallow.validate import Length
 
 from infra.database import Database
 from infra.database.paging import Page
-from infra.errors import Forbidden
 from infra.events import dead_letters
 from infra.events.dead_letters import DeadLetter, Selection
 from infra.http import route
-from infra.organisation.tree import ROOT
-from infra.security.auth import Caller
 from infra.validation.fields import QueryFlag
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes, provided_fields
@@ -104,20 +101,17 @@ class DeadLetters:
 
     name: ClassVar[str]
     database: Database
-    caller: Caller
     subscription: Any
 
     @route("GET", "/dead-letters", "ops", response=LetterSummary)
     def list_dead_letters(self, query: LettersQuery) -> Page[DeadLetter]:
         """List the events that this service could not handle, the newest first."""
-        self._check_unit()
         with self.database.read_only() as session:
             return dead_letters.list_letters(session, self.name, query, query.type, query.set_aside)
 
     @route("GET", "/dead-letters/<uuid:letter_id>", "ops")
     def get_dead_letter(self, letter_id: UUID) -> LetterResponse:
         """Get a dead letter with its error and message. The log has the traceback."""
-        self._check_unit()
         with self.database.read_only() as session:
             letter = dead_letters.get(session, self.name, letter_id)
         body, is_base64 = _as_text(letter.body)
@@ -126,27 +120,19 @@ class DeadLetters:
     @route("POST", "/dead-letters/retry", "ops", response=Retried)
     def retry_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Retry dead letters now. Safe to repeat, because handled letters are deleted."""
-        self._check_unit()
         with self.database.transaction() as session:
             due = dead_letters.make_due(session, self.name, _selection(body))
-        caller = self.caller.subject
-        log.info("dead_letters_retried", count=len(due), subscription=self.name, caller=caller)
+        log.info("dead_letters_retried", count=len(due), subscription=self.name)
         self.subscription.retry(due[:IMMEDIATE_RETRIES])
         return {"retried": len(due)}
 
     @route("POST", "/dead-letters/discard", "ops", response=Discarded)
     def discard_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Discard dead letters permanently. This service will never handle their events."""
-        self._check_unit()
         with self.database.transaction() as session:
             count = dead_letters.discard(session, self.name, _selection(body))
-        caller = self.caller.subject
-        log.info("dead_letters_discarded", count=count, subscription=self.name, caller=caller)
+        log.info("dead_letters_discarded", count=count, subscription=self.name)
         return {"discarded": count}
-
-    def _check_unit(self) -> None:
-        if self.caller.unit != ROOT:
-            raise Forbidden("Dead letters need a token whose unit is the whole organisation.")
 
 
 def _selection(body: SelectionRequest) -> Selection:

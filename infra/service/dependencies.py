@@ -15,7 +15,6 @@ from infra.events.relay import Relay
 from infra.organisation.units import TREE_CHANGED, Units
 from infra.rabbitmq.publisher import Publisher
 from infra.security.auth import Caller, Tokens
-from infra.service.gauges import Gauges
 from infra.service.subscribe import SubscriptionRunner
 from infra.workers import Resources, spawn_thread
 
@@ -92,16 +91,8 @@ class UnitsProvider(Provider):
         return self._units
 
 
-class GaugesProvider(DependencyProvider):
-    def setup(self) -> None:
-        self._gauges = Gauges(Context(service=self.container.service_name))
-
-    def get_dependency(self, worker_ctx: Any) -> Gauges:
-        return self._gauges
-
-
 class RelayProvider(Provider):
-    """Runs the relay that publishes the outbox, and provides it."""
+    """Runs the relay that publishes the outbox."""
 
     def setup(self) -> None:
         settings, database = self.resources.settings, self.resources.database
@@ -115,9 +106,6 @@ class RelayProvider(Provider):
         if self.resources.settings.embedded:
             local_bus.BUS.offer(self.container.service_name, self.resources.database)
         self._thread = spawn_thread(self.container, self._relay.run)
-
-    def get_dependency(self, worker_ctx: Any) -> Relay:
-        return self._relay
 
     def stop(self) -> None:
         """Stop the relay, and wait for it to finish the work in progress."""

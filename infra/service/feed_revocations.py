@@ -10,9 +10,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
 from infra.database import Base, Database, Instant, upsert_all
-from infra.errors import Forbidden, Unauthorized, invalid
+from infra.errors import Unauthorized, invalid
 from infra.http import route
-from infra.organisation.tree import ROOT
 from infra.rabbitmq import users
 from infra.security.auth import Caller
 from infra.validation.fields import Text
@@ -42,18 +41,15 @@ class RevokedTokens:
 
 class FeedRevocationRoutes:
     database: Database
-    caller: Caller
 
     @route("POST", "/events/revoke", "ops")
     def revoke_feed_tokens(self, body: RevokedTokens) -> RevokedTokens:
         """Revoke a subscriber's older feed tokens. Replaces any previous revocation."""
-        if self.caller.unit != ROOT:
-            raise Forbidden("Revoking needs a token whose unit is the whole organisation.")
         if body.issued_before > clock.now() + MAX_CLOCK_SKEW:
             raise invalid("issued_before", "The time is in the future. Check your machine's clock.")
         with self.database.transaction() as session:
             upsert_all(session, FeedRevocation, [asdict(body)], "issued_before")
-        log.info("feed_tokens_revoked", subscriber=body.subscriber, caller=self.caller.subject)
+        log.info("feed_tokens_revoked", subscriber=body.subscriber)
         return body
 
 

@@ -2,10 +2,13 @@
 
 import time
 from collections.abc import Callable
+from typing import Any
 
 import eventlet
 import structlog
 from eventlet.greenthread import GreenThread
+from nameko.extensions import DependencyProvider
+from prometheus_client import generate_latest
 
 from infra import context
 from infra.database import DATABASE_ERRORS, Database
@@ -29,16 +32,17 @@ Anyone can scrape without a token, so the cache protects against overload.
 UNKNOWN = float("nan")
 
 
-class Gauges:
+class Gauges(DependencyProvider):
     """Refreshes the gauges for Prometheus scrapes.
 
     If a refresh times out, the scrape gets the values read so far.
     """
 
-    def __init__(self, about: context.Context) -> None:
-        self._about = about
-        self._reading: GreenThread | None = None
-        self._read_at = float("-inf")
+    _reading: GreenThread | None = None
+    _read_at = float("-inf")
+
+    def get_dependency(self, worker_ctx: Any) -> "Gauges":
+        return self
 
     def render(self, read_gauges: Callable[[], None]) -> bytes:
         """Refresh the gauges with `read_gauges`, and return all metrics of this process."""
@@ -47,10 +51,10 @@ class Gauges:
         if self._reading is not None:
             with eventlet.Timeout(READ_TIMEOUT_SECONDS, False):
                 self._reading.wait()
-        return telemetry.render()
+        return generate_latest()
 
     def _read(self, read_gauges: Callable[[], None]) -> None:
-        context.begin(self._about)
+        context.begin(context.Context(service=self.container.service_name))
         try:
             read_gauges()
         except DATABASE_ERRORS as error:

@@ -10,7 +10,7 @@ from pika.exceptions import ChannelClosedByBroker
 from infra.config import SERVICES, Config
 from infra.errors import DeclarationConflict
 from infra.rabbitmq import topology
-from infra.rabbitmq.topology import Exchange, Queue
+from infra.rabbitmq.topology import Queue
 from samtal.amqp import ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED, connect, queue_counts
 from samtal.doctor import management, permissions
 from samtal.doctor.finding import Finding, check
@@ -47,16 +47,16 @@ def _if_allowed(function: Check, connection: Any, service: str) -> str:
 
 
 def _check_exchange(connection: Any, service: str) -> str:
-    exchange = topology.events_of(service)
+    exchange = topology.exchange_of(service)
     channel = connection.channel()
     try:
-        channel.exchange_declare(exchange.name, passive=True)
+        channel.exchange_declare(exchange, passive=True)
     except ChannelClosedByBroker as error:
         if error.reply_code != NOT_FOUND:
             raise
-        raise _missing("exchange", exchange.name, service) from error
+        raise _missing("exchange", exchange, service) from error
     channel.close()
-    return f"{exchange.name} exists{_compare_exchange(connection, exchange)}"
+    return f"{exchange} exists{_compare_exchange(connection, exchange, 'topic')}"
 
 
 def _check_queue(connection: Any, service: str) -> str:
@@ -80,7 +80,7 @@ def _check_dead_letter_queue(connection: Any, service: str) -> str:
     if counts is None:
         raise _missing("queue", queue.name, service)
     unknown = _compare_queue(connection, queue)
-    unknown = _compare_exchange(connection, topology.dead_letter_exchange(service)) or unknown
+    unknown = _compare_exchange(connection, queue.name, "fanout") or unknown
     if counts[0]:
         raise click.ClickException(
             f"{counts[0]} in {queue.name}. {service} stopped while it handled them. Show them "
@@ -95,10 +95,10 @@ def _missing(kind: str, name: str, service: str) -> click.ClickException:
     )
 
 
-def _compare_exchange(connection: Any, exchange: Exchange) -> str:
+def _compare_exchange(connection: Any, exchange: str, kind: str) -> str:
     channel = connection.channel()
-    declare = partial(channel.exchange_declare, exchange.name, exchange.type, durable=True)
-    return _compare(channel, "exchange", exchange.name, declare)
+    declare = partial(channel.exchange_declare, exchange, kind, durable=True)
+    return _compare(channel, "exchange", exchange, declare)
 
 
 def _compare_queue(connection: Any, queue: Queue) -> str:

@@ -1,5 +1,6 @@
 """A test subscription whose handler fails on demand, and dead letter helpers."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -45,6 +46,11 @@ class Takes:
                 raise RuntimeError(f"cannot take {number}")
         session.connection().exec_driver_sql("SELECT 1")
         self.taken += numbers
+
+
+def process(subscription: Subscription, messages: Iterable[bytes]) -> None:
+    """Decode and handle the messages, as a consumer does."""
+    subscription.handle([subscription.read(body) for body in messages])
 
 
 def letters(database: Database) -> list[DeadLetter]:

@@ -18,6 +18,7 @@ from infra.service.subscribe import Subscribe
 from services.metrics.rebuilds.replay import Plan
 from services.metrics.rebuilds.tables import REBUILT_TABLES
 from services.metrics.service import MetricsService
+from tests.infra.takes import process
 
 
 class MemoryFeed:
@@ -78,7 +79,7 @@ class Metrics:
     def handle(self, entries: Sequence[Entry]) -> None:
         """Pass the entries to the subscription in batches of 500."""
         for start in range(0, len(entries), 500):
-            self.subscription.process([entry.body for entry in entries[start : start + 500]])
+            process(self.subscription, [entry.body for entry in entries[start : start + 500]])
 
     def plan(self) -> Plan:
         """Return the plan for rebuilding all counter tables."""

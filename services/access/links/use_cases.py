@@ -6,7 +6,6 @@ from sqlalchemy import ColumnElement, exists, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within
@@ -109,7 +108,7 @@ def close_created_links(session: Session, is_creator: ColumnElement[bool]) -> No
     evenings = update(Link).where(is_created, Link.role == "volunteer", Link.until > now)
     session.execute(evenings.values(until=now))
     officers = select(Link).where(is_created, Link.role.in_(POSTS)).order_by(Link.id)
-    for link in session.scalars(for_update(session, officers)).all():
+    for link in session.scalars(officers.with_for_update()).all():
         revoke_link(session, link)
 
 
@@ -138,7 +137,7 @@ def list_links(session: Session, tree: Tree, query: LinksQuery) -> Page[Link]:
 def find_link(session: Session, key: str, *, lock: bool = False) -> Link:
     """Return the link with this key, or raise NotFound."""
     query = select(Link).where(Link.digest == digest(key))
-    link = session.scalars(for_update(session, query) if lock else query).one_or_none()
+    link = session.scalars(query.with_for_update() if lock else query).one_or_none()
     if link is None:
         raise NotFound("The link is incomplete. Copy all of it, and open it again.")
     return link

@@ -9,7 +9,6 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import OpenIdClient
-from infra.database import for_update
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from infra.security.url_keys import digest, new_key
@@ -118,7 +117,7 @@ def _held_posts(session: Session, member_id: UUID) -> Sequence[Post]:
 def _find(session: Session, secret: str | None, *, lock: bool = False) -> SignIn | None:
     is_current = SignIn.expires_at > clock.now()
     query = select(SignIn).where(SignIn.digest == digest(secret or ""), is_current)
-    return session.scalars(for_update(session, query) if lock else query).one_or_none()
+    return session.scalars(query.with_for_update() if lock else query).one_or_none()
 
 
 def withdraw_members(session: Session, member_ids: Collection[UUID]) -> None:

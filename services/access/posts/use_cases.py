@@ -4,7 +4,6 @@ from uuid import UUID
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from infra.events.event import Event
 from infra.organisation.assignments import AssignmentData
 from services.access.posts.models import Post
@@ -16,7 +15,7 @@ def follow_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> N
     events = [event for event in events if event.data.role in POSTS]
     ids = {event.data.assignment_id for event in events}
     query = select(Post).where(Post.assignment_id.in_(ids)).order_by(Post.assignment_id)
-    posts = {post.assignment_id: post for post in session.scalars(for_update(session, query))}
+    posts = {post.assignment_id: post for post in session.scalars(query.with_for_update())}
     for event in events:
         data = event.data
         key = data.assignment_id

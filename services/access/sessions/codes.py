@@ -12,7 +12,6 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.errors import NotFound
 from infra.security.url_keys import digest
 from services.access.sessions.models import Code, DeviceSession
@@ -41,7 +40,7 @@ def use_code(session: Session, text: str, device_id: UUID) -> Code:
     Raises NotFound if the code is wrong, expired or used by another device.
     """
     query = select(Code).where(Code.digest == digest(text), Code.expires_at > clock.now())
-    code = session.scalars(for_update(session, query)).one_or_none()
+    code = session.scalars(query.with_for_update()).one_or_none()
     if code is None or code.used_by not in (None, device_id):
         raise NotFound("The code is wrong, used, or older than ten minutes. Get a new one.")
     code.used_by = device_id

@@ -5,7 +5,6 @@ from sqlalchemy import case, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import get_row, is_within
 from infra.errors import Conflict, Forbidden, Unauthorized
@@ -137,7 +136,7 @@ def check_caller(session: Session, caller: Caller, *, lock: bool = False) -> Non
     if caller.session is None:
         return
     query = SESSIONS.where(DeviceSession.id == caller.session.id)
-    row = session.execute(for_update(session, query) if lock else query).one_or_none()
+    row = session.execute(query.with_for_update() if lock else query).one_or_none()
     if row is None or row.DeviceSession.revoked_at or row.Link.state in ("ended", "revoked"):
         raise Forbidden("Your access has ended or was withdrawn. Ask for a new link.")
 

@@ -8,7 +8,6 @@ from sqlalchemy import ColumnElement, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.database.idempotent_create import create_one
 from infra.errors import Conflict, invalid
 from infra.events import outbox
@@ -115,7 +114,7 @@ def _prepare(
     open_assignment = select(AreaAssignment).where(
         AreaAssignment.area_id == assignment.area_id, AreaAssignment.ended_at.is_(None)
     )
-    previous = session.scalars(for_update(session, open_assignment)).one_or_none()
+    previous = session.scalars(open_assignment.with_for_update()).one_or_none()
     if previous is not None and previous.is_active(clock.now()):
         raise assigned_conflict(previous)
     if previous is not None:
@@ -167,7 +166,7 @@ def _find_assignment(session: Session, area_id: UUID, assignment_id: UUID | None
     if assignment_id is not None:
         query = query.where(AreaAssignment.id == assignment_id)
     query = query.order_by(AreaAssignment.assigned_at.desc()).limit(1)
-    assignment = session.scalars(for_update(session, query)).one_or_none()
+    assignment = session.scalars(query.with_for_update()).one_or_none()
     if assignment is not None:
         return assignment
     if assignment_id is None:
@@ -199,7 +198,7 @@ def end_assignments(
 
 def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
     query = select(AreaAssignment).where(_of_members(member_ids), AreaAssignment.ended_at.is_(None))
-    assignments = session.scalars(for_update(session, query.order_by(AreaAssignment.id))).all()
+    assignments = session.scalars(query.order_by(AreaAssignment.id).with_for_update()).all()
     now = clock.now()
     end_assignments(session, [each for each in assignments if each.is_active(now)], "released", now)
 

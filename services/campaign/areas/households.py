@@ -20,7 +20,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Session
 
-from infra.database import for_update, insert_ignore
+from infra.database import insert_ignore
 from infra.errors import NotFound, invalid
 from services.campaign.areas.models import RETURN_LATER, Area, Household
 from services.campaign.members.former_members import lock_merges
@@ -61,7 +61,7 @@ def area_summaries(
     """
     if lock:
         lock_merges(session)
-    query = for_update(session, AREA_SUMMARIES) if lock else AREA_SUMMARIES
+    query = AREA_SUMMARIES.with_for_update() if lock else AREA_SUMMARIES
     rows = session.execute(query, {"area_ids": area_ids})
     return {row.id: AreaSummary(*row) for row in rows}
 

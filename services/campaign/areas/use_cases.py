@@ -7,7 +7,6 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.database.idempotent_create import create_one, digest
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
@@ -102,7 +101,7 @@ def _check_overlap(session: Session, area: Area, polygon: Polygon) -> None:
 
 def lock_unit(session: Session, unit: str) -> None:
     """Lock the unit's row, so that its areas are created and handed out one at a time."""
-    session.execute(for_update(session, select(Unit.code).where(Unit.code == unit)))
+    session.execute(select(Unit.code).where(Unit.code == unit).with_for_update())
 
 
 def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -> None:

@@ -4,7 +4,6 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from infra.database.idempotent_create import ID_IN_USE
 from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
@@ -35,7 +34,7 @@ def void_door_reports(session: Session, report_ids: Collection[UUID], reason: st
     query = select(Conversation).where(
         Conversation.door_report_id.in_(report_ids), Conversation.voided_at.is_(None)
     )
-    for conversation in session.scalars(for_update(session, query.order_by(Conversation.id))):
+    for conversation in session.scalars(query.order_by(Conversation.id).with_for_update()):
         _void(session, conversation, reason)
 
 

@@ -6,7 +6,6 @@ from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.database.idempotent_create import ID_IN_USE, is_of_caller
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
@@ -74,7 +73,7 @@ def _lock_next_area(
         .limit(1)
         .execution_options(populate_existing=True)
     )
-    while (area := session.scalars(for_update(session, query)).one_or_none()) is not None:
+    while (area := session.scalars(query.with_for_update()).one_or_none()) is not None:
         # Another request may have taken the area while this one waited for the lock.
         if current_assignment(session, area.id) is None:
             return area

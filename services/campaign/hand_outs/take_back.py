@@ -6,7 +6,6 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from services.campaign.areas.assignments import end_assignments
@@ -25,7 +24,7 @@ def take_back_areas(session: Session, tree: Tree, request: TakeBackRequest) -> T
             is_within(AreaAssignment.unit, tree, request.unit),
         )
     )
-    held = session.scalars(for_update(session, query.where(is_active(now)))).all()
+    held = session.scalars(query.where(is_active(now)).with_for_update()).all()
     end_assignments(session, held, "released", now)
     if request.done_since is None:
         return TakeBackResponse(released=len(held), reopened=0)
@@ -33,7 +32,7 @@ def take_back_areas(session: Session, tree: Tree, request: TakeBackRequest) -> T
         AreaAssignment.release_reason == "done",
         AreaAssignment.ended_at >= request.done_since.astimezone(UTC),
     )
-    done = session.scalars(for_update(session, query)).all()
+    done = session.scalars(query.with_for_update()).all()
     for assignment in done:
         assignment.release_reason = "mistake"
     return TakeBackResponse(released=len(held), reopened=len(done))

@@ -7,7 +7,7 @@ from sqlalchemy import String, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, for_update, upsert_all
+from infra.database import Base, upsert_all
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from services.campaign.conversations.models import Conversation, LateReport, monday_of
@@ -67,7 +67,7 @@ def _first_week(session: Session) -> date | None:
 
 def count_week(session: Session, tree: Tree, week: date) -> int:
     """Count a week's volunteers, publish the changed counts and return how many changed."""
-    next_week = session.scalars(for_update(session, select(VolunteerWeek))).one()
+    next_week = session.scalars(select(VolunteerWeek).with_for_update()).one()
     # Delete the `LateReport` rows before counting, so that a report arriving meanwhile triggers
     # another recount.
     late_reports = session.scalars(

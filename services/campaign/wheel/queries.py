@@ -4,7 +4,6 @@ from uuid import UUID
 from sqlalchemy import or_, select
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from infra.database.paging import Page, page
 from infra.database.queries import is_related
 from infra.errors import NotFound
@@ -30,7 +29,7 @@ def get_entry(
     session: Session, wheel_id: UUID, entry_id: UUID, *, lock: bool = False
 ) -> WheelEntry:
     query = select(WheelEntry).where(WheelEntry.id == entry_id, WheelEntry.wheel_id == wheel_id)
-    entry = session.scalars(for_update(session, query) if lock else query).one_or_none()
+    entry = session.scalars(query.with_for_update() if lock else query).one_or_none()
     if entry is None:
         raise NotFound("The wheel has no such entry.")
     return entry

@@ -8,7 +8,6 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from infra.database.queries import get_row
 from infra.errors import Conflict, Problem
 from infra.events import outbox
@@ -61,7 +60,7 @@ def resume_assignments(
         Assignment.ended_by_leave == left_on,
         ~Assignment.voided,
     )
-    for assignment in session.scalars(for_update(session, query.order_by(Assignment.id))).all():
+    for assignment in session.scalars(query.order_by(Assignment.id).with_for_update()).all():
         try:
             if not tree.within(home, assignment.unit):
                 raise Conflict("The member no longer belongs to the unit.")
@@ -102,7 +101,7 @@ def mark_first(session: Session, member_id: UUID) -> None:
     """Mark the member's earliest assignment as their first, unless one is already marked."""
     query = select(Assignment).where(Assignment.member_id == member_id, ~Assignment.voided)
     ordered = query.order_by(Assignment.started_on, Assignment.id)
-    assignments = session.scalars(for_update(session, ordered)).all()
+    assignments = session.scalars(ordered.with_for_update()).all()
     if assignments and not any(assignment.first for assignment in assignments):
         with corrected_assignment(session, assignments[0]):
             assignments[0].first = True

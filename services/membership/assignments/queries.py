@@ -5,7 +5,6 @@ from uuid import UUID
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within, matches
 from infra.organisation.tree import Tree
@@ -18,7 +17,7 @@ def lock_open_assignments(session: Session, member_id: UUID) -> Sequence[Assignm
     query = select(Assignment).where(
         Assignment.member_id == member_id, Assignment.ended_on.is_(None)
     )
-    return session.scalars(for_update(session, query.order_by(Assignment.id))).all()
+    return session.scalars(query.order_by(Assignment.id).with_for_update()).all()
 
 
 def first_assignment_day(session: Session, member_id: UUID) -> date | None:

@@ -6,7 +6,6 @@ from uuid import UUID
 from sqlalchemy import delete, exists, or_, select, update
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.queries import get_row
 from infra.errors import Conflict
@@ -76,7 +75,7 @@ def end_assignments(session: Session, assignments: Sequence[Assignment], on: dat
 
 def end_assignments_of_unit(session: Session, unit: str, on: date) -> None:
     query = select(Assignment).where(Assignment.unit == unit, Assignment.ended_on.is_(None))
-    assignments = session.scalars(for_update(session, query.order_by(Assignment.id))).all()
+    assignments = session.scalars(query.order_by(Assignment.id).with_for_update()).all()
     end_assignments(session, assignments, on)
 
 

@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database import for_update, insert_ignore
+from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from services.membership.assignments.use_cases import reassign_assignments
@@ -68,7 +68,7 @@ def merge_members(
     lock_identities(session)
     # Lock in id order, so that two merges cannot deadlock.
     query = select(Member).where(Member.id.in_((member_id, into_id))).order_by(Member.id)
-    members = {member.id: member for member in session.scalars(for_update(session, query))}
+    members = {member.id: member for member in session.scalars(query.with_for_update())}
     member, target = members.get(member_id), members.get(into_id)
     if member is None:
         raise NotFound("There is no such member.")

@@ -8,7 +8,6 @@ from uuid import UUID
 from sqlalchemy import Date, Uuid, select, update
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
@@ -51,7 +50,7 @@ def void_merge(
     lock_identities(session)
     into_id = get_row(session, Member, member_id).merged_into
     query = select(Member).where(Member.id.in_((member_id, into_id))).order_by(Member.id)
-    locked = for_update(session, query.execution_options(populate_existing=True))
+    locked = query.execution_options(populate_existing=True).with_for_update()
     members = {each.id: each for each in session.scalars(locked)}
     member = members[member_id]
     must_reach(member.unit)
@@ -138,7 +137,7 @@ def _return_references(
     for name, column in REFERENCES.items():
         ids = [UUID(each) for each in details[name]]
         query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)
-        for row in session.scalars(for_update(session, query.order_by(column.class_.id))).all():
+        for row in session.scalars(query.order_by(column.class_.id).with_for_update()).all():
             if isinstance(row, Assignment):
                 with corrected_assignment(session, row):
                     row.member_id = member.id

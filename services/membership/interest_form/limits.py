@@ -6,7 +6,6 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.errors import TooManyRequests
 from services.membership.interest_form.schemas import InterestRequest
 from services.membership.personal_data.vault import Vault
@@ -60,5 +59,5 @@ def prospect_of_full_number(
         Prospect.status.in_(OPEN_STATUSES),
         Prospect.wish.is_not(None),
     )
-    prospects = session.scalars(for_update(session, query.order_by(Prospect.id))).all()
+    prospects = session.scalars(query.order_by(Prospect.id).with_for_update()).all()
     return prospects[0] if len(prospects) >= MAX_PROSPECTS_PER_NUMBER else None

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock, for_update
+from infra.database import advisory_lock
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
@@ -90,7 +90,7 @@ def _is_replay(session: Session, request: InterestRequest, person_mark: bytes) -
 def _same_person(session: Session, person_mark: bytes) -> Prospect | None:
     sent_before = select(InterestKey.prospect_id).where(InterestKey.person_mark == person_mark)
     query = select(Prospect).where(Prospect.id.in_(sent_before), Prospect.status.in_(OPEN_STATUSES))
-    return session.scalars(for_update(session, query.order_by(Prospect.id))).first()
+    return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
 
 
 def _sign_up(session: Session, request: InterestKey, earlier: list[InterestKey]) -> None:

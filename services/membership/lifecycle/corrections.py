@@ -7,7 +7,6 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
@@ -188,7 +187,7 @@ def _assignments_since_join(session: Session, member: Member) -> Sequence[Assign
         Assignment.started_on >= member.joined_on,
         ~Assignment.voided,
     )
-    return session.scalars(for_update(session, query.order_by(Assignment.id))).all()
+    return session.scalars(query.order_by(Assignment.id).with_for_update()).all()
 
 
 def update_days_since_joined(session: Session, member: Member) -> None:

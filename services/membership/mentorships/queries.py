@@ -4,7 +4,6 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, or_, select
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within
 from infra.organisation.tree import Tree
@@ -15,7 +14,7 @@ from services.membership.mentorships.schemas import MentorshipsQuery
 def lock_open_mentorships(session: Session, member_id: UUID) -> Sequence[Mentorship]:
     """Lock and return the open mentorships in which the member is mentor or mentee."""
     query = select(Mentorship).where(involves(member_id), Mentorship.ended_on.is_(None))
-    return session.scalars(for_update(session, query.order_by(Mentorship.id))).all()
+    return session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
 
 
 def list_mentorships(session: Session, tree: Tree, query: MentorshipsQuery) -> Page[Mentorship]:

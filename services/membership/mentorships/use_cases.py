@@ -6,7 +6,6 @@ from sqlalchemy import delete, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
@@ -73,7 +72,7 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
     """
     refusals = {}
     query = select(Mentorship).where(involves(member_id), Mentorship.ended_by_leave == left_on)
-    for mentorship in session.scalars(for_update(session, query.order_by(Mentorship.id))).all():
+    for mentorship in session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
         both = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
         is_member = select(func.count()).where(both, Member.status == "member")
         if session.scalar(is_member) != 2:
@@ -113,7 +112,7 @@ def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None
     mentorship of `from_id` is also ended.
     """
     query = select(Mentorship).where(or_(involves(from_id), involves(into_id)))
-    mentorships = session.scalars(for_update(session, query.order_by(Mentorship.id))).all()
+    mentorships = session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
     open_ones = [mentorship for mentorship in mentorships if mentorship.ended_on is None]
     has_mentor = any(mentorship.mentee_id == into_id for mentorship in open_ones)
     ending = []
@@ -135,7 +134,7 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
     check_open_unit(tree, request.unit)
     # Lock in id order, so that two transactions cannot deadlock.
     members = select(Member.id).where(Member.id.in_((request.mentor_id, request.mentee_id)))
-    session.execute(for_update(session, members.order_by(Member.id)))
+    session.execute(members.order_by(Member.id).with_for_update())
     lock_eligible_member(
         session, tree, request.mentee_id, request.unit, "mentee_id", request.started_on
     )

@@ -8,7 +8,6 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
@@ -96,7 +95,7 @@ def _close(session: Session, wave: Wave) -> None:
     # Lock invitations before tallies, as `record_answer` does, to avoid a deadlock.
     session.execute(update(Invitation).where(Invitation.wave_id == wave.id).values(used=True))
     query = select(Tally).where(Tally.wave_id == wave.id).order_by(Tally.unit)
-    tallies = session.scalars(for_update(session, query)).all()
+    tallies = session.scalars(query.with_for_update()).all()
     events = answers_to_publish(wave.id, {tally.unit: tally.answers for tally in tallies})
     for tally in tallies:
         tally.answers = []

@@ -9,7 +9,7 @@ from cryptography.fernet import InvalidToken
 from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from infra.database import Base, Database, for_update, update_all
+from infra.database import Base, Database, update_all
 from infra.security.encryption import Cipher
 from services.membership.duplicates.merge_details import MergeDetails
 from services.membership.follow_ups.models import FollowUp
@@ -66,7 +66,7 @@ def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
         query = first_rows
         while True:
             with database.transaction() as session:
-                rows = session.execute(for_update(session, query)).all()
+                rows = session.execute(query.with_for_update()).all()
                 batch = _rotate(session, cipher, column, [(row[0], row[1]) for row in rows])
             yield batch
             if len(rows) < BATCH_SIZE:

@@ -3,13 +3,12 @@
 import statistics
 from collections import Counter, defaultdict
 from collections.abc import Iterable
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, func, select
+from sqlalchemy import ColumnElement, and_, extract, func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from infra.database import days_between
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from services.membership.prospects import schemas
@@ -80,16 +79,17 @@ def _median_days(
     second: InstrumentedAttribute[Any],
 ) -> dict[str, float]:
     """Return the median number of days between two date columns, per source."""
-    days = days_between(first, second).label("days")
+    # SQLite cannot subtract dates, but both databases can convert them to seconds.
+    seconds = (extract("epoch", second) - extract("epoch", first)).label("seconds")
     rows = session.execute(
-        select(Prospect.source, days, func.count())
+        select(Prospect.source, seconds, func.count())
         .where(selected, first.is_not(None), second.is_not(None))
-        .group_by(Prospect.source, days)
+        .group_by(Prospect.source, seconds)
     )
     days_by_source: dict[str, Counter[int]] = defaultdict(Counter)
     for source, between, count in rows:
         # A prospect who joined before being asked counts as zero days.
-        days_by_source[source][max(0, between)] += count
+        days_by_source[source][max(0, timedelta(seconds=int(between)).days)] += count
     return {source: statistics.median(each.elements()) for source, each in days_by_source.items()}
 
 

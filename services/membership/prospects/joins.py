@@ -6,7 +6,6 @@ from uuid import UUID
 from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from infra.errors import invalid
 from services.membership.checks import Reaches
 from services.membership.members.models import Member
@@ -24,7 +23,7 @@ def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) ->
     # Lock in id order, to avoid a deadlock between two batches.
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
     ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
-    rows = session.execute(for_update(session, ordered.where(Prospect.status != WITHDRAWN)))
+    rows = session.execute(ordered.where(Prospect.status != WITHDRAWN).with_for_update())
     # If the prospect became a member who was later erased, the member id is gone. Use the
     # prospect's id as a placeholder, so that no other member can claim the prospect.
     return {

@@ -3,7 +3,7 @@
 from sqlalchemy import or_, select
 from sqlalchemy.orm import Session
 
-from infra.database import advisory_lock, for_update
+from infra.database import advisory_lock
 from services.membership.personal_data.normalisation import fold_name
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.models import OPEN_STATUSES, Prospect
@@ -26,7 +26,7 @@ def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Pro
         Prospect.unit == requested.unit, Prospect.status.in_(OPEN_STATUSES), or_(*same)
     )
     first_name = _first_name(vault, requested)
-    for prospect in session.scalars(for_update(session, query.order_by(Prospect.id))):
+    for prospect in session.scalars(query.order_by(Prospect.id).with_for_update()):
         if first_name is None or _first_name(vault, prospect) in (first_name, None):
             return prospect
     return None

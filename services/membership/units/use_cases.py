@@ -7,7 +7,6 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.chunks import in_chunks
-from infra.database import for_update
 from infra.database.paging import Page, page
 from infra.database.queries import matches
 from infra.errors import Conflict, Invalid, NotFound, invalid
@@ -42,7 +41,7 @@ UNITS_PER_PART = 100
 
 def lock_tree(session: Session) -> Tree:
     """Lock and return the unit tree. Call this before anything else in the transaction."""
-    session.scalars(for_update(session, select(TreeVersion.version))).one()
+    session.scalars(select(TreeVersion.version).with_for_update()).one()
     return load_tree(session)
 
 

@@ -10,7 +10,7 @@ from uuid import UUID
 from sqlalchemy import Row, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, for_update, insert_ignore, update_all
+from infra.database import Base, insert_ignore, update_all
 from infra.events.event import Event
 from services.metrics.counters.models import Increment
 
@@ -78,4 +78,4 @@ def _lock(session: Session, model: type[Base], ids: Collection[UUID]) -> Sequenc
         return []
     table = model.__table__
     query = select(table).where(table.c.id.in_(ids)).order_by(table.c.id)
-    return session.execute(for_update(session, query)).all()
+    return session.execute(query.with_for_update()).all()

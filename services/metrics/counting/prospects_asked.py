@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, for_update, insert_ignore
+from infra.database import Base, insert_ignore
 from infra.events.event import Event
 from services.metrics.counters.models import Increment
 from services.metrics.counting.schemas import AskData
@@ -37,7 +37,7 @@ def apply_asks(session: Session, events: Sequence[Event[AskData]]) -> list[Incre
     new = insert_ignore(session, CountedAsk, rows, "prospect_id")
     increments = [Increment(unit, MEASURE, day, 1) for day, unit in map(first.__getitem__, new)]
     query = select(CountedAsk).where(CountedAsk.prospect_id.in_(first.keys() - new))
-    for stored in session.scalars(for_update(session, query.order_by(CountedAsk.prospect_id))):
+    for stored in session.scalars(query.order_by(CountedAsk.prospect_id).with_for_update()):
         day, unit = first[stored.prospect_id]
         if (day, unit) < (stored.asked_on, stored.unit):
             increments.append(Increment(stored.unit, MEASURE, stored.asked_on, -1))

@@ -9,7 +9,7 @@ from sqlalchemy import JSON, String, Text, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, BigKey, Instant, for_update
+from infra.database import Base, BigKey, Instant
 
 PROCESS_GONE = "The process that ran it has ended. Nothing was changed."
 
@@ -55,7 +55,7 @@ def latest(session: Session) -> Rebuild | None:
 def running(session: Session, rebuild_id: UUID) -> Rebuild | None:
     """Lock and return the rebuild, or None if it is no longer running."""
     query = select(Rebuild).where(Rebuild.id == rebuild_id, Rebuild.state == "running")
-    return session.scalars(for_update(session, query)).one_or_none()
+    return session.scalars(query.with_for_update()).one_or_none()
 
 
 def note(session: Session, rebuild_id: UUID, sources: Sequence[SourceStatus]) -> None:

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database import for_update, insert_ignore
+from infra.database import insert_ignore
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from services.metrics.goals.reader import GoalReader
@@ -80,7 +80,7 @@ def publish_changes(session: Session, changes: Sequence[StatusChange]) -> int:
         .order_by(GoalStatus.unit, GoalStatus.year, GoalStatus.goal)
     )
     published = 0
-    for status in session.scalars(for_update(session, query)):
+    for status in session.scalars(query.with_for_update()):
         change = known.get((status.unit, status.year, status.goal))
         if change is not None and status.version == change.version:
             status.status, status.version = change.goal.status, change.version + 1

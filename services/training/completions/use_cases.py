@@ -12,7 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update, insert_ignore
+from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome, is_of_caller
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Problem, invalid
@@ -82,7 +82,7 @@ def complete_courses(
     query = select(CourseSession).where(
         CourseSession.id.in_({each.session_id for each in requests})
     )
-    locked = session.scalars(for_update(session, query.order_by(CourseSession.id)))
+    locked = session.scalars(query.order_by(CourseSession.id).with_for_update())
     course_sessions = {each.id: each for each in locked}
 
     def complete(request: SessionCompletionRequest) -> Outcome[Completion]:

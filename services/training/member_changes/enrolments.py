@@ -7,7 +7,6 @@ from uuid import UUID
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from services.training.completions.use_cases import reassign_completions
 from services.training.enrolments import queries, use_cases
 from services.training.enrolments.models import STATES, Enrolment
@@ -94,4 +93,4 @@ def _lock_sessions(session: Session, members: Collection[UUID]) -> Sequence[Cour
         .order_by(CourseSession.id)
         .execution_options(populate_existing=True)
     )
-    return session.scalars(for_update(session, query)).all()
+    return session.scalars(query.with_for_update()).all()

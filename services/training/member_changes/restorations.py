@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, for_update, insert_ignore
+from infra.database import Base, insert_ignore
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import fill_free_places
 from services.training.member_changes.enrolments import release_places
@@ -61,7 +61,7 @@ def restore_places(session: Session, members: Collection[UUID]) -> None:
         return
     of_enrolments = CourseSession.id.in_({each.session_id for each in enrolments})
     query = select(CourseSession).where(of_enrolments).order_by(CourseSession.id)
-    for course_session in session.scalars(for_update(session, query)).all():
+    for course_session in session.scalars(query.with_for_update()).all():
         if course_session.status == "planned" and not course_session.is_over:
             for each in enrolments:
                 if (each.session_id, each.state) == (course_session.id, "withdrawn"):

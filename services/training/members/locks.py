@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra.database import for_update, upsert_all
+from infra.database import upsert_all
 from infra.events.event import Event
 from infra.organisation.departures import MemberData
 from infra.organisation.merges import MergeData
@@ -48,7 +48,7 @@ def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID
         .where(KnownMember.member_id.in_({*current_ids, *current_ids.values()}))
         .order_by(KnownMember.member_id)
     )
-    session.execute(for_update(session, query))
+    session.execute(query.with_for_update())
     # Resolve again, because another transaction may have merged members while this one waited for
     # the locks.
     return resolve_merged_ids(session, members)

@@ -9,7 +9,6 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database import for_update
 from infra.events import outbox
 from infra.events.event import Event
 from services.training.obligations.member_state import member_states
@@ -58,7 +57,7 @@ def lock_obligations(
     """
     query = select(Obligation).where(Obligation.member_id.in_(members)).order_by(*LOCK_ORDER)
     obligations: defaultdict[UUID, list[Obligation]] = defaultdict(list)
-    for obligation in session.scalars(for_update(session, query)):
+    for obligation in session.scalars(query.with_for_update()):
         obligations[obligation.member_id].append(obligation)
     for group in obligations.values():
         group.sort(key=lambda obligation: (obligation.opened_on, obligation.id))

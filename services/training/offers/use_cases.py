@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.database import for_update, insert_ignore
+from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome, create_all
 from infra.database.queries import get_row, is_within, rows_by_id
 from infra.errors import Conflict, invalid
@@ -113,7 +113,7 @@ def offer_owed(
         .where(Obligation.status.in_(OPEN_STATUSES))
         .order_by(*LOCK_ORDER)
     )
-    obligations = session.scalars(for_update(session, owed)).all()
+    obligations = session.scalars(owed.with_for_update()).all()
     stored: list[Offer] = []
     for part in in_chunks(obligations, OFFERS_PER_PART):
         offers = [_new_offer(new_id(), obligation, fields) for obligation in part]

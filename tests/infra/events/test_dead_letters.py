@@ -16,7 +16,7 @@ from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
 from infra.validation.query_strings import Paging
-from tests.infra.takes import TYPE, Takes, bodies, letters, make_due
+from tests.infra.takes import TYPE, Takes, bodies, letters, make_due, process
 from tests.typed_requests import request_of
 
 EVERYTHING = {"type": None, "set_aside": None, "cursor": None, "limit": 100}
@@ -27,7 +27,7 @@ def kept(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
     """Create dead letters by making the events fail once, and return their bodies."""
     takes.poison = set(numbers)
     found = bodies(database, *numbers)
-    takes.subscription.process(found)
+    process(takes.subscription, found)
     return found
 
 
@@ -107,7 +107,7 @@ def test_dead_letter_can_be_retried_once_its_handler_exists(
 ) -> None:
     (body,) = bodies(database, 1)
     blind = Subscription("sub", database)
-    blind.process([body, UNREADABLE])
+    process(blind, [body, UNREADABLE])
     assert due(database, Selection()) == 2
     takes.subscription.retry()
     assert takes.taken == [1]
@@ -128,7 +128,7 @@ def test_malformed_event_type_is_not_stored_in_dead_letter(
         body.replace(TYPE.encode(), rb"a.b.v1\u0000"): None,
         body.replace(TYPE.encode(), rb"a.b.v1\n"): None,
     }
-    takes.subscription.process(list(said))
+    process(takes.subscription, list(said))
     assert {letter.body: letter.type for letter in letters(database)} == said
     assert all(letter.set_aside for letter in letters(database))
 
@@ -138,7 +138,7 @@ def test_unstorable_characters_in_error_are_replaced(database: Database, takes: 
         raise RuntimeError("at \x00 and \ud800")
 
     takes.subscription.add(_handler(takes, fail))
-    takes.subscription.process(bodies(database, 1))
+    process(takes.subscription, bodies(database, 1))
     (letter,) = letters(database)
     assert letter.error == "RuntimeError: at \ufffd and \ufffd"
 
@@ -149,7 +149,7 @@ def test_failed_retry_rolls_back_handler_writes(database: Database, takes: Takes
         raise RuntimeError("after it wrote")
 
     takes.subscription.add(_handler(takes, write_and_fail))
-    takes.subscription.process(bodies(database, 1))
+    process(takes.subscription, bodies(database, 1))
     make_due(database)
     takes.subscription.retry()
     (letter,) = letters(database)
@@ -192,7 +192,7 @@ def test_concurrent_retries_run_handler_only_once(
 
 def test_dead_letters_can_be_selected_by_id_or_type(database: Database, takes: Takes) -> None:
     set_aside(database, takes, 1, 2, 3)
-    takes.subscription.process([UNREADABLE])
+    process(takes.subscription, [UNREADABLE])
     first, second, *_ = (letter.id for letter in listed(database, event_type=TYPE))
     assert due(database, Selection(ids=[first, uuid4()])) == 1
     assert due(database, Selection(type=TYPE)) == 3
@@ -236,7 +236,7 @@ def test_discarded_dead_letter_counts_as_handled(database: Database, takes: Take
     set_aside(database, takes, 1)
     report = freshness.report()
     assert (report.current, report.sources[0].behind_events) == (False, 0)
-    takes.subscription.process([UNREADABLE])
+    process(takes.subscription, [UNREADABLE])
     assert discarded(database, Selection()) == 2
     assert freshness.report().current
     takes.poison = set()
@@ -247,7 +247,7 @@ def test_discarded_dead_letter_counts_as_handled(database: Database, takes: Take
 
 def test_dead_letters_are_listed_newest_first(database: Database, takes: Takes) -> None:
     kept(database, takes, *range(1, 8))
-    takes.subscription.process([UNREADABLE])
+    process(takes.subscription, [UNREADABLE])
     found = listed(database)
     assert len(found) == 8
     assert found[0].type is None
@@ -262,7 +262,7 @@ def test_dead_letters_are_listed_newest_first(database: Database, takes: Takes) 
 
 
 def test_get_returns_dead_letter_with_original_bytes(database: Database, takes: Takes) -> None:
-    takes.subscription.process([UNREADABLE])
+    process(takes.subscription, [UNREADABLE])
     (letter,) = letters(database)
     with database.read_only() as session:
         assert dead_letters.get(session, "sub", letter.id).body == UNREADABLE

@@ -8,7 +8,7 @@ from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
 from samtal.begin_epoch import begin_epoch as begin_in_session
 from tests.infra.samples import published
-from tests.infra.takes import TYPE, Takes, ThingData
+from tests.infra.takes import TYPE, Takes, ThingData, process
 
 
 def begin_epoch(database: Database) -> str:
@@ -65,7 +65,7 @@ def test_only_new_events_are_handled_after_a_restore(
     pump, freshness = FeedReader(subscription, feeds), LagReport(subscription, feeds)
     kept = [event.body for event in published(database, 1, 2)]
     lost = kept[1].replace(b'"position":2', b'"position":3')
-    subscription.process([lost])
+    process(subscription, [lost])
     takes.taken.clear()
     pump.run("sample", lambda: True)
     assert takes.taken == [1, 2]

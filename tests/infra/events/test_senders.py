@@ -12,7 +12,7 @@ from infra.events.dead_letters import Selection
 from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import Entry
-from tests.infra.takes import TYPE, Takes, bodies, letters, make_due
+from tests.infra.takes import TYPE, Takes, bodies, letters, make_due, process
 
 FORGED_TYPES = [
     "training.thing_happened.v1",
@@ -66,7 +66,7 @@ def test_event_is_rejected_if_source_contradicts_type(database: Database, takes:
     (body,) = bodies(database, 1)
     receive(takes, changed(body, source="/training"), TYPE)
     receive(takes, changed(body, source="/training", data={}), TYPE)
-    takes.subscription.process([changed(body, source="/training", position=2)])
+    process(takes.subscription, [changed(body, source="/training", position=2)])
     make_all_due(database)
     takes.subscription.retry()
     assert takes.taken == []

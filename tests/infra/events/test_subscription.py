@@ -5,13 +5,13 @@ from sqlalchemy.exc import OperationalError
 
 from infra.database import Database
 from infra.events import dead_letters
-from tests.infra.takes import Takes, bodies, letters, make_due
+from tests.infra.takes import Takes, bodies, letters, make_due, process
 
 
 def test_redelivered_batch_is_handled_once(database: Database, takes: Takes) -> None:
     batch = bodies(database, 1, 2, 3)
-    takes.subscription.process(batch)
-    takes.subscription.process(batch)
+    process(takes.subscription, batch)
+    process(takes.subscription, batch)
     assert takes.taken == [1, 2, 3]
 
 
@@ -19,7 +19,7 @@ def test_poison_event_does_not_block_the_rest_of_its_batch(
     database: Database, takes: Takes
 ) -> None:
     takes.poison = {13}
-    takes.subscription.process(bodies(database, *range(1, 21)))
+    process(takes.subscription, bodies(database, *range(1, 21)))
     assert sorted(takes.taken) == [n for n in range(1, 21) if n != 13]
     (letter,) = letters(database)
     assert letter.error == "RuntimeError: cannot take 13"
@@ -29,7 +29,7 @@ def test_poison_event_does_not_block_the_rest_of_its_batch(
 
 def test_dead_letter_is_deleted_after_successful_retry(database: Database, takes: Takes) -> None:
     takes.poison = {1}
-    takes.subscription.process(bodies(database, 1))
+    process(takes.subscription, bodies(database, 1))
     assert takes.subscription.retry() == 0
     make_due(database)
     takes.poison = set()
@@ -42,7 +42,7 @@ def test_failing_event_is_retried_with_backoff_until_exhausted(
     database: Database, takes: Takes
 ) -> None:
     takes.poison = {1}
-    takes.subscription.process(bodies(database, 1))
+    process(takes.subscription, bodies(database, 1))
     delays = []
     for _ in dead_letters.RETRY_DELAYS:
         (letter,) = letters(database)
@@ -59,9 +59,9 @@ def test_failing_event_is_retried_with_backoff_until_exhausted(
 def test_retry_of_already_handled_event_has_no_effect(database: Database, takes: Takes) -> None:
     batch = bodies(database, 1)
     takes.poison = {1}
-    takes.subscription.process(batch)
+    process(takes.subscription, batch)
     takes.poison = set()
-    takes.subscription.process(batch)
+    process(takes.subscription, batch)
     make_due(database)
     takes.subscription.retry()
     assert takes.taken == [1]
@@ -71,10 +71,10 @@ def test_retry_of_already_handled_event_has_no_effect(database: Database, takes:
 def test_commit_counter_is_incremented_only_by_retries(database: Database, takes: Takes) -> None:
     first, second = bodies(database, 1, 2)
     takes.poison = {1}
-    takes.subscription.process([first])
+    process(takes.subscription, [first])
     make_due(database)
     before = database.commits
-    takes.subscription.process([second])
+    process(takes.subscription, [second])
     assert database.commits == before
     takes.poison = set()
     takes.subscription.retry([letter.id for letter in letters(database)])
@@ -94,7 +94,7 @@ def test_commit_counter_is_incremented_only_by_retries(database: Database, takes
 def test_undecodable_message_is_dead_lettered_without_retry(
     database: Database, takes: Takes, body: bytes, reason: str
 ) -> None:
-    takes.subscription.process([body, *bodies(database, 1)])
+    process(takes.subscription, [body, *bodies(database, 1)])
     (letter,) = letters(database)
     assert letter.body == body
     assert reason in letter.error
@@ -108,7 +108,7 @@ def test_event_with_unknown_version_or_invalid_data_is_not_retried(
     (body,) = bodies(database, 1)
     unknown = body.replace(b".v1", b".v9")
     wrong = body.replace(b'"number":1', b'"number":"many"')
-    takes.subscription.process([unknown, wrong])
+    process(takes.subscription, [unknown, wrong])
     assert {letter.retry_at for letter in letters(database)} == {None}
     assert len(letters(database)) == 2
     assert takes.taken == []
@@ -120,8 +120,8 @@ def test_database_outage_raises_without_creating_dead_letters(
     batch = bodies(database, 1, 2)
     takes.away = True
     with pytest.raises(OperationalError):
-        takes.subscription.process(batch)
+        process(takes.subscription, batch)
     assert letters(database) == []
     takes.away = False
-    takes.subscription.process(batch)
+    process(takes.subscription, batch)
     assert takes.taken == [1, 2]

@@ -109,6 +109,12 @@ def test_joining_before_first_contact_gives_zero_days_to_join(
     assert funnel_of(database)["sources"][0]["days_to_join"] == 0
 
 
+def test_postgresql_gives_durations_in_days(small_postgresql: Database, vault: Vault) -> None:
+    come(small_postgresql, vault, unit="SE", asked=2)
+
+    assert funnel_of(small_postgresql)["sources"][0]["days_to_ask"] == 2
+
+
 def test_funnel_is_broken_down_by_child_unit(database: Database, vault: Vault) -> None:
     come(database, vault, unit="SE")
     come(database, vault, unit="skane", asked=1)

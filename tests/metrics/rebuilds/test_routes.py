@@ -20,6 +20,7 @@ from services.metrics.rebuilds.replay import END_OF_FEED
 from services.metrics.rebuilds.shadow_database import ShadowDatabase
 from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.databases import copied, new_database
+from tests.infra.takes import process
 from tests.metrics.factories import run_inline, unit_data
 from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
@@ -490,10 +491,10 @@ def test_events_from_old_epoch_are_still_deduplicated_after_rebuild(
         entry.body.replace(b'"first"', b'"lost"')
         for entry in briefly_counted.feeds["campaign"].entries
     ]
-    briefly_counted.subscription.process(lost)
+    process(briefly_counted.subscription, lost)
     assert_done(rebuild(briefly_counted))
     expected = rows(briefly_counted.database)
-    briefly_counted.subscription.process(lost)
+    process(briefly_counted.subscription, lost)
     assert rows(briefly_counted.database) == expected
     with briefly_counted.database.read_only() as session:
         assert ("campaign", "lost") in inbox.last_positions(session, "metrics")

@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 
-from infra.database import Database
 from services.campaign.areas.jobs import AreaAssignmentJobs
 from tests.campaign.factories.areas import DAY, NOW, assign, freeze_clock, make_area
 from tests.campaign.factories.databases import sqlite_database
@@ -38,15 +37,7 @@ def test_jobs_process_all_due_assignments_in_batches(
     assert published_names(service.database) == [name for name in event_names for _ in range(5)]
 
 
-def test_jobs_survive_database_outage(service: Any, tmp_path: Path) -> None:
-    original = service.database
-    service.database = Database(f"sqlite:///{tmp_path}/nowhere/campaign.db", "campaign")
-    run(service)
-    service.database = original
-    run(service)
-
-
 def run(service: Any) -> None:
-    """Run the reminder job and the expiry job once each."""
-    service.send_reminders()
-    service.expire_assignments()
+    """Run the reminder job and the expiry job until they have no more to do."""
+    while service.send_reminders() or service.expire_assignments():
+        pass

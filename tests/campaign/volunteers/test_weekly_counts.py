@@ -169,7 +169,8 @@ def test_weekly_counting_resumes_after_database_outage(
 
     with monkeypatch.context() as broken:
         broken.setattr("services.campaign.volunteers.jobs.count_week", away)
-        service.count_volunteers()
+        with pytest.raises(OperationalError):
+            service.count_volunteers()
     with database.read_only() as session:
         assert published_data(session, "volunteers_counted") == []
     for _ in range(2):

@@ -84,7 +84,8 @@ def test_job_recovers_after_database_outage(
 
     with monkeypatch.context() as broken:
         broken.setattr("services.membership.segments.jobs.begin_run", away)
-        service.count_segments()
+        with pytest.raises(OperationalError):
+            service.count_segments()
     assert young(database) is None
 
     service.count_segments()

@@ -22,6 +22,7 @@ DEFAULT_PORTS = {
 }
 SERVICES = tuple(DEFAULT_PORTS)
 LEVELS = ("DEBUG", "INFO", "WARNING", "ERROR")
+DEFAULT_HOME = "var"
 DEMO_FILE = "demo.json"
 """The name of the state file of `samtal demo`, inside the data folder."""
 
@@ -117,7 +118,7 @@ def load(*, decrypts: bool = False) -> Config:
 
 
 def _read(env: Env, decrypts: bool) -> Config:
-    home = Path(env.str("SAMTAL_HOME", "var")).absolute()
+    home = Path(env.str("SAMTAL_HOME", DEFAULT_HOME)).absolute()
     amqp_uri = _read_secret(env, "SAMTAL_AMQP_URI")
     database_url = _read_secret(env, "SAMTAL_DATABASE_URL")
     _check_mode(amqp_uri, database_url)
@@ -129,9 +130,7 @@ def _read(env: Env, decrypts: bool) -> Config:
         data_keys=_split(_read_secret(env, "SAMTAL_DATA_KEY")),
         revoked_subjects=_split(env.str("SAMTAL_REVOKED_SUBJECTS", None)),
     )
-    secrets = (
-        configured.checked(decrypts=decrypts) if amqp_uri else embedded_secrets(home, configured)
-    )
+    secrets = configured if amqp_uri else embedded_secrets(home, configured, decrypts=decrypts)
     return Config(
         home=home,
         amqp_uri=amqp_uri,
@@ -142,7 +141,7 @@ def _read(env: Env, decrypts: bool) -> Config:
         },
         listen=env.str("SAMTAL_LISTEN_ADDRESS", None, validate=ADDRESS),
         broker_api=_read_secret(env, "SAMTAL_BROKER_API"),
-        secrets=secrets,
+        secrets=secrets.checked(decrypts=decrypts),
         log_level=env.str("SAMTAL_LOG_LEVEL", "INFO", validate=OneOf(LEVELS)),
         log_format=env.str("SAMTAL_LOG_FORMAT", "auto", validate=OneOf(("auto", "json", "text"))),
         replica=env.str("SAMTAL_REPLICA", env.str("HOSTNAME", "1")),

@@ -26,6 +26,7 @@ COMMANDS = {
     "dead-letters": "List, retry or discard events that failed.",
     "rebuild": "Rebuild the counters from the event feeds.",
     "begin-epoch": "Begin a new feed epoch after restoring a database.",
+    "data-key": "Put the data key into a file outside the data folder.",
     "rotate-keys": "Encrypt stored personal data with the newest key.",
     "training": "Open training obligations for existing members.",
     "broker-definitions": "Print RabbitMQ users, permissions and exchanges.",

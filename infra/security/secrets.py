@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from tempfile import NamedTemporaryFile
+from typing import IO
 
 from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.fernet import Fernet
@@ -69,63 +70,87 @@ class Secrets:
         return self
 
 
-def embedded_secrets(home: Path, configured: Secrets) -> Secrets:
+def embedded_secrets(home: Path, configured: Secrets, *, decrypts: bool = True) -> Secrets:
     """Return the keys for embedded mode.
 
-    Keys that are not configured come from the secrets file in the `home` folder. Raises ConfigError
-    if that folder is unusable. Also raises ConfigError if a membership database exists but the data
-    key is lost.
+    Keys that are not configured come from the secrets file in the `home` folder. A data key is
+    generated only for a new folder, and only if none is configured. Raises ConfigError if the
+    folder is unusable, or if the data key is lost.
     """
+    needs_token_key = not (configured.token_key or configured.token_jwks)
     try:
-        if not configured.data_keys:
-            _check_key_is_not_lost(home)
-        stored = _load_or_create(home / FILE)
+        home.mkdir(parents=True, exist_ok=True)
+        if configured.data_keys and not needs_token_key:
+            return configured
+        if not (home / FILE).exists():
+            _create(home / FILE, () if configured.data_keys else (new_data_key(home),))
+        stored = _load(home / FILE)
     except OSError as error:
         raise ConfigError(
             f"can't use the folder {home}: {error.strerror}. "
             "Set SAMTAL_HOME to a folder that belongs to you, on a disk with some space."
         ) from error
+    if decrypts and not (configured.data_keys or stored.data_keys):
+        raise ConfigError(
+            f"the data key of {home} is kept elsewhere. Set SAMTAL_DATA_KEY_FILE to its file."
+        )
     return replace(
         configured,
-        token_key=configured.token_key or (None if configured.token_jwks else stored.token_key),
+        token_key=stored.token_key if needs_token_key else configured.token_key,
         data_keys=configured.data_keys or stored.data_keys,
-    ).checked(decrypts=True)
+    )
 
 
-def _check_key_is_not_lost(home: Path) -> None:
-    if (home / "membership.db").exists() and not (home / FILE).exists():
+def new_data_key(home: Path) -> str:
+    """Generate a data key. Raises ConfigError if `home` has a register, which needs its old key."""
+    if (home / "membership.db").exists():
         raise ConfigError(
-            f"{home / FILE} is missing. It has the data key, without which the register cannot be "
-            "read. Restore the file from your backup, or set SAMTAL_DATA_KEY to the key."
+            f"{home} has a register, but not the data key that decrypts it. Set "
+            f"SAMTAL_DATA_KEY_FILE to the key's file, or restore {FILE} from your copy."
         )
+    return Fernet.generate_key().decode()
 
 
-def _load_or_create(path: Path) -> Secrets:
-    if not path.exists():
-        _create(path)
+def stored_data_keys(home: Path) -> tuple[str, ...]:
+    """Return the data keys that lie in the `home` folder, beside the databases."""
+    return _load(home / FILE).data_keys if (home / FILE).exists() else ()
+
+
+def remove_data_keys(home: Path) -> None:
+    """Remove the data keys from the secrets file, which keeps its owner and its token key."""
+    path = home / FILE
+    owner = path.stat()
+    with NamedTemporaryFile("w", encoding="utf-8", dir=home, delete=False) as draft:
+        _write(draft.file, replace(_load(path), data_keys=()))
+    if os.geteuid() == 0:
+        os.chown(draft.name, owner.st_uid, owner.st_gid)
+    Path(draft.name).replace(path)
+
+
+def _load(path: Path) -> Secrets:
     try:
         stored = json.loads(path.read_text(encoding="utf-8"))
         secrets = Secrets(token_key=stored["token_key"], data_keys=tuple(stored["data_keys"]))
         return secrets.checked(decrypts=False)
     except (ValueError, LookupError, TypeError, AttributeError, ConfigError) as error:
         raise ConfigError(
-            f"{path} is damaged. It has the data key: restore the file from your backup."
+            f"{path} is damaged. It may have the data key: restore the file from your copy."
         ) from error
 
 
-def _create(path: Path) -> None:
-    path.parent.mkdir(parents=True, exist_ok=True)
-    secrets = Secrets(
-        token_key=random_source.token_urlsafe(48), data_keys=(Fernet.generate_key().decode(),)
-    )
+def _create(path: Path, data_keys: tuple[str, ...]) -> None:
     # Only its owner can read a temporary file.
     with NamedTemporaryFile("w", encoding="utf-8", dir=path.parent) as draft:
-        json.dump(asdict(secrets), draft)
-        draft.flush()
-        os.fsync(draft.fileno())
+        _write(draft.file, Secrets(token_key=random_source.token_urlsafe(48), data_keys=data_keys))
         # `link` fails if the file exists, so only one of two concurrent processes creates the keys.
         with suppress(FileExistsError):
             os.link(draft.name, path)
+
+
+def _write(file: IO[str], secrets: Secrets) -> None:
+    json.dump(asdict(secrets), file)
+    file.flush()
+    os.fsync(file.fileno())
 
 
 def _check_signing_key(key: str) -> None:

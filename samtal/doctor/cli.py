@@ -9,7 +9,7 @@ from infra import clock, config
 from infra.config import SERVICES, Config
 from infra.errors import ConfigError
 from samtal.client import Client
-from samtal.doctor import broker, database, webhooks
+from samtal.doctor import broker, database, key_location, webhooks
 from samtal.doctor.finding import Finding, check
 from samtal.doctor.machine import check_clock, check_disk
 
@@ -52,6 +52,7 @@ def findings(settings: Config) -> Iterator[Finding]:
             yield check(f"{service} ready", _check_ready, client, service)
     if settings.embedded:
         yield check("disk", check_disk, settings.home)
+        yield from key_location.findings(settings)
     else:
         for service in SERVICES:
             yield from database.findings(settings, service)

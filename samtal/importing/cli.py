@@ -10,6 +10,7 @@ import click
 from infra import clock, config
 from infra.organisation.tree import ROOT
 from samtal.client import Client
+from samtal.data_key import exposure
 from samtal.demo.separation import check_not_demo
 from samtal.importing import organisation, wheel
 from samtal.importing.columns import (
@@ -95,6 +96,8 @@ def members(unit: str | None, update: bool, **values: Any) -> None:
     keys = ("personal_number", "member_number", "email", "phone", "id")
     rules = RowRules(keys, {}, unit, HOME_KINDS, options.date_order)
     importer = Importer(_client(scopes), "membership", "/members", rules)
+    if warning := exposure(config.load()):
+        click.echo(f"Warning: {warning}", err=True)
     table, columns = _open(importer, "members", options)
     if update:
         preview = _run(importer, table, columns, {"update": True, "dry_run": True})

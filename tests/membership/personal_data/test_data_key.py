@@ -54,7 +54,7 @@ def refusal(home: Path, env: dict[str, str]) -> str:
 
 def test_missing_secrets_file_is_not_regenerated(home: Path) -> None:
     (home / "secrets.json").unlink()
-    assert "Restore the file from your backup" in refusal(home, STORED_KEY)
+    assert "restore secrets.json from your copy" in refusal(home, STORED_KEY)
     assert not (home / "secrets.json").exists()
 
 

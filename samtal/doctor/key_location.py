@@ -1,0 +1,26 @@
+"""Checks that a real register does not have its data key beside it."""
+
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing
+
+from infra.config import Config
+from samtal.data_key import exposure
+from samtal.doctor.finding import Finding
+
+
+def findings(settings: Config) -> Iterator[Finding]:
+    warning = exposure(settings)
+    if warning and _has_people(settings):
+        yield Finding(False, "data key location", warning)
+
+
+def _has_people(settings: Config) -> bool:
+    uri = f"{(settings.home / 'membership.db').as_uri()}?mode=ro"
+    query = "SELECT EXISTS (SELECT 1 FROM member) OR EXISTS (SELECT 1 FROM prospect)"
+    try:
+        with closing(sqlite3.connect(uri, uri=True)) as database:
+            return bool(database.execute(query).fetchone()[0])
+    except sqlite3.DatabaseError:
+        # Other checks report a missing or damaged database.
+        return False

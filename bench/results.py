@@ -40,7 +40,7 @@ def percentiles(values: Sequence[float]) -> dict[str, float]:
     return {"p50": round(median(values), 1), "p99": round(p99, 1)}
 
 
-def speed_row(label: str, ours: Sequence[float], theirs: Sequence[float], factor: int) -> Row:
+def speed_row(label: str, ours: Sequence[float], theirs: Sequence[float], factor: float) -> Row:
     """Build a table row that compares our throughput with a competitor's.
 
     `factor` is the speed-up required to meet the target.

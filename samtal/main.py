@@ -25,6 +25,8 @@ COMMANDS = {
     "logs": "Follow one request through the logs of all services.",
     "dead-letters": "List, retry or discard events that failed.",
     "rebuild": "Rebuild the counters from the event feeds.",
+    "backup": "Save all data in one file, while the services run.",
+    "restore": "Restore a backup into an empty installation.",
     "begin-epoch": "Begin a new feed epoch after restoring a database.",
     "data-key": "Put the data key into a file outside the data folder.",
     "rotate-keys": "Encrypt stored personal data with the newest key.",
@@ -35,10 +37,12 @@ COMMANDS = {
     "doctor": "Find problems, and say how to solve them.",
 }
 MODULES = {
+    "backup": "backup.take",
     "dead-letters": "dead_letters.cli",
     "demo": "demo.cli",
     "doctor": "doctor.cli",
     "import": "importing.cli",
+    "restore": "backup.restore",
     "training": "open_obligations",
     "webhook": "webhook.cli",
 }

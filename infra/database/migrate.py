@@ -4,6 +4,7 @@ import random
 import re
 import threading
 import time
+from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
 
@@ -66,7 +67,7 @@ def _upgrade(engine: Engine, service: str) -> None:
                 "move it aside, and create an empty one."
             )
         for part in PARTS:
-            if _state(connection, part, service) == "older":
+            if _state(_read_revision(connection, part), part, service) == "older":
                 config = _config(part, service)
                 config.attributes["connection"] = connection
                 config.attributes["version_table"] = _version_table(part)
@@ -87,13 +88,26 @@ def state(connection: Connection, service: str) -> str:
 
     Returns "older", "newer", "current" or "obsolete". An obsolete schema cannot be migrated.
     """
-    states = [_state(connection, part, service) for part in PARTS]
+    return compare(read_revisions(connection), service)
+
+
+def compare(revisions: Mapping[str, str | None], service: str) -> str:
+    """Like `state`, but for the result of `read_revisions`."""
+    states = [_state(revisions[part], part, service) for part in PARTS]
     return next(state for state in ("obsolete", "older", "newer", "current") if state in states)
 
 
-def _state(connection: Connection, part: str, service: str) -> str:
+def read_revisions(connection: Connection) -> dict[str, str | None]:
+    """Return the database's revision for each of PARTS, or None if it was never migrated."""
+    return {part: _read_revision(connection, part) for part in PARTS}
+
+
+def _read_revision(connection: Connection, part: str) -> str | None:
     options = {"version_table": _version_table(part)}
-    revision = MigrationContext.configure(connection, opts=options).get_current_revision()
+    return MigrationContext.configure(connection, opts=options).get_current_revision()
+
+
+def _state(revision: str | None, part: str, service: str) -> str:
     revisions = _revisions(part, service)
     if revision == revisions[0]:
         return "current"

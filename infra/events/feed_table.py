@@ -41,7 +41,7 @@ class FeedHead(Base):
     """A single row that holds the feed's last position and its current epoch.
 
     The `room` column is the highest position that the existing partitions can store. It is None if
-    the feed table is not partitioned.
+    the feed table is not partitioned. `samtal backup` sets `backed_up_at` in membership's database.
     """
 
     __tablename__ = "feed_head"
@@ -50,6 +50,7 @@ class FeedHead(Base):
     epoch: Mapped[str] = mapped_column(String(36))
     head: Mapped[int] = mapped_column(BigInteger)
     room: Mapped[int | None] = mapped_column(BigInteger)
+    backed_up_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
 class FeedEpoch(Base):

@@ -118,10 +118,23 @@ def stored_data_keys(home: Path) -> tuple[str, ...]:
 
 def remove_data_keys(home: Path) -> None:
     """Remove the data keys from the secrets file, which keeps its owner and its token key."""
-    path = home / FILE
+    _overwrite(home / FILE, replace(_load(home / FILE), data_keys=()))
+
+
+def stored_token_key(home: Path) -> str | None:
+    return _load(home / FILE).token_key if (home / FILE).exists() else None
+
+
+def store_token_key(home: Path, key: str) -> None:
+    """Replace the token key in the secrets file. Without the file, another key is configured."""
+    if (home / FILE).exists():
+        _overwrite(home / FILE, replace(_load(home / FILE), token_key=key))
+
+
+def _overwrite(path: Path, secrets: Secrets) -> None:
     owner = path.stat()
-    with NamedTemporaryFile("w", encoding="utf-8", dir=home, delete=False) as draft:
-        _write(draft.file, replace(_load(path), data_keys=()))
+    with NamedTemporaryFile("w", encoding="utf-8", dir=path.parent, delete=False) as draft:
+        _write(draft.file, secrets)
     if os.geteuid() == 0:
         os.chown(draft.name, owner.st_uid, owner.st_gid)
     Path(draft.name).replace(path)

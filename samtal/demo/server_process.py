@@ -1,5 +1,6 @@
-"""Runs the demo's services in a separate process."""
+"""Runs the services in a separate process, for the demo and for a restore."""
 
+import os
 import signal
 import subprocess
 import sys
@@ -32,11 +33,14 @@ class Stopped(BaseException):
 def serving(settings: Config) -> Iterator[Process]:
     """Run the services for the duration of the block. A stop signal raises Stopped."""
     settings.home.mkdir(parents=True, exist_ok=True)
+    addresses = {f"SAMTAL_{name.upper()}_ADDRESS": at for name, at in settings.addresses.items()}
+    inherited = {name: text for name, text in os.environ.items() if name != "SAMTAL_LISTEN_ADDRESS"}
     with _open_log(settings.home / LOG_FILE) as log:
         # Start a new process session, so that Ctrl-C reaches only the parent, which then sends
         # SIGTERM.
         process = subprocess.Popen(
             [sys.executable, "-m", "samtal", "run"],
+            env=inherited | addresses,
             stdin=subprocess.DEVNULL,
             stdout=log,
             stderr=log,

@@ -8,6 +8,7 @@ import click
 from infra import clock, config
 from infra.config import SERVICES, Config
 from infra.errors import ConfigError
+from samtal.backup import last_backup
 from samtal.client import Client
 from samtal.doctor import broker, database, key_location, webhooks
 from samtal.doctor.finding import Finding, check
@@ -60,6 +61,8 @@ def findings(settings: Config) -> Iterator[Finding]:
     for service in running:
         yield from _event_findings(client, service)
     yield from webhooks.findings(settings)
+    if "membership" in running:
+        yield check("backup", last_backup.check_recent, settings)
 
 
 def _check_live(client: Client, service: str) -> str:

@@ -61,6 +61,7 @@ def upgrade() -> None:
         sa.Column("epoch", sa.String(36), nullable=False),
         sa.Column("head", sa.BigInteger, nullable=False),
         sa.Column("room", sa.BigInteger),
+        sa.Column("backed_up_at", INSTANT),
     )
     op.bulk_insert(feed_head, [{"id": 1, "epoch": epoch, "head": 0, "room": _create_partitions()}])
     op.create_table(

@@ -1,0 +1,105 @@
+"""The backup file: a ZIP archive with a manifest, one copy per database, and the subscribers."""
+
+import json
+import os
+import tempfile
+import zlib
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import asdict, dataclass
+from importlib.metadata import version
+from pathlib import Path
+from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile
+
+import click
+
+from infra.config import SERVICES
+from infra.database import migrate
+
+MANIFEST = "manifest.json"
+SUBSCRIBERS = "subscribers.json"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Manifest:
+    """What a backup contains.
+
+    `engine` is "sqlite" or "postgresql". `files` maps each database to its file in the archive.
+    `key_samples` are values that only the right data keys decrypt. `encrypted_token_key` is
+    the key that embedded mode generated in the data folder, encrypted with the data key.
+    """
+
+    version: str
+    taken_at: str
+    engine: str
+    files: dict[str, str]
+    revisions: dict[str, dict[str, str | None]]
+    key_samples: list[str]
+    key_location: str
+    encrypted_token_key: str | None
+
+    def write(self, archive: ZipFile) -> None:
+        archive.writestr(MANIFEST, json.dumps(asdict(self), indent=2))
+
+
+@contextmanager
+def create(path: Path) -> Iterator[ZipFile]:
+    """Write an archive that only its owner can read. It appears at `path` when it is complete."""
+    with tempfile.TemporaryDirectory(prefix=".unfinished-", dir=path.parent) as folder:
+        draft = Path(folder) / path.name
+        draft.touch(0o600)
+        with draft.open("wb") as file:
+            with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=1) as archive:
+                yield archive
+            file.flush()
+            os.fsync(file.fileno())
+        move(draft, path)
+
+
+def move(source: Path, target: Path) -> None:
+    """Rename a file so that the new name survives a power failure."""
+    source.replace(target)
+    folder = os.open(target.parent, os.O_RDONLY)
+    try:
+        os.fsync(folder)
+    finally:
+        os.close(folder)
+
+
+def verify(path: Path) -> Manifest:
+    """Check every checksum, and return the manifest if this version can restore the backup."""
+    try:
+        with ZipFile(path) as archive:
+            if archive.testzip() is not None:
+                raise BadZipFile
+            fields = json.loads(archive.read(MANIFEST))
+            # The version comes first, because a newer manifest may have other fields.
+            _check_version(path, fields["version"])
+            manifest = Manifest(**fields)
+            for name in {*SERVICES, *manifest.files}:
+                archive.getinfo(manifest.files[name])
+            states = {migrate.compare(manifest.revisions[name], name) for name in SERVICES}
+    except PermissionError as error:
+        raise click.ClickException(f"{path} cannot be read: run this as its owner.") from error
+    except (BadZipFile, zlib.error, EOFError, OSError, LookupError, TypeError, ValueError) as error:
+        raise click.ClickException(
+            f"{path} is incomplete, damaged or not a backup: copy it again, or use another backup."
+        ) from error
+    if states & {"newer", "obsolete"}:
+        raise click.ClickException(
+            f"{path} has a schema that this Samtal does not know: restore it with the build of "
+            f"Samtal {manifest.version} that took it."
+        )
+    return manifest
+
+
+def _check_version(path: Path, taken_with: str) -> None:
+    if _release(taken_with) > _release(version("samtal")):
+        raise click.ClickException(
+            f"{path} is from Samtal {taken_with}, which is newer than this one: install that "
+            "version, and restore again."
+        )
+
+
+def _release(text: str) -> list[int]:
+    return [int(part) for part in str(text).split(".") if part.isdigit()]

@@ -1,0 +1,58 @@
+"""Runs the restored services until each has handled the others' events."""
+
+import socket
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import replace
+
+import click
+
+from infra.config import SERVICES, Config
+from samtal.client import Client
+from samtal.demo.server_process import LOG_FILE, serving, wait_until_ready
+
+POLL_SECONDS = 0.5
+STALL_TIMEOUT_SECONDS = 300.0
+
+
+@contextmanager
+def caught_up(settings: Config) -> Iterator[Config]:
+    """Run the services during the block, which begins once they have caught up.
+
+    They listen on ports of their own, so that no user reaches them yet. Yields settings with those
+    addresses.
+    """
+    private = replace(settings, addresses=_free_addresses(), listen=None)
+    client = Client(private, ["metrics:read", "events:read", "ops"])
+    with serving(private) as process:
+        wait_until_ready(process, client, settings.home / LOG_FILE)
+        _wait_until_current(client)
+        yield private
+
+
+def _free_addresses() -> dict[str, str]:
+    addresses = {}
+    with ExitStack() as stack:
+        for service in SERVICES:
+            listener = stack.enter_context(socket.create_server(("127.0.0.1", 0)))
+            addresses[service] = f"127.0.0.1:{listener.getsockname()[1]}"
+    return addresses
+
+
+def _wait_until_current(client: Client) -> None:
+    """Wait for two rounds without lag, because handling an event can publish another."""
+    previous, changed_at = None, time.monotonic()
+    while True:
+        lags = [
+            source["behind_events"]
+            for service in SERVICES
+            for source in client.get(service, "/freshness")["sources"]
+        ]
+        if lags != previous:
+            previous, changed_at = lags, time.monotonic()
+        elif set(lags) == {0}:
+            return
+        elif time.monotonic() - changed_at > STALL_TIMEOUT_SECONDS:
+            raise click.ClickException("The services have stopped catching up.")
+        time.sleep(POLL_SECONDS)

@@ -1,0 +1,41 @@
+"""Records when the last backup was taken, and tells the doctor if that is too long ago."""
+
+from datetime import datetime, timedelta
+
+import click
+from sqlalchemy import select, text, update
+
+from infra import clock
+from infra.config import Config
+from infra.events.feed_table import FeedHead, FeedRow
+from samtal.migrate import open_database
+
+MAX_AGE = timedelta(hours=36)
+"""A nightly backup may be late, but not missing."""
+
+ARCHIVED_AT = text("""
+SELECT last_archived_time FROM pg_stat_archiver
+WHERE last_failed_time IS NULL OR last_failed_time < last_archived_time
+""")
+
+
+def record(settings: Config, taken_at: datetime) -> None:
+    with open_database(settings, "membership") as database, database.transaction() as session:
+        session.execute(update(FeedHead).values(backed_up_at=taken_at))
+
+
+def check_recent(settings: Config) -> str:
+    """Raise ClickException if the installation has gone without a backup for too long."""
+    if settings.plays_demo:
+        return "the demo needs none"
+    with open_database(settings, "membership") as database, database.read_only() as session:
+        taken_at = session.scalar(select(FeedHead.backed_up_at))
+        first_event_at = session.scalar(select(FeedRow.time).where(FeedRow.position == 1))
+        archived_at = None if settings.embedded else session.scalar(ARCHIVED_AT)
+    limit = clock.now() - MAX_AGE
+    if archived_at is not None and archived_at > limit:
+        return "PostgreSQL archives its log"
+    status = f"the last is from {clock.rfc3339(taken_at)[:16]}Z" if taken_at else "none yet"
+    if (taken_at or first_event_at or limit) < limit:
+        raise click.ClickException(f"{status}. Run every night: samtal backup FOLDER")
+    return status

@@ -1,0 +1,103 @@
+"""Copies PostgreSQL databases into a backup and out of it, with pg_dump and pg_restore."""
+
+import os
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from typing import IO, cast
+from zipfile import ZipFile
+
+import click
+from psycopg2.extensions import make_dsn, parse_dsn
+from sqlalchemy import Connection, text
+
+from infra.config import Config
+from samtal.migrate import open_database
+from services.metrics.rebuilds import shadow_database
+
+DROP_STATEMENTS = text("""
+SELECT format('DROP TABLE IF EXISTS %I CASCADE', tablename)
+FROM pg_tables WHERE schemaname = current_schema()
+UNION ALL
+SELECT format('DROP FUNCTION %I CASCADE', proname)
+FROM pg_proc WHERE pronamespace = current_schema()::regnamespace AND proname ~ '_is_append_only$'
+""")
+OTHER_CONNECTIONS = text("""
+SELECT count(*) FROM pg_stat_activity
+WHERE datname = current_database() AND application_name ~ '^samtal-' AND pid <> pg_backend_pid()
+""")
+
+
+def dump(settings: Config, snapshot: Connection, name: str, archive: ZipFile) -> str:
+    """Add the snapshot to the archive, and return its file name there."""
+    snapshot_id = snapshot.scalar(text("SELECT pg_export_snapshot()"))
+    # The archive compresses.
+    options = ["--format=custom", "--compress=0", f"--snapshot={snapshot_id}"]
+    options.append(f"--exclude-schema={shadow_database.PREFIX}*")
+    with (
+        _run("pg_dump", options, settings, name) as process,
+        archive.open(f"{name}.dump", "w", force_zip64=True) as target,
+    ):
+        shutil.copyfileobj(cast("IO[bytes]", process.stdout), target)
+    return f"{name}.dump"
+
+
+def load(settings: Config, name: str, archive: ZipFile, member: str) -> None:
+    options = ["--single-transaction", "--no-owner", "--no-privileges", "--no-comments"]
+    with (
+        _run("pg_restore", options, settings, name) as process,
+        archive.open(member) as source,
+        # If pg_restore ends early, its own message says why.
+        suppress(BrokenPipeError),
+        cast("IO[bytes]", process.stdin) as target,
+    ):
+        shutil.copyfileobj(source, target)
+
+
+def clear(settings: Config, name: str) -> None:
+    """Drop everything that the migrations create."""
+    with open_database(settings, name) as database, database.transaction() as session:
+        for statement in session.scalars(DROP_STATEMENTS).all():
+            session.execute(text(statement))
+
+
+def is_in_use(settings: Config, name: str) -> bool:
+    """Whether another Samtal process is connected to the database."""
+    with open_database(settings, name) as database, database.read_only() as session:
+        return bool(session.scalar(OTHER_CONNECTIONS))
+
+
+def check_installed(program: str) -> None:
+    if shutil.which(program) is None:
+        raise click.ClickException(
+            f"{program} is missing: install PostgreSQL's client programs, in the server's version."
+        )
+
+
+@contextmanager
+def _run(
+    program: str, options: list[str], settings: Config, name: str
+) -> Iterator[subprocess.Popen[bytes]]:
+    """Run a client program during the block. Raises ClickException if it fails."""
+    check_installed(program)
+    address = parse_dsn((settings.database_url or "").replace("{service}", name))
+    # Other users of the machine can read a command line, but not an environment.
+    password = {"PGPASSWORD": address.pop("password")} if "password" in address else {}
+    with tempfile.TemporaryFile() as errors:
+        with subprocess.Popen(  # noqa: S603
+            [program, *options, "--no-password", f"--dbname={make_dsn(**address)}"],
+            env={**os.environ, **password},
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=errors,
+        ) as process:
+            yield process
+        if process.returncode:
+            errors.seek(0)
+            # Later lines can quote a row.
+            reason = errors.readline().decode(errors="replace").strip()
+            if "version" in reason:
+                reason += f": install {program} in the server's version"
+            raise click.ClickException(f"{name}: {reason or f'{program} was killed'}.")

@@ -1,0 +1,128 @@
+"""`samtal restore`."""
+
+import json
+import signal
+import sqlite3
+import sys
+from datetime import datetime
+from pathlib import Path
+from zipfile import ZipFile
+
+import click
+from sqlalchemy.exc import SQLAlchemyError
+
+from infra import config
+from infra.config import SERVICES, Config
+from infra.database import migrate
+from samtal.backup import (
+    archive,
+    data_key,
+    last_backup,
+    postgres,
+    sqlite,
+    subscribers,
+    target,
+    token_key,
+)
+from samtal.backup.archive import Manifest
+from samtal.backup.catch_up import caught_up
+from samtal.begin_epoch import begin_epoch
+from samtal.demo.server_process import Stopped
+from samtal.doctor.cli import findings
+from samtal.management_api import ManagementApi
+from samtal.migrate import first_line, open_database
+
+
+@click.command("restore")
+@click.argument("path", type=click.Path(exists=True, dir_okay=False, path_type=Path))
+def command(path: Path) -> None:
+    """Restore a backup into a stopped, empty installation that has the backup's data key.
+
+    The command runs the services until they have caught up with each other, and ends with the
+    doctor. Afterwards, start the services as usual.
+    """
+    settings = config.load(decrypts=True)
+    # Leave the installation empty also when a supervisor stops the command.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    manifest = archive.verify(path)
+    data_key.check(settings, manifest)
+    _check_engine(settings, manifest)
+    try:
+        target.check(settings)
+        with ZipFile(path) as file:
+            _restore_or_clear(settings, manifest, file)
+    except (OSError, sqlite3.Error, SQLAlchemyError) as error:
+        reason = getattr(error, "strerror", None) or first_line(error)
+        raise click.ClickException(
+            f"Nothing was restored ({reason}): solve that, and restore again."
+        ) from error
+    click.echo(f"Restored the data of {manifest.taken_at[:19]}Z. The services are catching up.")
+    is_healthy = _catch_up_and_examine(config.load())  # The token key may have changed.
+    click.echo("Repeat any erasure, revocation or removal of a subscriber since that time.")
+    if not is_healthy:
+        click.echo("The data is restored. Start the services, and solve what is not ok.")
+        sys.exit(1)
+    click.echo("The restore is complete. Start the services.")
+
+
+def _check_engine(settings: Config, manifest: Manifest) -> None:
+    if manifest.engine == "sqlite" and not settings.embedded:
+        raise click.ClickException(
+            "This backup is from embedded mode: unset SAMTAL_DATABASE_URL and SAMTAL_AMQP_URI."
+        )
+    if manifest.engine == "postgresql":
+        if settings.embedded:
+            raise click.ClickException(
+                "This backup is from PostgreSQL: set SAMTAL_DATABASE_URL and SAMTAL_AMQP_URI."
+            )
+        postgres.check_installed("pg_restore")
+
+
+def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> None:
+    """Restore everything, or leave the installation empty."""
+    engine = sqlite if settings.embedded else postgres
+    settings.home.mkdir(parents=True, exist_ok=True)
+    try:
+        for name, member in manifest.files.items():
+            engine.clear(settings, name)
+            engine.load(settings, name, file, member)
+        for name in SERVICES:
+            _begin_epoch(settings, name)
+        last_backup.record(settings, datetime.fromisoformat(manifest.taken_at))
+        if settings.embedded:
+            token_key.restore(settings, manifest.encrypted_token_key)
+        else:
+            _restore_broker(ManagementApi(settings), file)
+    except BaseException:
+        for name in target.existing_databases(settings):
+            engine.clear(settings, name)
+        raise
+
+
+def _begin_epoch(settings: Config, service: str) -> None:
+    with open_database(settings, service) as database:
+        migrate.upgrade(database.engine, service)
+        with database.transaction() as session:
+            begin_epoch(session)
+
+
+def _restore_broker(management: ManagementApi, file: ZipFile) -> None:
+    subscribers.delete_service_queues(management)
+    if archive.SUBSCRIBERS in file.namelist():
+        subscribers.restore(management, json.loads(file.read(archive.SUBSCRIBERS)))
+
+
+def _catch_up_and_examine(settings: Config) -> bool:
+    """Print the doctor's findings, and return whether all are ok."""
+    advice = "The data is restored: start the services, and run samtal doctor."
+    try:
+        with caught_up(settings) as private:
+            # The gateway knows nothing of these temporary services.
+            results = [each for each in findings(private) if each.name != "gateway"]
+    except click.ClickException as error:
+        raise click.ClickException(f"{error.message}\n{advice}") from error
+    except Stopped:
+        raise click.ClickException(advice) from None
+    for finding in results:
+        finding.print()
+    return all(finding.ok for finding in results)

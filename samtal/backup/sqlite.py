@@ -1,0 +1,61 @@
+"""Copies SQLite databases into a backup and out of it."""
+
+import os
+import shutil
+import sqlite3
+import tempfile
+from contextlib import closing
+from pathlib import Path
+from typing import cast
+from zipfile import ZipFile
+
+from sqlalchemy import Connection
+
+from infra.config import Config
+from samtal.backup.archive import move
+
+
+def dump(snapshot: Connection, name: str, archive: ZipFile) -> str:
+    """Add the snapshot to the archive, and return its file name there."""
+    source = cast("sqlite3.Connection", snapshot.connection.driver_connection)
+    copy = Path(archive.filename or "").with_name(f"copy-of-{name}")
+    with closing(sqlite3.connect(copy)) as target:
+        source.backup(target)
+    copy.chmod(0o600)
+    archive.write(copy, f"{name}.db")
+    copy.unlink()
+    return f"{name}.db"
+
+
+def load(settings: Config, name: str, archive: ZipFile, member: str) -> None:
+    with tempfile.TemporaryDirectory(prefix=".unfinished-", dir=settings.home) as folder:
+        draft = Path(folder) / name
+        draft.touch(0o600)
+        with archive.open(member) as source, draft.open("wb") as target:
+            shutil.copyfileobj(source, target)
+            target.flush()
+            os.fsync(target.fileno())
+        move(draft, file_of(settings, name))
+
+
+def clear(settings: Config, name: str) -> None:
+    """Delete the database, with its write-ahead log."""
+    for suffix in ("", "-wal", "-shm"):
+        Path(f"{file_of(settings, name)}{suffix}").unlink(missing_ok=True)
+
+
+def is_in_use(settings: Config, name: str) -> bool:
+    """Whether another process has the database open."""
+    with closing(sqlite3.connect(file_of(settings, name), timeout=0)) as connection:
+        try:
+            connection.execute("PRAGMA locking_mode = EXCLUSIVE")
+            connection.execute("BEGIN EXCLUSIVE")
+        except sqlite3.OperationalError as error:
+            if not error.sqlite_errorname.startswith("SQLITE_BUSY"):
+                raise
+            return True
+    return False
+
+
+def file_of(settings: Config, name: str) -> Path:
+    return settings.home / f"{name}.db"

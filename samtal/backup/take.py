@@ -1,0 +1,105 @@
+"""`samtal backup`."""
+
+import json
+import signal
+import sqlite3
+from contextlib import ExitStack
+from datetime import datetime
+from importlib.metadata import version
+from pathlib import Path
+from zipfile import ZipFile
+
+import click
+from sqlalchemy import Connection
+from sqlalchemy.exc import SQLAlchemyError
+
+from infra import clock, config
+from infra.config import SERVICES, Config
+from infra.database import Database, migrate
+from samtal.backup import archive, data_key, last_backup, postgres, sqlite, subscribers, token_key
+from samtal.backup.archive import Manifest
+from samtal.backup.snapshots import open_snapshots
+from samtal.management_api import ManagementApi
+from samtal.migrate import first_line, open_database
+from samtal.webhook import store
+
+
+@click.command("backup")
+@click.argument("path", type=click.Path(path_type=Path, readable=False))
+def command(path: Path) -> None:
+    """Save the databases, subscribers and webhooks in one file, while the services run.
+
+    PATH is a new file, or a folder in which the file is named by the time. The backup does not
+    contain the data key.
+    """
+    settings = config.load(decrypts=True)
+    # Remove the unfinished file also when a supervisor stops the command.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        if path.is_dir():
+            path /= f"samtal-{clock.now():%Y%m%dT%H%M%SZ}.zip"
+        manifest = take(settings, path)
+    except SQLAlchemyError as error:
+        reason = first_line(getattr(error, "orig", None) or error)
+        raise click.ClickException(f"No backup was taken ({reason}): run samtal doctor.") from error
+    except (OSError, sqlite3.Error) as error:
+        reason = getattr(error, "strerror", None) or str(error)
+        raise click.ClickException(
+            f"{path} cannot be written ({reason}): choose a folder of yours with enough free space."
+        ) from error
+    last_backup.record(settings, datetime.fromisoformat(manifest.taken_at))
+    click.echo(f"Saved {path} ({path.stat().st_size / 1e6:.1f} MB).")
+    if not data_key.opens(settings, manifest.key_samples):
+        click.echo(f"A restore needs the data key, and {manifest.key_location} does not have it.")
+        return
+    click.echo(
+        f"A restore also needs the data key in {manifest.key_location}. "
+        "Keep a copy of it, apart from the backups."
+    )
+
+
+def take(settings: Config, path: Path) -> Manifest:
+    if path.exists():
+        raise click.ClickException(f"{path} exists already: choose another name.")
+    _check_databases(settings)
+    names = [*SERVICES, *([store.NAME] if store.exists(settings) else [])]
+    with archive.create(path) as file, ExitStack() as stack:
+        if not settings.embedded:
+            definitions = subscribers.export(ManagementApi(settings))
+            file.writestr(archive.SUBSCRIBERS, json.dumps(definitions, indent=2))
+        databases = [Database(settings.database(name), name) for name in names]
+        for database in databases:
+            stack.callback(database.close)
+        snapshots = stack.enter_context(open_snapshots(databases))
+        manifest = Manifest(
+            version=version("samtal"),
+            taken_at=clock.rfc3339(clock.now()),
+            engine=snapshots["membership"].dialect.name,
+            revisions={name: migrate.read_revisions(snapshots[name]) for name in SERVICES},
+            key_samples=data_key.read_samples(settings, snapshots["membership"]),
+            key_location=data_key.location(settings),
+            encrypted_token_key=token_key.export(settings),
+            files={name: _dump(settings, snapshots[name], name, file) for name in names},
+        )
+        manifest.write(file)
+    return manifest
+
+
+def _check_databases(settings: Config) -> None:
+    for name in SERVICES:
+        if settings.embedded and not sqlite.file_of(settings, name).exists():
+            raise click.ClickException(
+                f"{settings.home} has no {name}.db: set SAMTAL_HOME to the data folder."
+            )
+        with open_database(settings, name) as database, database.read_only() as session:
+            if migrate.state(session.connection(), name) != "current":
+                raise click.ClickException(
+                    f"The schema of {name} is missing or from another version: take the backup "
+                    "with the version of Samtal that last migrated it."
+                )
+
+
+def _dump(settings: Config, snapshot: Connection, name: str, file: ZipFile) -> str:
+    if settings.embedded:
+        return sqlite.dump(snapshot, name, file)
+    return postgres.dump(settings, snapshot, name, file)

@@ -1,0 +1,67 @@
+"""Checks that the installation into which a backup is restored is stopped and empty."""
+
+import click
+from sqlalchemy import inspect, literal, select, table
+
+from infra.config import SERVICES, Config
+from infra.rabbitmq.topology import queue_of
+from samtal.amqp import connect, queue_counts
+from samtal.backup import postgres, sqlite
+from samtal.client import Client
+from samtal.management_api import ManagementApi
+from samtal.migrate import open_database
+from samtal.webhook import store
+
+DATA_TABLES = {"feed", "outbox", "unit", "webhook"}
+"""All other data belongs to a unit or begins with an event."""
+
+
+def check(settings: Config) -> None:
+    """Raise ClickException unless a restore would destroy nothing. Empty tables are allowed."""
+    names = existing_databases(settings)
+    _check_stopped(settings, names)
+    for name in names:
+        if _has_data(settings, name):
+            remedy = "create empty databases"
+            if settings.embedded:
+                remedy = f"move {settings.home} aside, or set SAMTAL_HOME to a new folder"
+            raise click.ClickException(
+                f"The database of {name} has data, and a restore overwrites nothing: {remedy}."
+            )
+    if not settings.embedded:
+        ManagementApi(settings).get("users")
+
+
+def existing_databases(settings: Config) -> list[str]:
+    if settings.embedded:
+        return [name for name in (*SERVICES, store.NAME) if sqlite.file_of(settings, name).exists()]
+    return [*SERVICES, *([store.NAME] if store.exists(settings) else [])]
+
+
+def _check_stopped(settings: Config, databases: list[str]) -> None:
+    remedy = "stop all services and `samtal webhook run` before a restore"
+    client = Client(settings, [])
+    for service in SERVICES:
+        if client.is_up(service):
+            raise click.ClickException(f"{service} runs at {client.address(service)}: {remedy}.")
+    for name in databases:
+        if (sqlite if settings.embedded else postgres).is_in_use(settings, name):
+            raise click.ClickException(f"The database of {name} is in use: {remedy}.")
+    if settings.embedded:
+        return
+    with connect(settings) as connection:
+        for service in SERVICES:
+            _, consumers = queue_counts(connection, queue_of(service)) or (0, 0)
+            if consumers:
+                raise click.ClickException(f"{service} is connected to this broker: {remedy}.")
+
+
+def _has_data(settings: Config, name: str) -> bool:
+    with open_database(settings, name) as database, database.read_only() as session:
+        tables = set(inspect(session.connection()).get_table_names())
+        if tables and not tables & DATA_TABLES:
+            return True  # The database belongs to another program.
+        first_rows = (
+            select(literal(1)).select_from(table(t)).limit(1) for t in tables & DATA_TABLES
+        )
+        return any(session.scalar(query) for query in first_rows)

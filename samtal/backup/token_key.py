@@ -1,0 +1,27 @@
+"""Carries over the token key that embedded mode generates, so that tokens and links stay valid."""
+
+import click
+from cryptography.fernet import InvalidToken
+
+from infra.config import Config
+from infra.security import secrets
+from infra.security.encryption import Cipher
+
+
+def export(settings: Config) -> str | None:
+    """Return the token key of the data folder, encrypted with the data key, if there is one."""
+    key = secrets.stored_token_key(settings.home) if settings.embedded else None
+    if key is None:
+        return None
+    return Cipher(settings.secrets.data_keys).encrypt({"key": key}).decode()
+
+
+def restore(settings: Config, encrypted: str | None) -> None:
+    if encrypted is None:
+        return
+    try:
+        key = Cipher(settings.secrets.data_keys).decrypt(encrypted.encode())["key"]
+    except InvalidToken:
+        click.echo("The backup's token key needs another data key: issue new tokens and links.")
+    else:
+        secrets.store_token_key(settings.home, key)

@@ -1,0 +1,109 @@
+"""An installation that a test can load, back up, destroy and restore."""
+
+import json
+import shutil
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from pathlib import Path
+from threading import Event
+from typing import Any
+from uuid import uuid4
+
+from infra.config import SERVICES
+from tests import fork_server, process
+from tests.conftest import System
+from tests.servers import free_ports
+
+BRANCH, YEAR = "1280", 2025
+
+
+class Installation:
+    def __init__(self, home: Path, env: dict[str, str]) -> None:
+        self.home = home
+        self.ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
+        extra = {"SAMTAL_WEBHOOK_NETWORKS": "127.0.0.0/8", **env}
+        self.env = process.environment(home, self.ports, extra)
+
+    def samtal(self, *arguments: object, ok: bool = True, **env: str) -> str:
+        """Run a command and return all its output."""
+        result = fork_server.samtal([*map(str, arguments)], self.home, self.env | env, ok=ok)
+        return result.stdout + result.stderr
+
+    @contextmanager
+    def running(self) -> Iterator[System]:
+        """Run the services, and kill them at the end."""
+        services = fork_server.start(SERVICES, self.home, self.env, ports=self.ports)
+        try:
+            yield System(dict.fromkeys(SERVICES, services), "own")
+        finally:
+            services.close()
+
+    @contextmanager
+    def delivering_webhooks(self) -> Iterator[None]:
+        with (self.home / "webhooks.log").open("ab") as log:
+            sender = fork_server.fork(["webhook", "run"], self.env, log.fileno(), log.fileno())
+        try:
+            yield
+        finally:
+            sender.kill()
+            sender.wait(process.TIMEOUT_SECONDS)
+
+    def use_test_token_key_in_folder(self) -> None:
+        """Store the tests' token key as if embedded mode had generated it."""
+        self.home.mkdir()
+        keys = {"token_key": process.TOKEN_KEY, "data_keys": []}
+        (self.home / "secrets.json").write_text(json.dumps(keys), encoding="utf-8")
+
+    def destroy_folder(self) -> None:
+        shutil.rmtree(self.home)
+
+
+def report(system: System) -> str:
+    """Log one conversation and return its id."""
+    body = {"id": str(uuid4()), "unit": BRANCH, "arena": "door", "held_on": f"{YEAR}-05-01"}
+    response = system.call("POST", "campaign", "/conversations", body)
+    assert response.status_code == 201, response.text
+    return body["id"]
+
+
+def join(system: System) -> str:
+    """Register a member and return the id."""
+    body = {"id": str(uuid4()), "unit": BRANCH, "joined_on": f"{YEAR}-04-05", "source": "digital"}
+    response = system.call("POST", "membership", "/members", body | {"name": "Kim Öst"})
+    assert response.status_code == 201, response.text
+    return body["id"]
+
+
+@contextmanager
+def load(system: System) -> Iterator[tuple[list[str], list[str]]]:
+    """Write without a pause during the block. Yields the growing (members, conversations)."""
+    members, conversations, stop = list[str](), list[str](), Event()
+
+    def repeat(write: Any, ids: list[str]) -> None:
+        while not stop.is_set():
+            ids.append(write(system))
+
+    with ThreadPoolExecutor() as pool:
+        writers = [pool.submit(repeat, join, members), pool.submit(repeat, report, conversations)]
+        try:
+            yield members, conversations
+        finally:
+            stop.set()
+        for writer in writers:
+            writer.result()
+
+
+def get(system: System, service: str, path: str) -> Any:
+    response = system.call("GET", service, path)
+    assert response.ok, response.text
+    return response.json()
+
+
+def list_all(system: System, service: str, path: str) -> list[Any]:
+    page = get(system, service, f"{path}&limit=500")
+    items = page["items"]
+    while page["next"]:
+        page = get(system, service, f"{path}&limit=500&cursor={page['next']}")
+        items += page["items"]
+    return list(items)

@@ -1,0 +1,112 @@
+"""Each bad input gets one sentence, and changes nothing."""
+
+import json
+import resource
+import sqlite3
+import subprocess
+import sys
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+from zipfile import ZipFile
+
+import pytest
+from cryptography.fernet import Fernet
+
+from infra.config import SERVICES
+from tests.databases import copy_empty_file
+from tests.samtal.backup.installation import Installation
+
+
+@pytest.fixture
+def source(tmp_path: Path) -> Installation:
+    """A migrated installation with one event."""
+    samtal = Installation(tmp_path / "source", {})
+    samtal.home.mkdir()
+    for service in SERVICES:
+        copy_empty_file(service, samtal.home / f"{service}.db")
+    with closing(sqlite3.connect(samtal.home / "campaign.db")) as database, database:
+        database.execute("INSERT INTO outbox VALUES (1, 'id', 'name', '2026-01-01', '{}')")
+    return samtal
+
+
+@pytest.fixture
+def backup(source: Installation, tmp_path: Path) -> Path:
+    source.samtal("backup", tmp_path)
+    [path] = tmp_path.glob("samtal-*.zip")
+    return path
+
+
+def refusal(samtal: Installation, *arguments: object, **env: str) -> str:
+    """Return the one line that the command fails with. The databases must stay as they are."""
+    before = {file: file.read_bytes() for file in samtal.home.glob("*.db")}
+    [line] = samtal.samtal(*arguments, ok=False, **env).splitlines()
+    assert {file: file.read_bytes() for file in samtal.home.glob("*.db")} == before
+    return line
+
+
+def restore_refusal(backup: Path, **env: str) -> str:
+    return refusal(Installation(backup.with_name("target"), {}), "restore", backup, **env)
+
+
+def rewrite(backup: Path, files: dict[str, bytes], **fields: Any) -> None:
+    with ZipFile(backup) as file:
+        contents = {name: file.read(name) for name in file.namelist()} | files
+    contents["manifest.json"] = json.dumps(json.loads(contents["manifest.json"]) | fields).encode()
+    with ZipFile(backup, "w") as file:
+        for name, content in contents.items():
+            file.writestr(name, content)
+
+
+def test_backup_is_private_and_never_overwritten(source: Installation, backup: Path) -> None:
+    assert backup.stat().st_mode & 0o777 == 0o600
+    assert "exists already" in refusal(source, "backup", backup)
+
+
+def test_truncated_or_damaged_backup_is_refused(backup: Path) -> None:
+    whole = backup.read_bytes()
+    middle = len(whole) // 2
+    for content in (whole[:-100], whole[:middle] + bytes(200) + whole[middle + 200 :]):
+        backup.write_bytes(content)
+        assert "is incomplete, damaged or not a backup" in restore_refusal(backup)
+
+
+def test_backup_from_newer_version_is_refused(backup: Path) -> None:
+    rewrite(backup, {}, revisions={name: {"infra": "v9_0", "service": "v9_0"} for name in SERVICES})
+    assert "a schema that this Samtal does not know" in restore_refusal(backup)
+    rewrite(backup, {}, version="99.0.0", new_field=True)
+    assert "is from Samtal 99.0.0, which is newer" in restore_refusal(backup)
+
+
+def test_wrong_data_key_is_refused(backup: Path) -> None:
+    line = restore_refusal(backup, SAMTAL_DATA_KEY=Fernet.generate_key().decode())
+    assert "The data key in SAMTAL_DATA_KEY does not decrypt this backup" in line
+
+
+def test_restore_over_used_installation_is_refused(source: Installation, backup: Path) -> None:
+    assert "campaign has data" in refusal(source, "restore", backup)
+    with closing(sqlite3.connect(source.home / "training.db")) as database:
+        database.execute("SELECT * FROM unit").fetchall()
+        # Reading the file here, as `refusal` does, would release this process's lock.
+        assert "training is in use" in source.samtal("restore", backup, ok=False)
+
+
+def test_restore_that_fails_halfway_leaves_no_database(backup: Path) -> None:
+    rewrite(backup, {"metrics.db": b"not a database" * 100})
+    assert "not a database" in restore_refusal(backup)
+
+
+def test_full_disk_leaves_no_partial_backup(source: Installation, tmp_path: Path) -> None:
+    folder = tmp_path / "backups"
+    folder.mkdir()
+    result = subprocess.run(
+        [sys.executable, "-m", "samtal", "backup", folder],
+        env=source.env,
+        preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (100_000, 100_000)),
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    [line] = result.stderr.splitlines()
+    assert "with enough free space" in line
+    assert (result.returncode, list(folder.iterdir())) == (1, [])

@@ -1,0 +1,32 @@
+"""The doctor's finding about the last backup."""
+
+from datetime import timedelta
+from pathlib import Path
+from uuid import uuid4
+
+import click
+import pytest
+
+from infra import clock, config
+from infra.events.feed_table import FeedRow
+from samtal.backup import last_backup
+from tests.databases import new_database
+
+
+def test_doctor_asks_for_a_backup_after_36_hours(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    settings, long_ago = config.load(), clock.now() - timedelta(hours=37)
+    database = new_database(settings.database("membership"), "membership")
+    assert last_backup.check_recent(settings) == "none yet"
+    with database.transaction() as session:
+        session.add(FeedRow(position=1, event_id=uuid4(), name="any", time=long_ago, body="{}"))
+    database.close()
+    with pytest.raises(click.ClickException, match=r"none yet\. Run every night: samtal backup"):
+        last_backup.check_recent(settings)
+    last_backup.record(settings, long_ago)
+    with pytest.raises(click.ClickException, match="the last is from"):
+        last_backup.check_recent(settings)
+    last_backup.record(settings, clock.now() - timedelta(hours=35))
+    assert last_backup.check_recent(settings).startswith("the last is from")

@@ -1,0 +1,216 @@
+"""Takes a backup under load, destroys the installation and restores it, in each mode."""
+
+import json
+import os
+import shlex
+from collections.abc import Callable, Iterator
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+from uuid import uuid4
+from zipfile import ZipFile
+
+import pika
+import pytest
+import requests
+
+from infra.config import SERVICES
+from infra.rabbitmq import topology
+from tests.conftest import System
+from tests.process import DATA_KEY, ORGANISATION, eventually
+from tests.samtal.backup.installation import (
+    BRANCH,
+    YEAR,
+    Installation,
+    get,
+    join,
+    list_all,
+    load,
+    report,
+)
+from tests.samtal.webhook.sample_site import Site, site  # noqa: F401
+from tests.servers import PostgresServer, RabbitServer
+from tests.servers.postgres import command
+
+pytestmark = pytest.mark.long
+VHOST = "backup"
+DATABASES = [f"backup_{name}" for name in (*SERVICES, "webhooks")]
+LOGGED = "campaign.conversation_logged"
+
+
+def back_up_under_load(samtal: Installation, system: System, path: Path) -> Callable[..., None]:
+    """Take a backup while writing. Returns a function that checks the restored system."""
+    with load(system) as (members, conversations):
+        eventually(lambda: len(members) > 10 and len(conversations) > 10, "the load has begun")
+        before = len(members), len(conversations)
+        assert "A restore also needs the data key" in samtal.samtal("backup", path)
+        eventually(lambda: len(conversations) > before[1] + 10, "the load goes on")
+    members.append(join(system))
+    conversations.append(report(system))
+
+    def check(restored: System) -> None:
+        register = {m["id"] for m in list_all(restored, "membership", f"/members?unit={BRANCH}")}
+        days = f"unit={BRANCH}&from={YEAR}-01-01&to={YEAR}-12-31"
+        logged = {each["id"] for each in list_all(restored, "campaign", f"/conversations?{days}")}
+        assert before[0] <= len(register) < len(members)
+        assert before[1] <= len(logged) < len(conversations)
+        assert register == set(members[: len(register)])
+        assert logged == set(conversations[: len(logged)])
+        check_counters(samtal, restored, register, len(logged))
+
+    return check
+
+
+def check_counters(samtal: Installation, system: System, members: set[str], logged: int) -> None:
+    obligations = list_all(system, "training", f"/obligations?unit={BRANCH}")
+    assert {each["member_id"] for each in obligations} == members
+    path = f"/goals?unit={BRANCH}&year={YEAR}"
+    goals = get(system, "metrics", path)["goals"]
+    values = {goal["key"]: goal["value"] for goal in goals}
+    assert (values["conversations"], values["members"]) == (logged, len(members))
+    samtal.samtal("rebuild")
+    assert get(system, "metrics", path)["goals"] == goals
+
+
+def check_webhook_continues(samtal: Installation, system: System, receiver: Site) -> dict[str, Any]:
+    """Check that a new event reaches the webhook in a new epoch, and return that event."""
+    old_epochs = {event["epoch"] for event in receiver.events}
+    with samtal.delivering_webhooks():
+        new_id = report(system)
+        eventually(lambda: receiver.events[-1]["data"]["conversation_id"] == new_id, "it arrives")
+    assert receiver.events[-1]["epoch"] not in old_epochs
+    return receiver.events[-1]
+
+
+def add_webhook(samtal: Installation, receiver: Site) -> None:
+    receiver.secret = samtal.samtal("webhook", "add", "map", receiver.url, "--events", LOGGED)
+    receiver.secret = receiver.secret.split()[0]
+
+
+def test_embedded_backup_under_load_restores_everything(tmp_path: Path, site: Site) -> None:  # noqa: F811
+    # Without a configured token key, the data folder has the only copy.
+    samtal = Installation(tmp_path / "var", {"SAMTAL_TOKEN_KEY": ""})
+    path = tmp_path / "backup.zip"
+    samtal.use_test_token_key_in_folder()
+    with samtal.running() as system:
+        add_webhook(samtal, site)
+        with samtal.delivering_webhooks():
+            check = back_up_under_load(samtal, system, path)
+            eventually(lambda: site.events, "the webhook receives")
+        assert "membership runs at" in samtal.samtal("restore", path, ok=False)
+    samtal.destroy_folder()
+    assert "The restore is complete" in samtal.samtal("restore", path)
+    with samtal.running() as system:
+        check(system)
+        check_webhook_continues(samtal, system, site)
+    with ZipFile(path) as file:
+        contents = b"".join(file.read(name) for name in file.namelist())
+    assert DATA_KEY.encode() not in contents
+    assert b"a key for tests alone" not in contents
+
+
+@pytest.fixture
+def real_installation(
+    tmp_path: Path, broker: RabbitServer, databases: PostgresServer
+) -> Iterator[Installation]:
+    """An empty installation, with client programs in the version of the server."""
+    for program in ("pg_dump", "pg_restore"):
+        (tmp_path / program).write_text(f'#!/bin/sh\nexec {shlex.join(command(program))} "$@"\n')
+        (tmp_path / program).chmod(0o755)
+    databases.create_databases(DATABASES)
+    samtal = Installation(
+        tmp_path / "var",
+        {
+            "SAMTAL_AMQP_URI": f"{broker.uri}{VHOST}",
+            "SAMTAL_BROKER_API": broker.api,
+            "SAMTAL_DATABASE_URL": databases.url("backup_{service}"),
+            "PATH": f"{tmp_path}:{os.environ['PATH']}",
+        },
+    )
+    create_vhost(broker)
+    yield samtal
+    call_api(broker, "DELETE", f"vhosts/{VHOST}")
+    call_api(broker, "DELETE", "users/archive")
+
+
+def call_api(broker: RabbitServer, method: str, path: str, body: object = None) -> None:
+    requests.request(method, f"{broker.api}/api/{path}", json=body, timeout=60).raise_for_status()
+
+
+def create_vhost(broker: RabbitServer) -> None:
+    call_api(broker, "PUT", f"vhosts/{VHOST}", {})
+    everything = dict.fromkeys(("configure", "write", "read"), ".*")
+    call_api(broker, "PUT", f"permissions/{VHOST}/guest", everything)
+
+
+def recreate_databases(server: PostgresServer) -> None:
+    server.execute(*(f"DROP DATABASE {name} WITH (FORCE)" for name in DATABASES))
+    server.create_databases(DATABASES)
+
+
+def receive(uri: str, event_id: str) -> dict[str, Any]:
+    with closing(pika.BlockingConnection(pika.URLParameters(uri))) as connection:
+        for _, _, body in connection.channel().consume("archive", True, inactivity_timeout=60):
+            assert body is not None, "the event did not arrive"
+            event: dict[str, Any] = json.loads(body)
+            if event["id"] == event_id:
+                break
+    return event
+
+
+def test_real_backup_under_load_restores_everything(
+    real_installation: Installation,
+    broker: RabbitServer,
+    databases: PostgresServer,
+    tmp_path: Path,
+    site: Site,  # noqa: F811
+) -> None:
+    samtal, path = real_installation, tmp_path / "backup.zip"
+    samtal.samtal("migrate")
+    with samtal.running() as system:
+        samtal.samtal("import", "units", ORGANISATION)
+        system.settle()
+        printed = samtal.samtal("subscriber", "add", "archive", "--events", LOGGED)
+        subscriber = dict(line.split("=", 1) for line in printed.splitlines() if "=" in line)
+        add_webhook(samtal, site)
+        with samtal.delivering_webhooks():
+            check = back_up_under_load(samtal, system, path)
+            eventually(lambda: site.events, "the webhook receives")
+        lost = site.events[-1]
+    eventually(lambda: "has data" in samtal.samtal("restore", path, ok=False), "it is stopped")
+    recreate_databases(databases)
+    call_api(broker, "DELETE", f"vhosts/{VHOST}")
+    call_api(broker, "DELETE", "users/archive")
+    create_vhost(broker)
+    leave_stale_message(samtal, lost)
+    check_failed_restore_leaves_nothing(samtal, databases, path)
+    assert "The restore is complete" in samtal.samtal("restore", path)
+    with samtal.running() as system:
+        check(system)
+        event = check_webhook_continues(samtal, system, site)
+        assert receive(subscriber["AMQP_URI"], event["id"])["epoch"] == event["epoch"]
+        feed = system.call("GET", "campaign", "/events?after=0", token=subscriber["FEED_TOKEN"])
+        assert feed.json()["epoch"] == event["epoch"]
+
+
+def leave_stale_message(samtal: Installation, event: dict[str, Any]) -> None:
+    """Put an event that the backup lacks into the queue of metrics."""
+    stale = {**event, "id": str(uuid4()), "position": 1_000_000}
+    stale["data"] = {**event["data"], "conversation_id": str(uuid4())}
+    parameters = pika.URLParameters(samtal.env["SAMTAL_AMQP_URI"])
+    with closing(pika.BlockingConnection(parameters)) as connection:
+        channel, (_, queue) = connection.channel(), topology.queues("metrics")
+        channel.confirm_delivery()
+        channel.queue_declare(queue.name, durable=True, arguments=queue.declared())
+        channel.basic_publish("", queue.name, json.dumps(stale))
+
+
+def check_failed_restore_leaves_nothing(
+    samtal: Installation, server: PostgresServer, path: Path
+) -> None:
+    # The type has the name of a table, so the fourth database fails.
+    server.execute("CREATE TYPE outbox AS ENUM ()", database="backup_metrics")
+    assert "metrics: pg_restore: error" in samtal.samtal("restore", path, ok=False)
+    tables = "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"
+    assert server.execute(tables, database="backup_membership") == "0"
+    server.execute("DROP TYPE outbox", database="backup_metrics")

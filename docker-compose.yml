@@ -56,6 +56,7 @@ x-operator: &operator
     <<: *settings
     SAMTAL_AMQP_URI_FILE: /run/secrets/amqp_uri
     SAMTAL_BROKER_API_FILE: /run/secrets/broker_api
+    SAMTAL_GATEWAY_ADDRESS: gateway:8080
     SAMTAL_SIGNING_KEY_FILE: /run/secrets/signing_key
     SAMTAL_DATA_KEY_FILE: /run/secrets/data_key
 

@@ -75,6 +75,7 @@ class Config:
     traces: str | None
     webhook_networks: tuple[str, ...]
     public_address: str | None
+    gateway_address: str | None
     openid_client: OpenIdClient | None
     map_tiles: MapTiles | None
 
@@ -150,6 +151,7 @@ def _read(env: Env, decrypts: bool) -> Config:
         young_age=env.int("SAMTAL_YOUNG_AGE", 30, validate=Range(1, 120)),
         webhook_networks=_read_networks(env.list("SAMTAL_WEBHOOK_NETWORKS", [])),
         public_address=env.str("SAMTAL_PUBLIC_ADDRESS", "").rstrip("/") or None,
+        gateway_address=env.str("SAMTAL_GATEWAY_ADDRESS", None, validate=ADDRESS),
         openid_client=_read_openid_client(env),
         map_tiles=read_map_tiles(
             env.str("SAMTAL_MAP_TILES", None), env.str("SAMTAL_MAP_ATTRIBUTION", None)

@@ -133,6 +133,13 @@ def load_all(management: ManagementApi, connection: Any) -> list[Subscriber]:
     return subscribers
 
 
+def list_without_queue(management: ManagementApi) -> list[str]:
+    """Return the names of the subscribers whose queue is missing. They cannot declare it."""
+    permissions = management.get("vhosts", management.vhost, "permissions") or []
+    queues = {queue["name"] for queue in management.get("queues", management.vhost) or []}
+    return sorted({each["user"] for each in permissions if _is_subscriber(each)} - queues)
+
+
 def _check_kind(management: ManagementApi, name: str) -> None:
     permissions = management.get("users", name, "permissions") or []
     own = [each for each in permissions if each["vhost"] == management.vhost]

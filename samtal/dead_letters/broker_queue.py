@@ -4,7 +4,6 @@ RabbitMQ dead-letters a message after 200 deliveries without an acknowledgement,
 the service crashed or stopped each time.
 """
 
-import sys
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
@@ -16,6 +15,7 @@ from infra import config
 from infra.config import SERVICES, Config
 from infra.rabbitmq.topology import dead_letter_queue_of, queue_of
 from samtal.amqp import ACCESS_REFUSED, connect, queue_counts
+from samtal.dead_letters.confirmation import YES, confirm_discard
 from samtal.dead_letters.sanitize import sanitize
 
 IDLE_TIMEOUT_SECONDS = 2.0
@@ -74,13 +74,13 @@ def retry(service: str) -> None:
 
 @command.command("discard")
 @SERVICE
-@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
+@YES
 def discard(service: str, yes: bool) -> None:
     """Discard the messages permanently. Their events stay in the feeds."""
     with connect(_load_settings()) as connection:
-        if not yes and sys.stdin.isatty():
+        if not yes:
             ready, _ = queue_counts(connection, dead_letter_queue_of(service)) or (0, 0)
-            click.confirm(f"Discard {_count(ready)} for good?", abort=True)
+            confirm_discard(_count(ready))
         channel, count = connection.channel(), 0
         for message in _consume(channel, service):
             channel.basic_ack(message.delivery_tag)

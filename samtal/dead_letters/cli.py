@@ -1,26 +1,28 @@
 """The command `samtal dead-letters`: events that a service could not handle."""
 
+import json
 import sys
 from base64 import b64decode
 from collections.abc import Callable, Sequence
+from dataclasses import asdict
+from datetime import datetime
 from typing import Any, TypeVar
 from uuid import UUID
 
 import click
-from rich.table import Table
-from rich.text import Text
 
 from infra import config
-from infra.config import SERVICES, Config
+from infra.config import SERVICES
 from samtal.client import Client, Refused, Unreachable
 from samtal.dead_letters import broker_queue
+from samtal.dead_letters.confirmation import YES, confirm_discard
+from samtal.dead_letters.listing import Letter, format_count, group_letters, print_letters
 from samtal.dead_letters.sanitize import sanitize
-from samtal.terminal import stdout_console
 
 MAX_IDS_PER_REQUEST = 1000
-COLUMNS = ("ID", "Subscription", "Tries", "Next try")
+MAX_UNCONFIRMED_IDS = 10
+"""A script may discard this many dead letters by id without `--yes`."""
 
-Letter = dict[str, Any]
 Command = TypeVar("Command", bound=Callable[..., Any])
 
 SUBSCRIPTION = click.option(
@@ -44,38 +46,40 @@ command.add_command(broker_queue.command)
     is_flag=True,
     help="Only events that are not retried automatically.",
 )
-def list_letters(subscription: str | None, event_type: str | None, exhausted: bool) -> None:
-    """List the dead letters, newest first.
+@click.option("--limit", default=10, type=click.IntRange(0), help="How many to list. All count.")
+@click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
+def list_letters(
+    subscription: str | None, event_type: str | None, exhausted: bool, limit: int, as_json: bool
+) -> None:
+    """Count the dead letters by type and error, and list the newest.
 
-    Also counts the messages in RabbitMQ's own dead-letter queues.
+    Errors that differ only in ids or numbers count as one. Also counts the messages in RabbitMQ's
+    own dead-letter queues.
     """
     settings = config.load()
     client, services = Client(settings, ["ops"]), _services(subscription)
-    table = Table(show_lines=True)
-    for name in COLUMNS:
-        table.add_column(name, no_wrap=True)
-    table.add_column("Event and error", overflow="fold")
     filters = {"type": event_type, "set_aside": "true" if exhausted else None}
+    letters: list[Letter] = []
     errors: list[click.ClickException] = []
     for service in services:
         try:
-            for letter in client.pages(service, "/dead-letters", **filters):
-                table.add_row(*_row(letter))
+            letters += client.pages(service, "/dead-letters", **filters)
         except Unreachable as error:
             errors.append(error)
-    if table.row_count:
-        stdout_console().print(table)
-    in_broker = 0
+    letters.sort(key=lambda each: datetime.fromisoformat(each["first_failed_at"]), reverse=True)
     try:
-        in_broker = _print_broker_counts(settings, services)
+        in_broker = {} if settings.embedded else broker_queue.count_messages(settings, services)
     except click.ClickException as error:
+        in_broker = {}
         errors.append(error)
+    if as_json:
+        _print_json(letters, limit, in_broker)
+    elif letters or in_broker or not errors:
+        _print_text(letters, limit, in_broker)
     for each in errors:
         each.show()
     if errors:
         sys.exit(1)
-    if not table.row_count and not in_broker:
-        click.echo("There are no dead letters.")
 
 
 @command.command("show")
@@ -120,27 +124,31 @@ def retry(
     """
     selections = _selections(ids, subscription, event_type, every)
     count = _send(Client(config.load(), ["ops"]), _services(subscription), "retry", selections)
-    click.echo(f"{_count(count)} retried. To see what failed again: samtal dead-letters list")
+    click.echo(f"{format_count(count)} retried. To see what failed again: samtal dead-letters list")
     _check_found(count, ids)
 
 
 @command.command("discard")
 @select_letters
-@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
+@YES
 def discard(
     ids: Sequence[UUID], subscription: str | None, event_type: str | None, every: bool, yes: bool
 ) -> None:
-    """Discard dead letters permanently. Their events will have no effect."""
+    """Discard dead letters permanently. Their events will have no effect.
+
+    The command asks first. Without a terminal it needs --yes, except for up to ten IDs.
+    """
     selections = _selections(ids, subscription, event_type, every)
     client, services = Client(config.load(), ["ops"]), _services(subscription)
-    if not yes and sys.stdin.isatty():
+    is_many = not ids or len(ids) > MAX_UNCONFIRMED_IDS
+    if not yes and (is_many or sys.stdin.isatty()):
         selected = len(ids)
         if not ids:
             for service in services:
                 selected += len(list(client.pages(service, "/dead-letters", type=event_type)))
-        click.confirm(f"Discard {_count(selected)} for good?", abort=True)
+        confirm_discard(format_count(selected))
     count = _send(client, services, "discard", selections)
-    click.echo(f"{_count(count)} discarded.")
+    click.echo(f"{format_count(count)} discarded.")
     _check_found(count, ids)
 
 
@@ -181,7 +189,7 @@ def _check_found(count: int, ids: Sequence[UUID]) -> None:
     missing = len(set(ids)) - count
     if missing > 0:
         raise click.ClickException(
-            f"{_count(missing)} not found. They may have been handled or discarded before."
+            f"{format_count(missing)} not found. They may have been handled or discarded before."
         )
 
 
@@ -197,30 +205,23 @@ def _find(client: Client, services: Sequence[str], letter_id: UUID) -> Letter:
     )
 
 
-def _print_broker_counts(settings: Config, services: Sequence[str]) -> int:
-    """Print how many messages RabbitMQ dead-lettered per service, and return the total."""
-    if settings.embedded:
-        return 0
-    counts = broker_queue.count_messages(settings, services)
-    for service, count in counts.items():
+def _print_json(letters: Sequence[Letter], limit: int, in_broker: dict[str, int]) -> None:
+    report = {
+        "total": len(letters),
+        "counts": [asdict(group) for group in group_letters(letters)],
+        "letters": letters[:limit],
+        "broker": in_broker,
+    }
+    click.echo(json.dumps(report, indent=2))
+
+
+def _print_text(letters: Sequence[Letter], limit: int, in_broker: dict[str, int]) -> None:
+    if letters:
+        print_letters(letters, limit)
+    elif not in_broker:
+        click.echo("There are no dead letters.")
+    for service, count in in_broker.items():
         click.echo(
             f"{service}: RabbitMQ dead-lettered {count}. "
             f"Show them with: samtal dead-letters broker show {service}"
         )
-    return sum(counts.values())
-
-
-def _row(letter: Letter) -> tuple[Text, ...]:
-    error = letter["error"].partition("\n")[0]
-    cells = (
-        letter["id"],
-        letter["subscription"],
-        str(letter["attempts"]),
-        "none" if letter["set_aside"] else f"{letter['retry_at'][:19]}Z",
-        f"{letter['type'] or 'unreadable'}\n{sanitize(error)}",
-    )
-    return tuple(map(Text, cells))
-
-
-def _count(number: int) -> str:
-    return f"{number} dead letter{'' if number == 1 else 's'}"

@@ -10,9 +10,11 @@ from infra.config import SERVICES, Config
 from infra.errors import ConfigError
 from samtal.backup import last_backup
 from samtal.client import Client
-from samtal.doctor import broker, database, key_location, webhooks
+from samtal.doctor import broker, data_key, database, first_start, key_location, webhooks
 from samtal.doctor.finding import Finding, check
+from samtal.doctor.gateway import check_gateway
 from samtal.doctor.machine import check_clock, check_disk
+from samtal.doctor.sign_in import check_provider
 
 RECENT = timedelta(hours=1)
 TOKEN_WARNING = timedelta(days=30)
@@ -24,7 +26,7 @@ MAX_LAG_SECONDS = 10.0
 
 @click.command("doctor")
 def command() -> None:
-    """Check the configuration, services, databases, broker, lag, dead letters and webhooks.
+    """Check the services, gateway, sign-in, data key, databases, broker, events and webhooks.
 
     If something is wrong, the output says what to do, and the exit status is 1.
     """
@@ -41,9 +43,13 @@ def command() -> None:
 
 
 def findings(settings: Config) -> Iterator[Finding]:
+    """Run all checks, and yield each result as soon as it is known. Prints nothing."""
+    client = Client(settings, ["metrics:read", "events:read", "ops"])
+    if not_started := first_start.finding(settings, client):
+        yield not_started
+        return
     mode = f"embedded, files under {settings.home}" if settings.embedded else "real"
     yield Finding(True, "configuration", mode)
-    client = Client(settings, ["metrics:read", "events:read", "ops"])
     running = []
     for service in SERVICES:
         live = check(f"{service} live", _check_live, client, service)
@@ -51,6 +57,10 @@ def findings(settings: Config) -> Iterator[Finding]:
         if client.is_up(service):
             running.append(service)
             yield check(f"{service} ready", _check_ready, client, service)
+    if "access" in running:
+        yield check("gateway", check_gateway, settings, running)
+        yield check("sign-in provider", check_provider, client)
+    yield data_key.finding(settings)
     if settings.embedded:
         yield check("disk", check_disk, settings.home)
         yield from key_location.findings(settings)

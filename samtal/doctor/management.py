@@ -31,12 +31,24 @@ def findings(settings: Config) -> Iterator[Finding]:
     if len(hosts) > 1:
         yield check("broker nodes", _check_cluster, management, hosts)
     yield check("broker disk", _check_disks, management)
+    yield check("broker memory", _check_memory, management)
+    yield from _subscriber_findings(settings, management)
+
+
+def _subscriber_findings(settings: Config, management: ManagementApi) -> Iterator[Finding]:
     try:
+        without_queue = rabbitmq_subscribers.list_without_queue(management)
         with connect(settings) as connection:
             subscribers = rabbitmq_subscribers.load_all(management, connection)
     except click.ClickException as error:
         yield Finding(False, "subscribers", error.message)
         return
+    for name in without_queue:
+        text = (
+            "has a user but no queue, so it gets no events. Run: samtal subscriber add "
+            f"{name} --events … It keeps its password, and can read what it missed from the feeds"
+        )
+        yield Finding(False, f"subscriber {name}", text)
     for each in subscribers:
         text = f"{each.waiting} of {each.max_events} waiting, {each.consumers} consumers"
         ok = 2 * each.waiting < each.max_events
@@ -51,6 +63,8 @@ def _check_bindings(management: ManagementApi, service: str) -> str:
     routes = {fact.type(): (exchange_of(fact.event_source), fact.routing_key()) for fact in facts()}
     expected = {routes[each.event_type] for each in subscriptions() if each.service == service}
     queue, dead_letter_queue = queue_of(service), dead_letter_queue_of(service)
+    if management.get("queues", management.vhost, queue) is None:
+        return "not checked: the queue does not exist"
     bindings = _bindings(management, queue)
     missing, foreign = expected - bindings, bindings - expected
     if (dead_letter_queue, "") not in _bindings(management, dead_letter_queue):
@@ -106,19 +120,24 @@ def _check_disks(management: ManagementApi) -> str:
                 f"{node['name']} has {free:.1f} GB free, and blocks publishers below {limit:.1f}. "
                 "Free some space there. Events wait in the outboxes meanwhile"
             )
-        if node["mem_alarm"]:
-            raise click.ClickException(
-                f"{node['name']} is out of memory and blocks publishers. Find the large queues: "
-                "rabbitmqctl list_queues name messages memory"
-            )
         texts.append(f"{free:.1f} GB free")
-    if not texts:
-        # Nodes that collect no metrics still report whether they block publishers.
-        health = management.get("health", "checks", "alarms") or {}
-        if alarms := health.get("alarms"):
-            reasons = ", ".join(
-                f"{alarm['node']} is short of {alarm['resource']}" for alarm in alarms
-            )
-            raise click.ClickException(f"{reasons}, so publishers are blocked. Free some there")
-        return "no alarms"
-    return ", ".join(texts)
+    # Nodes that collect no metrics still report their alarms.
+    if not texts and (nodes := _nodes_with_alarm(management, "disk")):
+        raise click.ClickException(
+            f"{nodes} is short of disk space and blocks publishers. Free some space there"
+        )
+    return ", ".join(texts) or "no alarm"
+
+
+def _check_memory(management: ManagementApi) -> str:
+    if nodes := _nodes_with_alarm(management, "memory"):
+        raise click.ClickException(
+            f"{nodes} is out of memory and blocks publishers. Find the large queues: "
+            "rabbitmqctl list_queues name messages memory"
+        )
+    return "no alarm"
+
+
+def _nodes_with_alarm(management: ManagementApi, resource: str) -> str:
+    alarms = (management.get("health", "checks", "alarms") or {}).get("alarms", [])
+    return ", ".join(alarm["node"] for alarm in alarms if alarm["resource"] == resource)

@@ -109,6 +109,7 @@ FROM_THE_ROOT = {
     "POST /dead-letters/retry",
     "POST /dead-letters/discard",
     "POST /events/revoke",
+    "GET /sign-in/provider",
     "POST /consultation-links",
 }
 """Routes that need a party-wide token."""

@@ -21,7 +21,6 @@ from infra.config import SERVICES
 from samtal.main import COMMANDS, cli
 from tests import fork_server, process
 from tests.process import Running, eventually
-from tests.servers import free_ports
 
 
 @pytest.fixture(scope="module")
@@ -237,11 +236,7 @@ def test_doctor_passes_on_healthy_installation(running: Running) -> None:
     eventually(well, "all is well")
 
 
-def test_doctor_gives_advice_for_failed_checks(tmp_path: Path) -> None:
-    ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-    env = {f"SAMTAL_{name.upper()}_ADDRESS": f"127.0.0.1:{ports[name]}" for name in ports}
-    result = fork_server.samtal(["doctor"], tmp_path, env, ok=False)
-    assert "Start it with: samtal run campaign" in result.stdout
+def test_doctor_reports_invalid_configuration(tmp_path: Path) -> None:
     wrong = {"SAMTAL_AMQP_URI": "amqp://localhost"}
     result = fork_server.samtal(["doctor"], tmp_path, wrong, ok=False)
     assert "SAMTAL_DATABASE_URL go together" in result.stdout

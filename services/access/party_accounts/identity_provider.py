@@ -66,6 +66,14 @@ class IdentityProvider:
         self._client = client
         self._redirect_uri = public_address + CALLBACK
 
+    def probe(self) -> str | None:
+        """Read the provider's metadata. Returns the reason if that fails, and otherwise None."""
+        try:
+            with self._connect():
+                return None
+        except SignInFailed as error:
+            return error.reason
+
     def authorization_url(self, sign_in: SignIn) -> str:
         """Return the URL of the provider's sign-in page."""
         with self._connect() as (session, metadata):

@@ -36,6 +36,14 @@ class PartyAccountRoutes(Service):
             ]
         return schemas.SignInResponse(address=self.settings.public_address, posts=posts)
 
+    @route("GET", "/sign-in/provider", "ops")
+    def check_provider(self) -> schemas.ProviderStatus:
+        """Check that this service can use the provider of party accounts."""
+        if self.settings.openid_client is None:
+            return schemas.ProviderStatus(issuer=None, reason=None)
+        client, provider = self._provider()
+        return schemas.ProviderStatus(issuer=client.issuer, reason=provider.probe())
+
     @route("POST", "/sign-in/begin", None, response=schemas.ProviderResponse)
     def begin_sign_in(self, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
         """Start signing in with a party account. Returns the URL of the provider's page."""

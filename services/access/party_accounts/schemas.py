@@ -41,3 +41,11 @@ class PostRequest:
 
     assignment_id: UUID
     id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProviderStatus:
+    """`issuer` is null without party accounts. `reason` is null unless the provider is unusable."""
+
+    issuer: str | None
+    reason: str | None

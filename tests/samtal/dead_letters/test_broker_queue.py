@@ -99,6 +99,7 @@ def test_retry_keeps_message_if_target_queue_is_missing(site: Site) -> None:
 
 def test_discard_deletes_message(site: Site) -> None:
     site.dead_letter(POISON)
+    assert "add --yes" in site.dead("broker", "discard", "training", ok=False)
     assert "1 message discarded" in site.dead("broker", "discard", "training", "--yes")
     assert (site.waiting(DEAD), site.waiting(QUEUE)) == (0, 0)
 

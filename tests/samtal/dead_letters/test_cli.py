@@ -95,6 +95,26 @@ def test_list_can_be_filtered(running: Running) -> None:
         assert "no dead letters" in samtal(running, "list", *other).stdout
 
 
+def test_list_begins_with_counts_and_is_bounded(running: Running) -> None:
+    ids = poisoned(running, 3)
+    shown = samtal(running, "list", "--limit", "2").stdout
+    assert shown.startswith("3 dead letters, by type and error:")
+    assert "These are the newest 2 of 3." in shown
+    assert sum(each in shown for each in ids) == 2
+    report = json.loads(samtal(running, "list", "--json", "--limit", "1").stdout)
+    assert (report["total"], len(report["letters"]), report["broker"]) == (3, 1, {})
+    assert [(each["count"], each["type"]) for each in report["counts"]] == [(3, LOGGED)]
+
+
+def test_discarding_many_without_terminal_needs_yes(running: Running) -> None:
+    ids = poisoned(running, 11)
+    for selection in (["--all"], ids):
+        refusal = samtal(running, "discard", *selection, ok=False).stderr
+        assert "To discard 11 dead letters, add --yes." in refusal
+    assert len(letters(running)) == 11
+    assert "11 dead letters discarded" in samtal(running, "discard", "--all", "--yes").stdout
+
+
 def test_dead_letter_is_shown_without_control_characters(running: Running) -> None:
     (letter_id,) = poisoned(running)
     shown = samtal(running, "show", letter_id).stdout

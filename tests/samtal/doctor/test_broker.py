@@ -11,6 +11,7 @@ from pika.adapters.blocking_connection import BlockingChannel
 from infra.config import SERVICES
 from infra.database import Database
 from infra.events import outbox
+from infra.rabbitmq import users
 from infra.security.auth import Tokens
 from infra.security.secrets import Secrets
 from samtal.doctor.finding import NAME_WIDTH
@@ -103,6 +104,7 @@ def test_healthy_broker_is_reported_ok(site: Site) -> None:
 def test_missing_exchange_and_queue_are_reported_with_fix(site: Site) -> None:
     with virtual_host(site.broker, "empty") as uri:
         output = site.says("training exchange", "training queue", ok=False, uri=uri)
+        assert "the queue does not exist" in site.says("training bindings", ok=True, uri=uri)
     assert output.count("does not exist. Create it with: samtal run training") == 2
 
 
@@ -137,6 +139,56 @@ def test_low_broker_disk_space_is_reported(site: Site) -> None:
         )
     finally:
         site.broker.ctl("set_disk_free_limit", "50MB")
+
+
+@pytest.mark.long
+def test_memory_alarm_is_labelled_as_memory(site: Site) -> None:
+    site.broker.ctl("set_vm_memory_high_watermark", "absolute", "1MB")
+    try:
+        assert "out of memory and blocks publishers" in site.says("broker memory", ok=False)
+        site.says("broker disk", ok=True)
+    finally:
+        site.broker.ctl("set_vm_memory_high_watermark", "0.4")
+    site.says("broker memory", ok=True)
+
+
+def test_only_subscriber_that_needs_missing_queue_is_reported(site: Site) -> None:
+    everyone = [users.reader("cut_off"), users.subscriber("declaring"), users.caller("calling")]
+    passwords = {user.name: "secret" for user in everyone}
+    manage(site.broker, "POST", "definitions", users.definitions(VHOST, everyone, passwords))
+    env = {**site.addresses, **site.env, "SAMTAL_BROKER_API": site.api}
+    output = fork_server.samtal(["doctor"], site.home, env, ok=False).stdout
+    for name in passwords:
+        manage(site.broker, "DELETE", f"users/{name}")
+    [line] = [line for line in output.splitlines() if "no queue," in line]
+    assert line.startswith("not ok  subscriber cut_off")
+    assert "samtal subscriber add cut_off --events" in line
+
+
+def test_unused_servers_get_one_line(site: Site, databases: PostgresServer) -> None:
+    databases.create_databases([f"unused_{service}" for service in SERVICES])
+    migrated = copied_for_all(databases, "unstarted")
+    empty = migrated | {"SAMTAL_DATABASE_URL": databases.url("unused_{service}")}
+    closed = dict.fromkeys(site.addresses, "127.0.0.1:1")
+
+    def lines(env: dict[str, str], uri: str) -> list[str]:
+        env = env | closed | {"SAMTAL_AMQP_URI": uri}
+        return fork_server.samtal(["doctor"], site.home, env, ok=False).stdout.splitlines()
+
+    with virtual_host(site.broker, "unused") as uri:
+        [before], [after] = lines(empty, uri), lines(migrated, uri)
+    assert "never run here. Run: samtal migrate && samtal run" in before
+    assert "never run here. Run: samtal run" in after
+    assert len(lines(migrated, site.uri)) > 1
+
+
+def test_missing_gateway_is_reported(site: Site) -> None:
+    # Campaign stands in for access: it answers `/health/live`, but passes nothing on.
+    alone = site.addresses["SAMTAL_CAMPAIGN_ADDRESS"]
+    env = site.addresses | site.env | {"SAMTAL_ACCESS_ADDRESS": alone}
+    env["SAMTAL_PUBLIC_ADDRESS"] = f"http://{alone}"
+    output = fork_server.samtal(["doctor"], site.home, env, ok=False).stdout
+    assert "does not pass on /campaign/, /metrics/, /access/. The pages need a gateway" in output
 
 
 def test_node_outside_cluster_is_reported(site: Site) -> None:

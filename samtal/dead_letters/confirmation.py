@@ -1,0 +1,16 @@
+"""Asks before dead letters are discarded."""
+
+import sys
+
+import click
+
+YES = click.option("--yes", is_flag=True, help="Do not ask. Needed without a terminal.")
+
+
+def confirm_discard(what: str) -> None:
+    """Raise unless the operator agrees on a terminal."""
+    if not sys.stdin.isatty():
+        raise click.ClickException(
+            f"Nothing was discarded: there is no terminal to ask on. To discard {what}, add --yes."
+        )
+    click.confirm(f"Discard {what} for good?", abort=True)

@@ -1,0 +1,97 @@
+"""Counts dead letters by type and error, and prints them."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+import click
+from rich.table import Table
+from rich.text import Text
+
+from samtal.dead_letters.sanitize import sanitize
+from samtal.terminal import stdout_console
+
+ID = re.compile(r"\b([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{16,}|\d+)\b", re.IGNORECASE)
+"""A UUID, a long hexadecimal text, or a number such as a unit code."""
+
+MAX_PRINTED_GROUPS = 50
+
+Letter = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class Group:
+    """Dead letters of one service and type, whose errors differ at most in ids.
+
+    `error` and `newest_id` are those of the newest.
+    """
+
+    count: int
+    subscription: str
+    type: str | None
+    error: str
+    newest_id: str
+
+
+def group_letters(letters: Sequence[Letter]) -> list[Group]:
+    """Return the groups, the largest first. `letters` must have the newest first."""
+    alike: dict[tuple[str, str | None, str], list[Letter]] = {}
+    for letter in letters:
+        key = (letter["subscription"], letter["type"], ID.sub("#", _error(letter)))
+        alike.setdefault(key, []).append(letter)
+    return [
+        Group(len(each), each[0]["subscription"], each[0]["type"], _error(each[0]), each[0]["id"])
+        for each in sorted(alike.values(), key=len, reverse=True)
+    ]
+
+
+def print_letters(letters: Sequence[Letter], limit: int) -> None:
+    """Print the counts, and then the first `limit` dead letters."""
+    groups = group_letters(letters)
+    click.echo(f"{format_count(len(letters))}, by type and error:")
+    rows = [
+        (str(each.count), each.subscription, each.newest_id, _describe(each.type, each.error))
+        for each in groups[:MAX_PRINTED_GROUPS]
+    ]
+    _print_table(("Count", "Subscription", "Newest"), rows)
+    if len(groups) > MAX_PRINTED_GROUPS:
+        click.echo(f"These are the {MAX_PRINTED_GROUPS} largest of {len(groups)}. --json has all.")
+    if not limit:
+        return
+    click.echo("\nThe newest first:")
+    _print_table(("ID", "Subscription", "Tries", "Next try"), list(map(_row, letters[:limit])))
+    if len(letters) > limit:
+        click.echo(f"These are the newest {limit} of {len(letters)}. Raise --limit to see more.")
+
+
+def format_count(number: int) -> str:
+    return f"{number} dead letter{'' if number == 1 else 's'}"
+
+
+def _print_table(columns: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
+    table = Table(show_lines=True)
+    for name in columns:
+        table.add_column(name, no_wrap=True)
+    table.add_column("Event and error", overflow="fold")
+    for row in rows:
+        table.add_row(*map(Text, row))
+    stdout_console().print(table)
+
+
+def _row(letter: Letter) -> tuple[str, ...]:
+    return (
+        letter["id"],
+        letter["subscription"],
+        str(letter["attempts"]),
+        "none" if letter["set_aside"] else f"{letter['retry_at'][:19]}Z",
+        _describe(letter["type"], _error(letter)),
+    )
+
+
+def _describe(event_type: str | None, error: str) -> str:
+    return f"{event_type or 'unreadable'}\n{sanitize(error)}"
+
+
+def _error(letter: Letter) -> str:
+    return str(letter["error"]).partition("\n")[0]

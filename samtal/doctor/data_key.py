@@ -1,0 +1,39 @@
+"""Checks that the data key decrypts the register."""
+
+import click
+from sqlalchemy import inspect
+
+from infra.config import Config
+from infra.security.encryption import Cipher
+from samtal.doctor.finding import Finding
+from samtal.migrate import open_database
+from services.membership.personal_data.vault import BlindKey, WrongDataKey, check_key
+
+NAME = "data key"
+
+
+def finding(settings: Config) -> Finding:
+    """Check the key of this command. A running membership checks its own in `/health/ready`."""
+    if not settings.secrets.data_keys:
+        return Finding(True, NAME, "not checked: this command has no SAMTAL_DATA_KEY")
+    try:
+        return Finding(True, NAME, _check(settings))
+    except WrongDataKey:
+        text = (
+            "does not decrypt the register. Set SAMTAL_DATA_KEY to the keys that encrypted it, "
+            "for this command and for membership. Do not create a new key"
+        )
+        return Finding(False, NAME, text)
+    except click.ClickException:
+        # The database has a finding of its own.
+        return Finding(True, NAME, "not checked: the database of membership is not readable")
+
+
+def _check(settings: Config) -> str:
+    if settings.embedded and not (settings.home / "membership.db").exists():
+        return "nothing is encrypted yet"
+    with open_database(settings, "membership") as database, database.read_only() as session:
+        if not inspect(session.connection()).has_table(BlindKey.__tablename__):
+            return "nothing is encrypted yet"
+        check_key(session, Cipher(settings.secrets.data_keys))
+    return "fits the register"

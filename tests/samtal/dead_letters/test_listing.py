@@ -1,0 +1,17 @@
+"""Tests how dead letters are counted."""
+
+from uuid import uuid4
+
+from samtal.dead_letters.listing import Letter, group_letters
+
+
+def letter(error: str, event_type: str = "campaign.area_assigned.v1") -> Letter:
+    return {"id": str(uuid4()), "subscription": "metrics", "type": event_type, "error": error}
+
+
+def test_errors_that_differ_in_ids_count_as_one() -> None:
+    alike = [letter(f"No area {uuid4()} in {unit} ({uuid4().hex})") for unit in ("0180", "1280")]
+    others = [letter("Unknown v2"), letter("Unknown v3"), letter(alike[0]["error"], "other.v1")]
+    groups = group_letters([*others, *alike])
+    assert [group.count for group in groups] == [2, 1, 1, 1]
+    assert (groups[0].newest_id, groups[0].error) == (alike[0]["id"], alike[0]["error"])

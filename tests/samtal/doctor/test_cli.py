@@ -1,0 +1,143 @@
+"""Tests the doctor's findings on the first start, the data key, the gateway and the provider."""
+
+import shutil
+import ssl
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from wsgiref.types import WSGIApplication
+
+import pytest
+from cryptography.fernet import Fernet
+from werkzeug.serving import make_server
+from werkzeug.wrappers import Request, Response
+
+from infra.config import SERVICES
+from infra.formats import json
+from samtal.doctor.finding import NAME_WIDTH
+from tests import fork_server, process
+from tests.gateway import gateway
+from tests.process import DATA_KEY, Running
+from tests.samtal.webhook.test_deliverer import certificate
+from tests.servers import free_ports
+
+STARTED = ("membership", "access")
+PAGE = Response("<p>Welcome</p>")
+
+
+@contextmanager
+def serve(
+    application: WSGIApplication, context: ssl.SSLContext | None = None, port: int = 0
+) -> Iterator[str]:
+    """Serve the application, and yield its `host:port`."""
+    server = make_server("127.0.0.1", port, application, threaded=True, ssl_context=context)
+    threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+    try:
+        yield f"localhost:{server.server_port}"
+    finally:
+        server.shutdown()
+        server.server_close()
+
+
+@pytest.fixture(scope="module")
+def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+    """Membership and access in embedded mode, with a provider that is not running."""
+    home = tmp_path_factory.mktemp("doctor")
+    ports = dict(zip((*SERVICES, "provider"), free_ports(len(SERVICES) + 1), strict=True))
+    env = {
+        "SAMTAL_DATA_KEY": DATA_KEY,
+        "SAMTAL_PUBLIC_ADDRESS": f"http://127.0.0.1:{ports['access']}",
+        "SAMTAL_OIDC_ISSUER": f"https://localhost:{ports.pop('provider')}",
+        "SAMTAL_OIDC_CLIENT_ID": "samtal",
+        "SAMTAL_OIDC_CLIENT_SECRET": "secret",
+        "SAMTAL_OIDC_MEMBER_CLAIM": "member",
+        "REQUESTS_CA_BUNDLE": str(certificate(home, "localhost")),
+    }
+    # The fork server imports urllib3 before eventlet's patch, which breaks TLS in a service.
+    running = process.start(STARTED, home, env, ports=ports)
+    yield running
+    running.close()
+
+
+def says(running: Running, name: str, **env: str) -> str:
+    """Return the line of a check. The doctor has none of the settings for party accounts."""
+    own = ("SAMTAL_OIDC", "SAMTAL_PUBLIC", "REQUESTS_CA")
+    shared = {key: value for key, value in running.env.items() if not key.startswith(own)}
+    home = Path(running.env["SAMTAL_HOME"])
+    output = fork_server.samtal(["doctor"], home, shared | env, ok=False).stdout
+    return next(line for line in output.splitlines() if f"  {name:<{NAME_WIDTH}}  " in line)
+
+
+def nowhere() -> dict[str, str]:
+    ports = zip(SERVICES, free_ports(len(SERVICES)), strict=True)
+    return {f"SAMTAL_{name.upper()}_ADDRESS": f"127.0.0.1:{port}" for name, port in ports}
+
+
+def test_unused_folder_gets_one_line(tmp_path: Path) -> None:
+    def check() -> None:
+        [line] = fork_server.samtal(["doctor"], tmp_path, nowhere(), ok=False).stdout.splitlines()
+        assert f"Samtal has never run in {tmp_path}. Run: samtal run." in line
+
+    check()
+    assert not list(tmp_path.glob("*.db"))
+    fork_server.samtal(["migrate", "--service", "campaign"], tmp_path, {})
+    check()
+
+
+def test_stopped_installation_is_not_called_new(running: Running) -> None:
+    assert "Start it with: samtal run campaign" in says(running, "campaign live", **nowhere())
+
+
+def test_wrong_data_key_is_reported(running: Running) -> None:
+    member = {"name": "Åsa Öberg", "unit": "1280", "joined_on": "2026-03-03", "source": "digital"}
+    running.call("POST", "membership", "/members", member).raise_for_status()
+    assert says(running, "data key").startswith("ok ")
+    line = says(running, "data key", SAMTAL_DATA_KEY=Fernet.generate_key().decode(), **nowhere())
+    assert line.startswith("not ok")
+    assert "does not decrypt the register. Set SAMTAL_DATA_KEY" in line
+
+
+def test_embedded_mode_needs_no_gateway(running: Running) -> None:
+    assert says(running, "gateway").endswith("built into access")
+
+
+def test_public_address_must_reach_the_services(running: Running) -> None:
+    closed = f"http://127.0.0.1:{free_ports(1)[0]}"
+    assert f"no answer at {closed}" in says(running, "gateway", SAMTAL_PUBLIC_ADDRESS=closed)
+    with serve(PAGE) as address:
+        line = says(running, "gateway", SAMTAL_PUBLIC_ADDRESS=f"http://{address}")
+    assert line.startswith("not ok")
+    assert "does not pass on /membership/, /access/" in line
+
+
+def test_certificate_is_verified_only_at_public_address(running: Running, tmp_path: Path) -> None:
+    pem = certificate(tmp_path, "localhost")
+    (tmp_path / "secrets").mkdir()
+    for name in ("tls_certificate", "tls_key"):
+        shutil.copy(pem, tmp_path / "secrets" / name)
+    with gateway(tmp_path, tls="on", services=running.ports) as (url, _):
+        local = url.removeprefix("http://")
+        public = {"SAMTAL_PUBLIC_ADDRESS": url.replace("http://127.0.0.1", "https://localhost")}
+        assert "set REQUESTS_CA_BUNDLE" in says(running, "gateway", **public)
+        assert says(running, "gateway", **public, REQUESTS_CA_BUNDLE=str(pem)).startswith("ok ")
+        line = says(running, "gateway", **public, SAMTAL_GATEWAY_ADDRESS=local)
+    assert line.endswith(f"https://{local} reaches membership, access")
+
+
+def test_provider_is_checked_as_access_sees_it(running: Running, tmp_path: Path) -> None:
+    issuer = running.env["SAMTAL_OIDC_ISSUER"]
+    port = int(issuer.rpartition(":")[2])
+
+    @Request.application
+    def provider(_: Request) -> Response:
+        names = ("issuer", "authorization_endpoint", "token_endpoint", "jwks_uri")
+        return Response(json.dumps(dict.fromkeys(names, issuer)))
+
+    assert f"access cannot reach {issuer}" in says(running, "sign-in provider")
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(certificate(tmp_path, "localhost"))
+    with serve(provider, context, port):
+        assert "set REQUESTS_CA_BUNDLE for access" in says(running, "sign-in provider")
+        context.load_cert_chain(running.env["REQUESTS_CA_BUNDLE"])
+        assert says(running, "sign-in provider").endswith(f"access reaches {issuer}")

@@ -1,11 +1,11 @@
-import secrets
 import signal
-from base64 import b64encode
+from datetime import timedelta
 from ipaddress import ip_network
 from threading import Event
 from typing import Any
 
 import click
+from cryptography.fernet import InvalidToken
 from rich.table import Table
 from sqlalchemy import delete, select, update
 
@@ -17,8 +17,9 @@ from infra.security.encryption import Cipher
 from samtal.client import Client
 from samtal.subscriber import EVENTS
 from samtal.terminal import stdout_console
+from samtal.token import parse_duration
+from samtal.webhook import signing_secrets
 from samtal.webhook.deliverer import Deliverer
-from samtal.webhook.sender import SECRET_PREFIX
 from samtal.webhook.store import NAME, FeedPosition, Webhook, open_database
 from samtal.webhook.url_policy import HostNotFound, Network, UrlRefused, parse, resolve
 
@@ -54,16 +55,47 @@ def add(name: str, url: str, events: list[type[Fact]], from_start: bool) -> None
         feeds.append(
             FeedPosition(webhook=name, source=source, epoch=page["epoch"], position=position)
         )
-    secret = f"{SECRET_PREFIX}{b64encode(secrets.token_bytes(32)).decode()}"
-    encrypted = Cipher(settings.secrets.data_keys).encrypt({"secret": secret})
+    stored = signing_secrets.generate()
+    encrypted = Cipher(settings.secrets.data_keys).encrypt(stored)
     types = [event.type() for event in events]
     with open_database(settings).transaction() as session:
         if session.get(Webhook, name) is not None:
-            raise click.ClickException(f"The webhook {name} exists already.")
+            raise click.ClickException(
+                f"The webhook {name} exists already. For a new secret, run: "
+                f"samtal webhook rotate-secret {name}"
+            )
         session.add(Webhook(name=name, url=url, secret=encrypted, events=types))
         session.flush()
         session.add_all(feeds)
-    click.echo(secret)
+    click.echo(stored["secret"])
+
+
+@command.command("rotate-secret")
+@click.argument("name")
+@click.option(
+    "--overlap",
+    default="7d",
+    callback=parse_duration,
+    help="How long the old secret also signs. Use 0s to end it now.",
+)
+def rotate_secret(name: str, overlap: int) -> None:
+    """Print a new signing secret. Both secrets sign each request until the overlap ends."""
+    settings, now = config.load(decrypts=True), clock.now()
+    cipher = Cipher(settings.secrets.data_keys)
+    with open_database(settings).transaction() as session:
+        webhook = session.get(Webhook, name, with_for_update=True)
+        if webhook is None:
+            raise click.ClickException(f"There is no webhook {name}. See: samtal webhook list")
+        try:
+            stored = signing_secrets.rotate(cipher.decrypt(webhook.secret), now, overlap)
+        except InvalidToken as error:
+            raise click.ClickException(
+                f"No key decrypts the secret of {name}. Add its key to SAMTAL_DATA_KEY."
+            ) from error
+        webhook.secret = cipher.encrypt(stored)
+    click.echo(stored["secret"])
+    end = clock.rfc3339(now.replace(microsecond=0) + timedelta(seconds=overlap))
+    click.echo(f"Give {name} the new secret. The old one stops signing at {end}.", err=True)
 
 
 @command.command("list")

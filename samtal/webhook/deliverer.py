@@ -16,6 +16,7 @@ from infra import clock
 from infra.database import DATABASE_ERRORS, Database
 from infra.observability.logging import DEDUPLICATOR
 from infra.security.encryption import Cipher
+from samtal.webhook import signing_secrets
 from samtal.webhook.sender import SendFailed, send
 from samtal.webhook.store import FeedPosition, Webhook
 from samtal.webhook.url_policy import Network
@@ -81,7 +82,7 @@ class Deliverer:
             is_subscribed = event["type"] in webhook.events
             if is_subscribed:
                 try:
-                    send(webhook.url, self._secret(webhook), event, self._allowed)
+                    send(webhook.url, self._secrets(webhook), event, self._allowed)
                 except SendFailed as error:
                     self._record_failure(feed, error)
                     return False
@@ -89,9 +90,12 @@ class Deliverer:
                 return False
         return bool(events)
 
-    def _secret(self, webhook: Webhook) -> str:
+    def _secrets(self, webhook: Webhook) -> list[str]:
+        # Read them for each event, because a rotation can happen in the middle of a page.
+        with self._database.read_only() as session:
+            encrypted = (session.get(Webhook, webhook.name) or webhook).secret
         try:
-            return str(self._cipher.decrypt(webhook.secret)["secret"])
+            return signing_secrets.valid_at(self._cipher.decrypt(encrypted), clock.now())
         except InvalidToken as error:
             raise SendFailed("no data key decrypts its secret") from error
 

@@ -3,7 +3,7 @@
 import hmac
 import ssl
 from base64 import b64decode, b64encode
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from socket import SHUT_RDWR
 from threading import Timer
@@ -15,9 +15,9 @@ from urllib3 import HTTPConnectionPool, HTTPSConnectionPool, Timeout
 from urllib3.connection import HTTPConnection, HTTPSConnection
 
 from infra import clock
+from samtal.webhook.signing_secrets import PREFIX
 from samtal.webhook.url_policy import Network, UrlRefused, parse, resolve
 
-SECRET_PREFIX = "whsec_"  # noqa: S105
 TIMEOUT = Timeout(connect=5, read=15)
 RESPONSE_SECONDS = 15.0
 """The total time limit for receiving the response headers.
@@ -56,14 +56,16 @@ class SendFailed(Exception):
         self.gone = gone
 
 
-def send(url: str, secret: str, event: Mapping[str, Any], allowed: Collection[Network]) -> None:
+def send(
+    url: str, secrets: Sequence[str], event: Mapping[str, Any], allowed: Collection[Network]
+) -> None:
     """Send the event. Raises SendFailed unless the response status is 2xx.
 
     Redirects count as failures, because following them would bypass the URL policy.
     """
     body = orjson.dumps(event)
     try:
-        status = _post(url, body, sign(secret, event["id"], clock.now(), body), allowed)
+        status = _post(url, body, sign(secrets, event["id"], clock.now(), body), allowed)
     except UrlRefused as error:
         raise SendFailed(str(error)) from error
     except Exception as error:
@@ -73,20 +75,21 @@ def send(url: str, secret: str, event: Mapping[str, Any], allowed: Collection[Ne
         raise SendFailed(f"answered {status}", gone=status == 410)
 
 
-def sign(secret: str, event_id: str, instant: datetime, body: bytes) -> dict[str, str]:
-    """Return the request headers, including the Standard Webhooks signature.
+def sign(secrets: Sequence[str], event_id: str, instant: datetime, body: bytes) -> dict[str, str]:
+    """Return the request headers, including a Standard Webhooks signature for each secret.
 
     https://github.com/standard-webhooks/standard-webhooks/blob/main/spec/standard-webhooks.md
     """
     timestamp = str(int(instant.timestamp()))
-    key = b64decode(secret.removeprefix(SECRET_PREFIX))
-    digest = hmac.digest(key, f"{event_id}.{timestamp}.".encode() + body, "sha256")
+    signed = f"{event_id}.{timestamp}.".encode() + body
+    keys = [b64decode(secret.removeprefix(PREFIX)) for secret in secrets]
+    digests = [hmac.digest(key, signed, "sha256") for key in keys]
     return {
         "Content-Type": "application/cloudevents+json",
         "User-Agent": "Samtal",
         "webhook-id": event_id,
         "webhook-timestamp": timestamp,
-        "webhook-signature": f"v1,{b64encode(digest).decode()}",
+        "webhook-signature": " ".join(f"v1,{b64encode(each).decode()}" for each in digests),
     }
 
 

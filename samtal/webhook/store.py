@@ -17,7 +17,8 @@ CREATE_TABLES_LOCK = 1
 class Webhook(Base):
     """A registered webhook.
 
-    `events` lists the event types to send. `secret` is encrypted with the data key.
+    `events` lists the event types to send. `secret` holds the signing secrets, encrypted with the
+    data key.
     """
 
     __tablename__ = "webhook"

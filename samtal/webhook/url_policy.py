@@ -7,6 +7,7 @@ from urllib.parse import SplitResult, urlsplit
 
 Network = IPv4Network | IPv6Network
 GLOBAL_UNICAST = IPv6Network("2000::/3")
+SETTING = "SAMTAL_WEBHOOK_NETWORKS"
 
 
 class UrlRefused(Exception):
@@ -27,7 +28,9 @@ def parse(url: str, allowed: Collection[Network]) -> SplitResult:
         port = parts.port
     except ValueError as error:
         raise UrlRefused("this is not a URL") from error
-    if parts.scheme not in (("https", "http") if allowed else ("https",)):
+    if parts.scheme == "http" and not allowed:
+        raise UrlRefused(f"the URL must begin with https://, unless {SETTING} has its network")
+    if parts.scheme not in ("https", "http"):
         raise UrlRefused("the URL must begin with https://")
     if not parts.hostname or parts.username is not None or port == 0:
         raise UrlRefused("the URL must have a host, and no user")
@@ -52,9 +55,14 @@ def resolve(parts: SplitResult, allowed: Collection[Network]) -> str:
         if any(address in network for network in allowed):
             continue
         if not _is_public(address):
-            raise UrlRefused(f"{host} is in a private network")
+            raise UrlRefused(
+                f"{host} is in a private network: to allow it, add {address} to {SETTING}"
+            )
         if parts.scheme != "https":
-            raise UrlRefused(f"{host} is a public host: its URL must begin with https://")
+            raise UrlRefused(
+                f"{host} is a public host: its URL must begin with https://, unless {SETTING} "
+                f"has {address}"
+            )
     return addresses[0]
 
 

@@ -2,16 +2,15 @@
 
 import json
 from collections.abc import Iterator
-from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
 from typing import Any
 
 import pytest
+import standardwebhooks
 
 from infra.database import Base, Database
 from infra.security.encryption import Cipher
-from samtal.webhook.sender import sign
 from samtal.webhook.store import FeedPosition, Webhook
 
 SECRET = "whsec_c2FtdGFsIHRlc3RzIGFsb25lIHVzZSB0aGlzIQ=="
@@ -47,9 +46,12 @@ class Handler(BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         assert self.headers["Content-Type"] == "application/cloudevents+json"
         event = json.loads(body)
-        seconds = datetime.fromtimestamp(int(self.headers["webhook-timestamp"]), UTC)
-        for name, value in sign(self.server.secret, event["id"], seconds, body).items():
-            assert self.headers[name] == value
+        assert self.headers["webhook-id"] == event["id"]
+        try:
+            standardwebhooks.Webhook(self.server.secret).verify(body, dict(self.headers))
+        except standardwebhooks.WebhookVerificationError:
+            self.send_error(401)
+            return
         self.server.host = self.headers["Host"]
         if self.server.status < 300:
             self.server.events.append(event)

@@ -17,7 +17,7 @@ __all__ = ["site"]
 
 REFUSED = {
     "ftp://hooks.example/": "must begin with https://",
-    "https://10.1.2.3/": "is in a private network",
+    "https://10.1.2.3/": "private network: to allow it, add 10.1.2.3 to SAMTAL_WEBHOOK_NETWORKS",
     "http://93.184.215.14/": "is a public host",
 }
 

@@ -67,7 +67,7 @@ CIPHER = Cipher([Fernet.generate_key().decode()])
 def test_signature_matches_standard_webhooks_example() -> None:
     body = b'{"event_type":"ping","data":{"success":true}}'
     instant = datetime.fromtimestamp(1731705121, UTC)
-    headers = sign("whsec_plJ3nmyCDGBKInavdOK15jsl", "msg_loFOjxBNrRLzqYUf", instant, body)
+    headers = sign(["whsec_plJ3nmyCDGBKInavdOK15jsl"], "msg_loFOjxBNrRLzqYUf", instant, body)
     assert headers["webhook-signature"] == "v1,rAvfW3dJ/X/qxhsaXPOyyCGmRKsaKWcsNccKXlIktD0="
 
 
@@ -120,7 +120,7 @@ def test_response_sent_byte_by_byte_times_out(monkeypatch: pytest.MonkeyPatch) -
         thread = Thread(target=drip, args=(listener,), daemon=True)
         thread.start()
         with pytest.raises(SendFailed):
-            send(f"http://{HOST}:{listener.getsockname()[1]}/", SECRET, event(1), HERE)
+            send(f"http://{HOST}:{listener.getsockname()[1]}/", [SECRET], event(1), HERE)
         is_over.set()
 
 
@@ -224,7 +224,7 @@ def test_delivering_to_removed_webhook_returns_false(database: Database) -> None
 def test_redirect_is_not_followed(site: Site) -> None:
     site.status = 307
     with pytest.raises(SendFailed, match="answered 307"):
-        send(site.url, SECRET, event(1), HERE)
+        send(site.url, [SECRET], event(1), HERE)
 
 
 @pytest.mark.parametrize(
@@ -257,7 +257,7 @@ def test_host_resolving_to_private_address_is_refused(
     """The host is refused even though it also resolves to a public address."""
     answers = [(2, 1, 6, "", ("93.184.215.14", 443)), (2, 1, 6, "", (address, 443))]
     monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: answers)
-    with pytest.raises(UrlRefused, match="private network"):
+    with pytest.raises(UrlRefused, match=r"private network.*SAMTAL_WEBHOOK_NETWORKS"):
         resolve(HOOKS, [])
 
 
@@ -266,8 +266,10 @@ def test_plain_http_is_refused_outside_allowed_networks(
 ) -> None:
     answers = [(2, 1, 6, "", ("93.184.215.14", 80))]
     monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: answers)
-    with pytest.raises(SendFailed, match="must begin with https://"):
-        send("http://hooks.example/", SECRET, event(1), HERE)
+    with pytest.raises(
+        SendFailed, match="must begin with https://, unless SAMTAL_WEBHOOK_NETWORKS"
+    ):
+        send("http://hooks.example/", [SECRET], event(1), HERE)
     assert resolve(HOOKS, HERE) == "93.184.215.14"
 
 
@@ -293,7 +295,7 @@ def test_dns_rebinding_cannot_redirect_delivery(
 
     monkeypatch.setattr(socket, "getaddrinfo", rebinding)
     url = site.url.replace("127.0.0.1", "hooks.example")
-    send(url, SECRET, event(1), [ip_network("127.0.0.1/32")])
+    send(url, [SECRET], event(1), [ip_network("127.0.0.1/32")])
     assert lookups == ["hooks.example", "127.0.0.1"]
     assert site.host == f"hooks.example:{site.server_port}"
 
@@ -334,10 +336,10 @@ def test_certificate_is_verified_against_host_name(
     monkeypatch.setattr(socket, "getaddrinfo", lambda _, *more, **named: find(HOST, *more, **named))
     url = f"https://hooks.example:{site.server_port}/"
     if taken:
-        send(url, SECRET, event(1), HERE)
+        send(url, [SECRET], event(1), HERE)
     else:
         with pytest.raises(SendFailed, match="SSLError"):
-            send(url, SECRET, event(1), HERE)
+            send(url, [SECRET], event(1), HERE)
     assert len(site.events) == taken
 
 

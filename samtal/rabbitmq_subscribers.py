@@ -34,9 +34,11 @@ def check_creatable(management: ManagementApi, name: str, max_events: int) -> No
     """
     _check_kind(management, name)
     existing = management.get("queues", management.vhost, name)
-    if existing is not None and existing["arguments"].get("x-max-length") != max_events:
+    limit = max_events if existing is None else existing["arguments"].get("x-max-length")
+    if limit != max_events:
+        remedy = f"Use --max-events {limit}, or remove" if limit else "Remove"
         raise click.ClickException(
-            f"The queue {name} has another limit, which cannot change. Remove {name} first."
+            f"The queue {name} has another limit, which cannot change. {remedy} {name} first."
         )
 
 
@@ -144,7 +146,10 @@ def _check_kind(management: ManagementApi, name: str) -> None:
     permissions = management.get("users", name, "permissions") or []
     own = [each for each in permissions if each["vhost"] == management.vhost]
     if not all(map(_is_subscriber, own)):
-        raise click.ClickException(f"{name} is a user with other permissions. Use another name.")
+        raise click.ClickException(
+            f"{name} is a user with other permissions. Use another name. If it declares its own "
+            f"queues, manage it with: samtal broker-definitions --subscriber {name}"
+        )
 
 
 def _is_subscriber(permissions: dict[str, Any]) -> bool:

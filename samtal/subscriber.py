@@ -114,6 +114,8 @@ def add(
 
     Run the command again to subscribe to more events. A full queue drops its oldest events, but the
     external system can still read them from the feeds.
+
+    The user cannot declare queues. To allow that, use `samtal broker-definitions --subscriber`.
     """
     if not events and not rpc:
         raise click.UsageError("Use --events, --rpc or both.")

@@ -23,7 +23,8 @@ CALLING_SERVICES = ("access",)
 """The services that may call others. The rest do their work alone."""
 
 NAME = re.compile(r"[a-z][a-z0-9_]{0,62}")
-RESERVED_NAMES = {*SERVICES, "rpc", "amq", "samtal", "guest"}
+RESERVED_NAMES = {*SERVICES, "rpc", "amq", "samtal", "guest", "evt", "nameko", "anonymous"}
+"""Names whose patterns would match the queues or exchanges of others."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,12 +74,16 @@ def service(name: str) -> User:
 def subscriber(name: str) -> User:
     """Define the broker user of an external system that declares its own queues.
 
-    A queue's name must be the user name, optionally followed by a dot and a suffix. The queue names
-    that nameko generates for event handlers are also allowed.
+    A queue's name must be the user name, optionally followed by `.`, `-` or `:` and a suffix. It
+    may have the prefix that nameko or Spring Cloud Stream adds. User names contain none of these
+    separators, so no name belongs to two users.
+
+    Server-named queues are refused: a pattern for `amq.gen-…` would match those of all users.
     """
     _check(name)
-    own = rf"{name}|{name}\..*|evt-[a-z]+-[a-z0-9_.]+--{name}\..*"
     exchanges = _any_of(map(exchange_of, SERVICES))
+    nameko, spring = "evt-[a-z]+-[a-z0-9_.*#]+--", rf"({exchanges})\."
+    own = f"({nameko}|{spring})?{name}([.:-].*)?"
     return User(name, f"^({own})$", f"^({own})$", f"^({own}|{exchanges})$")
 
 
@@ -96,7 +101,7 @@ def caller(name: str) -> User:
 
 def with_rpc(user: User) -> User:
     """Return the user with the added permissions to send calls and to read their replies."""
-    rpc = rf"^(rpc\.reply-.*|{RPC_EXCHANGE})$"
+    rpc = rf"^(rpc\.reply-(?!({_any_of(SERVICES)})-).*|{RPC_EXCHANGE})$"
     patterns = (user.configure, user.write, user.read)
     configure, write, read = (rpc if each == "^$" else f"{each}|{rpc}" for each in patterns)
     topics = Topics(RPC_EXCHANGE, rf"^({_any_of(SERVICES)})\.", f"^{REPLY_KEY}$")
@@ -170,5 +175,6 @@ def _check(name: str) -> None:
     if not NAME.fullmatch(name) or name in RESERVED_NAMES:
         raise ValueError(
             f"{name!r} can't be a user. Use small letters, digits and _, but none of "
-            f"{', '.join(sorted(RESERVED_NAMES))}."
+            f"{', '.join(sorted(RESERVED_NAMES))}. For queues such as atlas.doors or atlas-doors, "
+            "use: samtal broker-definitions --subscriber atlas"
         )

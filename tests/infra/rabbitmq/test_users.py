@@ -42,7 +42,9 @@ def test_subscriber_can_access_only_its_own_queues() -> None:
     assert reaches(user.read, *own, *others) == own
 
 
-@pytest.mark.parametrize("name", ["metrics", "rpc", "amq", "samtal", "a.b", "A", "", "a-b", ".*"])
+@pytest.mark.parametrize(
+    "name", ["metrics", "rpc", "amq", "samtal", "evt", "nameko", "a.b", "A", "", "a-b", ".*"]
+)
 def test_reserved_or_malformed_user_name_is_rejected(name: str, tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="small letters"):
         users.subscriber(name)
@@ -56,6 +58,7 @@ def test_subscribing_caller_has_exactly_the_permissions_of_both() -> None:
     [user] = external_users(["atlas"], ["atlas"])
     own = ["atlas.door", "nameko-rpc", "rpc.reply-atlas-1"]
     others = ["", "amq.default", "rpc-metrics", "metrics.subscription", "campaign.events"]
+    others.append("rpc.reply-access-1")
     assert reaches(user.configure, *own, *others) == own
     assert reaches(user.write, *own, *others) == own
     assert reaches(user.read, *own, *others) == [*own, "campaign.events"]

@@ -19,6 +19,7 @@ nav:
       - Use the pages: pages.md
       - Call it: calling.md
       - Subscribe to its events: subscribing.md
+      - Export its data: exports.md
       - Operate it:
           - operating/index.md
           - operating/install.md

@@ -1,14 +1,27 @@
-"""Streams exports of any size as CSV or JSON Lines."""
+"""Streams exports of any size as CSV or JSON Lines, and builds Excel files of limited size."""
 
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from eventlet import sleep, tpool
+from sqlalchemy.exc import TimeoutError as PoolTimeout
+
 from infra.api.results import Raw
+from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
+from infra.errors import Unavailable, invalid
 from infra.formats import csv, json
 
 PAGE_ROWS = 500
 """Rows read per transaction. No transaction stays open while a slow client downloads."""
+
+WORKBOOK_CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+MAX_WORKBOOK_ROWS = 30_000
+MAX_WORKBOOK_CHARACTERS = 10_000_000
+"""A workbook is built in memory, because temporary files could leave personal data on the disk."""
+
+_WORKBOOKS = FairSemaphore(1, timeout=20)
+"""One workbook is built at a time, which limits the memory."""
 
 Read = Callable[[str | None], Page[Any]]
 """A function that returns the page after a cursor. A cursor of None gives the first page."""
@@ -34,3 +47,42 @@ def as_json_lines(columns: Sequence[str], read: Read) -> Raw:
         return b"".join(row + b"\n" for row in rows), page.next
 
     return Raw.streamed(lines, "application/x-ndjson")
+
+
+def as_workbook(columns: Sequence[str], read: Read) -> Raw:
+    """Return all rows as an Excel file. Raises Invalid if there are too many."""
+    # Most processes never write a workbook, so they need not load the library.
+    from infra.formats import xlsx  # noqa: PLC0415
+
+    try:
+        with _WORKBOOKS.acquire():
+            # The library cannot pause, so it runs in a native thread while other requests go on.
+            body = tpool.execute(xlsx.workbook, [columns, *_read_all(read)])
+    except PoolTimeout as error:
+        raise Unavailable("The service is at capacity. Try again in a few seconds.") from error
+    return Raw(body, WORKBOOK_CONTENT_TYPE)
+
+
+def table_as_workbook(table: Sequence[Sequence[Any]]) -> Raw:
+    """Return a table whose first row is its header as an Excel file."""
+    return as_workbook(table[0], lambda _: Page(list(table[1:]), None))
+
+
+def _read_all(read: Read) -> list[Any]:
+    rows: list[Any] = []
+    cursor, characters = None, 0
+    while True:
+        page = read(cursor)
+        rows += page.items
+        characters += sum(len(cell) for row in page.items for cell in row if isinstance(cell, str))
+        if len(rows) > MAX_WORKBOOK_ROWS or characters > MAX_WORKBOOK_CHARACTERS:
+            raise invalid(
+                "unit",
+                f"An Excel export has at most {MAX_WORKBOOK_ROWS:,} rows and "
+                f"{MAX_WORKBOOK_CHARACTERS:,} characters. Choose a smaller `unit`, add a filter, "
+                "or replace `.xlsx` with `.csv`, which has no limit.",
+            )
+        if (cursor := page.next) is None:
+            return rows
+        # Let other requests run.
+        sleep(0)

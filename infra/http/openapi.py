@@ -17,6 +17,7 @@ from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
 from infra.api.declaration import PATH_VARIABLE, Route
 from infra.errors import NotFound
+from infra.http.exports import WORKBOOK_CONTENT_TYPE
 from infra.http.openapi_schemas import SchemaPlugin, Schemas
 from infra.http.route import HttpEntrypoint
 
@@ -48,14 +49,13 @@ PAGE_HEADERS = {
 }
 
 TEXT = {"schema": {"type": "string"}}
+BINARY = {"schema": {"type": "string", "format": "binary"}}
 FILE_CONTENT = {
     ".csv": {"text/csv": TEXT},
     ".ics": {"text/calendar": TEXT},
-    # Generators that do not know JSON Lines fall back on the second type, and return the bytes.
-    ".jsonl": {
-        "application/x-ndjson": TEXT,
-        "application/octet-stream": {"schema": {"type": "string", "format": "binary"}},
-    },
+    # Generators that do not know the first type fall back on the second, and return the bytes.
+    ".jsonl": {"application/x-ndjson": TEXT, "application/octet-stream": BINARY},
+    ".xlsx": {WORKBOOK_CONTENT_TYPE: BINARY, "application/octet-stream": BINARY},
 }
 """The content of a route that returns a file, by the suffix of its URL."""
 

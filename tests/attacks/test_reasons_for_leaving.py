@@ -99,7 +99,7 @@ def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
     assert find_differences(worlds, "metrics:read", "SE") == {
         *("/goals", "/goals.csv", "/goals.jsonl", "/snapshots/kongress", "/weak-units"),
         *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/comparison", "/series")),
-        "/goals/members_left/series.csv",
+        *("/goals.xlsx", "/goals/members_left/series.csv", "/goals/members_left/series.xlsx"),
     }
 
 

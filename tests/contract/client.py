@@ -3,12 +3,14 @@
 Speed matters because the contract tests send tens of thousands of requests.
 """
 
+import io
 import json
 from collections.abc import Mapping
 from contextlib import closing
 from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPMessage
 from typing import Any
+from zipfile import ZipFile
 
 from tests.process import TIMEOUT_SECONDS
 
@@ -28,8 +30,11 @@ class Answer:
 
     @property
     def text(self) -> str:
-        """The body as text."""
-        return self.content.decode()
+        """The body as text. A workbook is unpacked, so that tests can search it too."""
+        if not self.content.startswith(b"PK\x03\x04"):
+            return self.content.decode()
+        with ZipFile(io.BytesIO(self.content)) as workbook:
+            return "".join(workbook.read(name).decode() for name in workbook.namelist())
 
     def json(self) -> Any:
         """The body as JSON."""

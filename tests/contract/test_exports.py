@@ -1,15 +1,25 @@
 """Exports contain the same data as the corresponding list routes."""
 
 import csv
+import io
 import json
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
 from typing import Any
 
+import duckdb
 import pytest
 
 from infra.config import SERVICES
 from tests.contract.api import Api
 from tests.contract.given import Given
+from tests.process import PROJECT, environment
+from tests.workbooks import cells
 
+GUIDE = (PROJECT / "docs" / "exports.md").read_text("utf-8")
 NOUNS = {
     "conversations": "campaign",
     "activities": "campaign",
@@ -31,9 +41,9 @@ def test_export_rows_match_list_items(given: Given, api: Api, noun: str) -> None
     table = list(csv.DictReader(exported(api, service, f"/{noun}.csv").splitlines()))
 
     assert len(lines) == len(table) == len(listed) > 0
-    for row, cells in zip(lines, table, strict=True):
-        assert row.keys() == cells.keys()
-        assert cells["id"] == row["id"]
+    for row, texts in zip(lines, table, strict=True):
+        assert row.keys() == texts.keys()
+        assert texts["id"] == row["id"]
         item = listed[row["id"]]
         assert {name: row[name] for name in row.keys() & item.keys()} == {
             name: item[name] for name in row.keys() & item.keys()
@@ -66,3 +76,48 @@ def test_jsonl_feed_matches_paginated_feed(given: Given, api: Api, service: str)
         place = f"after={lines[0]['position']}&epoch={lines[0]['epoch']}"
         rest = exported(api, service, f"/events.jsonl?{place}").splitlines()
         assert [json.loads(line) for line in rest[: len(lines) - 1]] == lines[1:]
+
+
+def test_every_csv_export_has_matching_workbook_and_documentation(given: Given, api: Api) -> None:
+    values = {"key": "conversations", "consultation_id": given.consultation()}
+    api.system.settle()
+    routes = [
+        (service, path)
+        for service in SERVICES
+        for path in api.system.call("GET", service, "/openapi.json").json()["paths"]
+        if path.endswith(".csv")
+    ]
+    assert set(routes) == set(re.findall(r"^\| (\w+) \| `(\S+)` \|", GUIDE, re.MULTILINE))
+    for service, path in routes:
+        address = f"{path.format(**values)}?unit={given.home}"
+        table = list(csv.reader(io.StringIO(exported(api, service, address), newline="")))
+        sheet = cells(api.system.call("GET", service, address.replace(".csv", ".xlsx")).content)
+        assert sheet[0] == table[0], path
+        assert [row[0] for row in sheet] == [row[0] for row in table], path
+
+
+def test_guide_examples_download_and_sum_correctly(given: Given, api: Api, tmp_path: Path) -> None:
+    report = {"unit": "0180", "arena": "door", "held_on": "2026-05-04", "count": 3}
+    assert api.system.call("POST", "campaign", "/conversations", report).status_code == 201
+    api.system.settle()
+    own = api.system.running["metrics"].env
+    env = environment(Path(own["SAMTAL_HOME"]), {}, own)
+    env |= {f"{name.upper()}_URL": api.system.url(name) for name in SERVICES}
+    env["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
+    script = "".join(re.findall(r"```sh\n(.*?)```", GUIDE, re.DOTALL))
+    subprocess.run(["bash", "-ec", script], cwd=tmp_path, env=env, check=True)
+    with duckdb.connect() as database:
+        database.execute(f"SET file_search_path = '{tmp_path}'")
+        queries = re.findall(r"```sql\n(.*?)```", GUIDE, re.DOTALL)
+        districts, [(total,)] = (database.sql(query).fetchall() for query in queries)
+
+    header, *sheet = cells((tmp_path / "goals.xlsx").read_bytes())
+    goals = [dict(zip(header, row, strict=True)) for row in sheet]
+    rows = {goal["unit"]: goal for goal in goals if goal["key"] == "conversations"}
+    assert (rows["0180"]["kind"], rows["SE"]["kind"], rows["SE"]["parent"]) == (
+        "branch",
+        "party",
+        "",
+    )
+    assert rows["0180"]["parent"] in [unit for unit, _, _ in districts]
+    assert 3 <= sum(value for _, _, value in districts) <= total == rows["SE"]["value"]

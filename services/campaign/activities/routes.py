@@ -70,6 +70,12 @@ class ActivityRoutes(Service):
         read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
+    @route("GET", "/activities.xlsx", "campaign:read")
+    def export_activity_workbook(self, query: schemas.ActivitiesExportQuery) -> Raw:
+        """Export the activities of a unit and all units below it as an Excel file."""
+        read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
+        return exports.as_workbook(queries.EXPORT_COLUMNS, read)
+
     @route("GET", "/activities.jsonl", "campaign:read")
     def export_activity_lines(self, query: schemas.ActivitiesExportQuery) -> Raw:
         """Export the activities of a unit and all units below it as JSON Lines."""

@@ -1,4 +1,6 @@
 from collections import Counter, defaultdict
+from collections.abc import Sequence
+from typing import Any
 
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
@@ -6,7 +8,6 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_related
-from infra.formats import csv
 from infra.organisation.tree import ROOT, Node, Tree
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.models import Answer, AskedUnit, Consultation, Results
@@ -112,11 +113,11 @@ def _unit_result(node: Node, answers: int | None, *counts: int | None) -> UnitRe
     return UnitResult(unit=node.code, name=node.name, answers=answers, counts=list(counts))
 
 
-def results_as_csv(results: ResultsResponse) -> bytes:
-    """Render the results as CSV, with one row for the unit and one for each child.
+def results_table(results: ResultsResponse) -> list[Sequence[Any]]:
+    """Return the results as a table, with one row for the unit and one for each child.
 
     The first row is a header. Suppressed cells are empty.
     """
     units = (results, *results.children)
     rows = ((each.unit, each.name, each.answers, *each.counts) for each in units)
-    return csv.lines([("unit", "name", "answers", *results.options), *rows])
+    return [("unit", "name", "answers", *results.options), *rows]

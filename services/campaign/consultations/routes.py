@@ -6,14 +6,14 @@ from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Forbidden
 from infra.formats import csv
-from infra.http import Created, Raw, route
+from infra.http import Created, Raw, exports, route
 from infra.service import Service
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.consultations import schemas, use_cases
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.respondents import show_question
-from services.campaign.consultations.results import list_consultations, results_as_csv, show_results
+from services.campaign.consultations.results import list_consultations, results_table, show_results
 
 
 class ConsultationRoutes(Service):
@@ -95,7 +95,12 @@ class ConsultationRoutes(Service):
     def export_consultation_results(self, consultation_id: UUID, query: UnitQuery) -> Raw:
         """Export the results as CSV."""
         results = self._results(consultation_id, query.unit)
-        return Raw(results_as_csv(results), csv.CONTENT_TYPE)
+        return Raw(csv.lines(results_table(results)), csv.CONTENT_TYPE)
+
+    @route("GET", "/consultations/<uuid:consultation_id>/results.xlsx", "campaign:read")
+    def export_consultation_workbook(self, consultation_id: UUID, query: UnitQuery) -> Raw:
+        """Export the results as an Excel file."""
+        return exports.table_as_workbook(results_table(self._results(consultation_id, query.unit)))
 
     def _results(self, consultation_id: UUID, unit: str) -> schemas.ResultsResponse:
         with self.read_only_in(unit) as (session, tree):

@@ -61,6 +61,12 @@ class ConversationRoutes(Service):
         read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
+    @route("GET", "/conversations.xlsx", "campaign:read")
+    def export_conversation_workbook(self, query: schemas.ExportQuery) -> Raw:
+        """Export the reports of a unit and the units below it as an Excel file."""
+        read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
+        return exports.as_workbook(queries.EXPORT_COLUMNS, read)
+
     @route("GET", "/conversations.jsonl", "campaign:read")
     def export_conversation_lines(self, query: schemas.ExportQuery) -> Raw:
         """Export the reports of a unit and the units below it as JSON Lines."""

@@ -16,7 +16,7 @@ from services.metrics.programme.period import Period, requested_period
 from services.metrics.trends.forecasts import forecast_goal
 
 EXPORTED_GOAL = ("key", "value", "target", "local_target", "status", "expected", "baseline")
-EXPORTED_COLUMNS = ("unit", "name", "year", *EXPORTED_GOAL)
+EXPORTED_COLUMNS = ("unit", "name", "kind", "parent", "year", *EXPORTED_GOAL)
 UNITS_PER_TRANSACTION = 20
 
 
@@ -87,8 +87,16 @@ class GoalRoutes(WithLag):
 
     @route("GET", "/goals.csv", "metrics:read")
     def export_goals(self, query: schemas.GoalsQuery) -> Raw:
-        """The goals of a unit and of all units below it, as CSV."""
+        """The goals of a unit and of all units below it, as CSV.
+
+        A unit's values include the units below it. Filter by `kind` or `parent` before you sum.
+        """
         return exports.as_csv(EXPORTED_COLUMNS, self._exported_goals(query))
+
+    @route("GET", "/goals.xlsx", "metrics:read")
+    def export_goal_workbook(self, query: schemas.GoalsQuery) -> Raw:
+        """The goals of a unit and of all units below it, as an Excel file."""
+        return exports.as_workbook(EXPORTED_COLUMNS, self._exported_goals(query))
 
     @route("GET", "/goals.jsonl", "metrics:read")
     def export_goal_lines(self, query: schemas.GoalsQuery) -> Raw:
@@ -127,8 +135,9 @@ class GoalRoutes(WithLag):
             last = first + UNITS_PER_TRANSACTION
             with self.database.read_only() as session:
                 goals = GoalReader(session, tree, period).goals(units[first:last])
+            nodes = {unit: tree.check_known(unit) for unit in goals}
             rows = [
-                [unit, tree.check_known(unit).name, period.year]
+                [unit, nodes[unit].name, nodes[unit].kind, nodes[unit].parent, period.year]
                 + [getattr(goal, name) for name in EXPORTED_GOAL]
                 for unit, goals_of_unit in goals.items()
                 for goal in goals_of_unit

@@ -4,7 +4,7 @@ from datetime import date
 
 from infra import clock
 from infra.formats import csv
-from infra.http import Raw, route
+from infra.http import Raw, exports, route
 from infra.service import Service
 from services.metrics.goals import leavers
 from services.metrics.goals.reader import GoalReader
@@ -14,7 +14,7 @@ from services.metrics.programme.period import requested_period
 from services.metrics.trends import schemas
 from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.peer_groups import compare_with_peers
-from services.metrics.trends.series import goal_series, series_as_csv
+from services.metrics.trends.series import goal_series, series_table
 from services.metrics.trends.units_behind import units_behind_target
 
 
@@ -33,7 +33,12 @@ class TrendRoutes(Service):
     @route("GET", "/goals/<key>/series.csv", "metrics:read")
     def export_goal_series(self, key: str, query: schemas.SeriesQuery) -> Raw:
         """Export a time series of one goal for a unit as CSV."""
-        return Raw(series_as_csv(self.get_goal_series(key, query)), csv.CONTENT_TYPE)
+        return Raw(csv.lines(series_table(self.get_goal_series(key, query))), csv.CONTENT_TYPE)
+
+    @route("GET", "/goals/<key>/series.xlsx", "metrics:read")
+    def export_goal_series_workbook(self, key: str, query: schemas.SeriesQuery) -> Raw:
+        """Export a time series of one goal for a unit as an Excel file."""
+        return exports.table_as_workbook(series_table(self.get_goal_series(key, query)))
 
     @route("GET", "/goals/<key>/comparison", "metrics:read")
     def get_goal_comparison(self, key: str, query: GoalsQuery) -> schemas.ComparisonResponse:

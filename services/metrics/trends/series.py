@@ -3,13 +3,12 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.errors import invalid
-from infra.formats import csv
 from infra.organisation.tree import Tree
 from services.metrics.counters.models import STOCKS, DayCounter, YearCounter
 from services.metrics.goals.effective_targets import effective_targets
@@ -74,8 +73,9 @@ def goal_series(
     )
 
 
-def series_as_csv(series: SeriesResponse) -> bytes:
-    return csv.lines([COLUMNS, *(tuple(vars(point).values()) for point in series.points)])
+def series_table(series: SeriesResponse) -> list[Sequence[Any]]:
+    """Return a header, and one row per point."""
+    return [COLUMNS, *(tuple(vars(point).values()) for point in series.points)]
 
 
 def check_counted(goal: Goal) -> None:

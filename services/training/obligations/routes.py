@@ -24,6 +24,12 @@ class ObligationRoutes(Service):
         read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
+    @route("GET", "/obligations.xlsx", "training:read")
+    def export_obligation_workbook(self, query: schemas.ObligationsExportQuery) -> Raw:
+        """Export the obligations of a unit and its descendants as an Excel file."""
+        read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
+        return exports.as_workbook(queries.EXPORT_COLUMNS, read)
+
     @route("GET", "/obligations.jsonl", "training:read")
     def export_obligation_lines(self, query: schemas.ObligationsExportQuery) -> Raw:
         """Export the obligations of a unit and its descendants as JSON Lines."""

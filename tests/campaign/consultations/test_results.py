@@ -9,9 +9,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Invalid
+from infra.formats.csv import lines
 from infra.organisation import units
 from services.campaign.consultations.models import Consultation
-from services.campaign.consultations.results import list_consultations, results_as_csv, show_results
+from services.campaign.consultations.results import list_consultations, results_table, show_results
 from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.consultations.schemas import ConsultationsQuery
 from services.campaign.member_events.use_cases import erase_members
@@ -120,7 +121,7 @@ def test_csv_export_is_protected_against_formula_injection(
     make_answers(session, result.id, "0003", (6, 5, 7))
     close(session, result, monkeypatch)
     tree = units.load_tree(session)
-    table = results_as_csv(show_results(session, tree, result, "SE")).decode()
+    table = lines(results_table(show_results(session, tree, result, "SE"))).decode()
 
     assert list(csv.reader(io.StringIO(table))) == [
         ["unit", "name", "answers", "'=1+1", "'-2", "Nej, tack"],
@@ -134,7 +135,7 @@ def test_suppressed_counts_are_empty_csv_cells(
     session: Session, answered_consultation: Consultation
 ) -> None:
     result = show_results(session, units.load_tree(session), answered_consultation, "syd")
-    assert results_as_csv(result).decode().splitlines()[1:] == [
+    assert lines(results_table(result)).decode().splitlines()[1:] == [
         "syd,Syd,8,,",
         "0003,0003,8,,",
     ]

@@ -6,11 +6,12 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Invalid
+from infra.formats.csv import lines
 from infra.organisation.tree import Node, Tree
 from services.metrics.programme.goals import GOALS
 from services.metrics.targets.use_cases import set_target
 from services.metrics.trends.schemas import PointResponse
-from services.metrics.trends.series import MAX_POINTS, cut_into_steps, goal_series, series_as_csv
+from services.metrics.trends.series import MAX_POINTS, cut_into_steps, goal_series, series_table
 from tests.metrics.factories import increment
 
 TODAY = date(2026, 2, 3)
@@ -129,7 +130,7 @@ def test_series_csv_has_one_line_per_point(session: Session) -> None:
     count(session, ("conversations.door", "2026-01-02", 7))
     span = (date(2026, 1, 1), date(2026, 1, 2), "day")
     series = goal_series(session, TREE, GOALS["conversations"], "1280", span, TODAY)
-    assert series_as_csv(series).decode().split("\r\n") == [
+    assert lines(series_table(series)).decode().split("\r\n") == [
         "label,from,to,value,total,due,on_time,expected",
         "2026-01-01,2026-01-01,2026-01-01,0,0,,,",
         "2026-01-02,2026-01-02,2026-01-02,7,7,,,",

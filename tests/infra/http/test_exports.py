@@ -1,0 +1,22 @@
+"""Tests the limits of Excel exports."""
+
+import pytest
+
+from infra.database.fair_semaphore import FairSemaphore
+from infra.database.paging import Page
+from infra.errors import Invalid, Unavailable
+from infra.http import exports
+
+
+@pytest.mark.parametrize(("value", "max_pages"), [(1, 61), ("x" * 5000, 5)], ids=["rows", "text"])
+def test_endless_workbook_is_refused_early_with_remedy(value: object, max_pages: int) -> None:
+    pages = iter([Page([[value]] * exports.PAGE_ROWS, "next")] * max_pages)
+    with pytest.raises(Invalid, match=r"smaller `unit`.*`\.csv`"):
+        exports.as_workbook(["value"], lambda _: next(pages))
+
+
+def test_workbook_waiting_too_long_for_another_gets_503(monkeypatch: pytest.MonkeyPatch) -> None:
+    busy = FairSemaphore(1, timeout=0)
+    monkeypatch.setattr(exports, "_WORKBOOKS", busy)
+    with busy.acquire(), pytest.raises(Unavailable):
+        exports.table_as_workbook([["value"]])

@@ -28,6 +28,7 @@ RETRIED_STATUSES = (429, 503)
 CONNECT_READ_TIMEOUTS = (3.0, 60.0)
 SINGLE_TRY_TIMEOUTS = (2.0, 5.0)
 TOKEN_LIFE_SECONDS = 3600
+CALLER = "samtal-cli"
 BATCH_SIZE = 1000
 PAGE_SIZE = 500
 NOT_JSON = "The answer is not JSON. Check that no other program uses the service's port."
@@ -65,12 +66,13 @@ class Refused(click.ClickException):
 class Client:
     """A thread-safe HTTP client for the services. Its token grants the given scopes."""
 
-    def __init__(self, settings: Config, scopes: Sequence[str]) -> None:
+    def __init__(self, settings: Config, scopes: Sequence[str], caller: str = CALLER) -> None:
         unknown = set(scopes) - set(SCOPES)
         if unknown:
             raise ValueError(f"no such scopes: {sorted(unknown)}")
         self._settings = settings
         self._scopes = " ".join(scopes)
+        self._caller = caller
         self._local = threading.local()
         self._served: Counter[str] = Counter()
         """The number of completed requests by service, from all threads."""
@@ -182,7 +184,7 @@ class Client:
     def _new_token(self) -> str:
         service_token = self._settings.secrets.service_token
         if self._settings.secrets.can_sign or service_token is None:
-            return sign_token(self._settings, self._scopes)
+            return sign_token(self._settings, self._scopes, self._caller)
         return service_token
 
     def _session(self) -> requests.Session:
@@ -194,9 +196,9 @@ class Client:
         return session
 
 
-def sign_token(settings: Config, scopes: str) -> str:
+def sign_token(settings: Config, scopes: str, caller: str = CALLER) -> str:
     """Return a new party-wide token that is valid for one hour."""
-    return Tokens(settings.secrets).sign("samtal-cli", scopes, ROOT, TOKEN_LIFE_SECONDS)
+    return Tokens(settings.secrets).sign(caller, scopes, ROOT, TOKEN_LIFE_SECONDS)
 
 
 def describe_errors(detail: str, errors: Mapping[str, Sequence[str]]) -> str:

@@ -1,9 +1,11 @@
 """The `samtal` command. Each subcommand has its own module."""
 
 import gc
+import logging
 import sys
 import warnings
 from importlib import import_module
+from logging.handlers import BufferingHandler
 
 import click
 
@@ -77,6 +79,10 @@ def main() -> None:
     # Run the garbage collector less often, since reference counting frees nearly everything. At the
     # default threshold, it took 14 % of startup time and 33 % of event counting time.
     gc.set_threshold(50_000, 20, 20)
+    if sys.argv[1:2] == ["run"] or sys.argv[1:3] == ["webhook", "run"]:
+        # Libraries warn while they are imported. The log takes these records once it is set up.
+        logging.captureWarnings(True)
+        logging.getLogger().addHandler(BufferingHandler(capacity=1000))
     try:
         cli(prog_name="samtal")
     except ConfigError as error:

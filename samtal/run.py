@@ -6,6 +6,7 @@ import click
 
 from infra import config
 from infra.config import SERVICES
+from infra.observability import library_output
 from samtal import preflight
 
 
@@ -27,7 +28,8 @@ def command(services: tuple[str, ...]) -> None:
     # eventlet.
     runner_module: Any = import_module("infra.startup.runner")
     runner = runner_module.Runner([service_class(name) for name in names], settings)
-    status = runner.run()
+    with library_output.capture_prints():
+        status = runner.run()
     for reason in runner.refusals:
         click.echo(f"samtal: {reason}", err=True)
     sys.exit(status)

@@ -54,6 +54,8 @@ class Route:
     """Whether the route can respond with 201 Created."""
     anonymous: bool = False
     """If true, requests are not logged and their correlation headers are ignored."""
+    polled: bool = False
+    """If true, a successful request is logged only at debug level, and is not traced."""
     keyed: bool = False
     """If true, a `key` query parameter can replace the token. The method must verify the key."""
     redirected: bool = False

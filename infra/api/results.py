@@ -10,11 +10,13 @@ from typing import Any, Generic, TypeVar
 import structlog
 from eventlet import sleep
 
+from infra import context
 from infra.database import DATABASE_ERRORS
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
 from infra.errors import Problem, Unavailable
 from infra.formats import json
+from infra.observability import outages
 from infra.validation.schema import dump
 
 log = structlog.get_logger(__name__)
@@ -112,7 +114,7 @@ def as_problem(error: Exception) -> Problem:
     if isinstance(error, Problem):
         return error
     if isinstance(error, DATABASE_ERRORS):
-        log.warning("database_connection_lost", error=type(error).__name__)
+        outages.database(context.current().service or "samtal").failed(error)
         return Unavailable("The database is unavailable. Try again in a few seconds.")
     log.error("request_failed", exc_info=error)
     return Problem("An unexpected error occurred. Report the request's id, or its time.")

@@ -1,6 +1,7 @@
 """Reads a producer's feed: from the database of this process, or from another service over HTTP."""
 
 from collections.abc import Callable, Collection
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Protocol
 from uuid import UUID
@@ -12,9 +13,11 @@ from infra.database import Database
 from infra.events import feed_table
 from infra.events.event import routing_key
 from infra.events.feed_table import Entry, Page
+from infra.observability.outages import Dependency
 
 STREAM_BATCH_SIZE = 1000
 TIMEOUT_SECONDS = 10
+END_OF_FEED = 2**53 - 1
 
 
 class Feed(Protocol):
@@ -36,7 +39,8 @@ class LocalFeed:
 class RemoteFeed:
     """Reads another service's feed over HTTP. `token` is called to get a valid token."""
 
-    def __init__(self, url: str, token: Callable[[], str]) -> None:
+    def __init__(self, url: str, token: Callable[[], str], dependency: Dependency) -> None:
+        self._dependency = dependency
         self._url = f"{url}/events"
         self._token = token
         self._http = requests.Session()
@@ -48,9 +52,23 @@ class RemoteFeed:
             "names": None if names is None else ",".join(sorted(names)),
         }
         headers = {"Authorization": f"Bearer {self._token()}"}
-        response = self._http.get(self._url, params=query, headers=headers, timeout=TIMEOUT_SECONDS)
-        response.raise_for_status()
+        try:
+            response = self._http.get(
+                self._url, params=query, headers=headers, timeout=TIMEOUT_SECONDS
+            )
+            response.raise_for_status()
+        except OSError as error:
+            self._dependency.failed(error)
+            raise
+        self._dependency.succeeded()
         return parse(response.content)
+
+    def probe(self) -> None:
+        """Try the feed if it is down, so that the end of its outage is logged."""
+        if self._dependency.is_down:
+            # A ValueError or KeyError means that another program answered.
+            with suppress(OSError, ValueError, KeyError):
+                self.read(END_OF_FEED, 1)
 
 
 def parse(content: bytes) -> Page:

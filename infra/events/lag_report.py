@@ -6,18 +6,15 @@ from dataclasses import dataclass
 from datetime import datetime
 
 import orjson
-import structlog
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events import dead_letters, inbox, unroutable
-from infra.events.feed import Feed
+from infra.events.feed import END_OF_FEED, Feed
 from infra.events.feed_reader import cursor_of
 from infra.events.feed_table import Entry, Page
 from infra.events.subscription import Subscription
 from infra.events.unroutable import UnroutableEvents
-
-log = structlog.get_logger(__name__)
 
 GAP_WINDOW = 2 * inbox.BLOCK_POSITIONS
 """How many positions to search backwards from the last handled event for gaps.
@@ -31,8 +28,6 @@ MAX_MISSING = 10_000
 
 Once the limit is reached, the rest of the feed is assumed to be unhandled.
 """
-
-END_OF_FEED = 2**53 - 1
 
 
 @dataclass(frozen=True)
@@ -108,8 +103,8 @@ class LagReport:
             count, oldest = self._count_missing(source, head, start, marks)
             if unread:
                 oldest = self.feeds[source].read(unread.start, 1).entries
-        except (OSError, KeyError) as error:
-            log.warning("lag_check_failed", source=source, error=type(error).__name__)
+        except (OSError, KeyError):
+            # A remote feed has logged its outage. A local one is missing until its service starts.
             return SourceLag(source)
         seconds = _seconds_since(oldest[0]) if oldest else 0.0
         return SourceLag(source, head.head, last, len(unread) + count + head.pending, seconds)

@@ -8,11 +8,12 @@ from threading import Event as Signal
 
 import structlog
 
-from infra.database import Database
+from infra.database import DATABASE_ERRORS, Database
 from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.outbox import SEQUENCED
 from infra.events.subscription import Subscription
+from infra.observability import outages
 
 log = structlog.get_logger(__name__)
 
@@ -69,8 +70,10 @@ class Consumer:
             self._signal.clear()
             try:
                 self._read_feeds()
+            except DATABASE_ERRORS as error:
+                outages.database(self._subscription.database.service).failed(error)
             except Exception:
-                log.exception("subscription_paused", subscription=self._subscription.name)
+                log.exception("subscription_failed", subscription=self._subscription.name)
             if not self._stopping:
                 self._signal.wait(POLL_INTERVAL_SECONDS)
 

@@ -2,20 +2,20 @@
 
 Every replica of a producer runs a relay. Database locks preserve the order: only one replica at a
 time assigns positions, and only one publishes. Positions are assigned even if the broker is down.
+
+The relay uses the database in every round, so it also notices the end of a database outage.
 """
 
 import time
 from collections.abc import Callable
 from threading import Event as Signal
 
-import structlog
+from sqlalchemy.exc import SQLAlchemyError
 
-from infra.database import BACKGROUND, DATABASE_ERRORS, Database
+from infra.database import BACKGROUND, Database
 from infra.errors import DeclarationConflict
 from infra.events import outbox
-from infra.observability import telemetry
-
-log = structlog.get_logger(__name__)
+from infra.observability import outages, telemetry
 
 POLL_INTERVAL_SECONDS = 2.0
 """The longest wait between rounds. A commit wakes the relay earlier."""
@@ -70,8 +70,8 @@ class Relay:
                 # Time spent waiting for an unresponsive broker counts towards the backoff.
                 wait = max(0.0, self._back_off(error) - (time.monotonic() - started))
             else:
-                if self._failures:
-                    log.info("relay_recovered", failures=self._failures)
+                outages.database(self._database.service).succeeded(self)
+                outages.broker(self._database.service).succeeded(self)
                 self._failures = 0
                 if moved:
                     time.sleep(min(PAUSE_FACTOR * (time.monotonic() - started), MAX_PAUSE_SECONDS))
@@ -100,8 +100,11 @@ class Relay:
         return count
 
     def _back_off(self, error: Exception) -> float:
-        if self._failures == 0:
-            away = "database" if isinstance(error, DATABASE_ERRORS) else "broker"
-            log.warning("relay_paused", away=away, error=str(error)[:300])
+        service = self._database.service
+        down, other = outages.broker(service), outages.database(service)
+        if isinstance(error, SQLAlchemyError):
+            down, other = other, down
+        other.succeeded(self)
+        down.failed(error, self)
         self._failures += 1
         return BACKOFF_SECONDS[min(self._failures, len(BACKOFF_SECONDS)) - 1]

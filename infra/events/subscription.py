@@ -205,7 +205,7 @@ class Subscription:
             "event_dead_lettered",
             subscription=self.name,
             type=valid_type,
-            error=str(error)[:500],
+            error=type(error).__name__,
             exc_info=None if isinstance(error, DecodeError) else error,
         )
 

@@ -26,7 +26,7 @@ class UnmatchedRoute:
     """Answers requests that no route matches."""
 
     url = "unknown"
-    anonymous = False
+    anonymous = polled = False
 
     def __init__(self, error: Exception) -> None:
         self._error = error
@@ -38,7 +38,7 @@ class UnmatchedRoute:
 class Application:
     """Dispatches requests to the endpoints in `url_map`.
 
-    Each endpoint must have `handle_request`, `url` and `anonymous`.
+    Each endpoint must have `handle_request`, `url`, `anonymous` and `polled`.
     """
 
     def __init__(self, url_map: Map, service: str) -> None:
@@ -51,11 +51,9 @@ class Application:
         # eventlet detects the end of a chunked body itself.
         environ["wsgi.input_terminated"] = True
         endpoint, path_values = self._match(environ)
-        method = environ["REQUEST_METHOD"]
         span = None
-        if tracing.on() and not endpoint.anonymous:
-            parent = environ.get("HTTP_TRACEPARENT")
-            span = tracing.start(self._service, f"{method} {endpoint.url}", "SERVER", parent)
+        if tracing.on() and not (endpoint.anonymous or endpoint.polled):
+            span = self._start_span(environ, endpoint)
             environ["HTTP_TRACEPARENT"] = tracing.header(span)
         # Keep the request out of `environ`. That reference cycle would delay freeing its memory.
         request = Request(environ, populate_request=False)
@@ -71,7 +69,10 @@ class Application:
                 response = problem_response(as_problem(error))
                 # A refused request waits for no worker, so a stream of them could starve others.
                 sleep(0)
-            self._record(method, endpoint, response.status_code, time.perf_counter() - started)
+            seconds = time.perf_counter() - started
+            self._record(environ["REQUEST_METHOD"], endpoint, response.status_code, seconds)
+        if endpoint.polled and response.status_code >= 400:
+            span = self._start_span(environ, endpoint, seconds)
         tracing.finish(span, {"http.response.status_code": response.status_code})
         if "Cache-Control" not in response.headers:
             is_tagged = "ETag" in response.headers
@@ -80,6 +81,15 @@ class Application:
         if about.correlation_id is not None:
             response.headers["X-Request-Id"] = about.correlation_id
         return response(environ, start_response)
+
+    def _start_span(
+        self, environ: WSGIEnvironment, endpoint: Any, seconds_ago: float = 0.0
+    ) -> tracing.Span:
+        name, parent = (
+            f"{environ['REQUEST_METHOD']} {endpoint.url}",
+            environ.get("HTTP_TRACEPARENT"),
+        )
+        return tracing.start(self._service, name, "SERVER", parent, seconds_ago)
 
     def _match(self, environ: WSGIEnvironment) -> tuple[Any, Any]:
         """Return the endpoint that matches the request, and the path parameters."""
@@ -106,7 +116,9 @@ class Application:
         if endpoint.anonymous:
             return
         fields = {"method": method, "route": endpoint.url, "status": status}
-        if status < 500:
+        if endpoint.polled and status < 400:
+            log.debug("request_answered", **fields, ms=round(seconds * 1000, 2))
+        elif status < 500:
             log.info("request_answered", **fields, ms=round(seconds * 1000, 2))
         else:
             # Repeated warnings are aggregated, so an outage does not flood the log.

@@ -31,6 +31,7 @@ def route(
     *,
     response: type[Any] | None = None,
     anonymous: bool = False,
+    polled: bool = False,
     keyed: bool = False,
     max_body: int | None = None,
 ) -> Callable[[Method], Method]:
@@ -56,6 +57,7 @@ def route(
             many=container is Page,
             creates=container is Created,
             anonymous=anonymous,
+            polled=polled,
             keyed=keyed,
             redirected="parameters" in hints,
             max_body=max_body or _default_limit(hints.get("body")),
@@ -95,7 +97,7 @@ class HttpEntrypoint(HttpRequestHandler):
     def __init__(self, route: Route, **options: Any) -> None:
         super().__init__(route.method, route.url, **options)
         self.route = route
-        self.anonymous = route.anonymous
+        self.anonymous, self.polled = route.anonymous, route.polled
 
     def stop(self) -> None:
         # nameko would stop the server last, after it has closed the database.

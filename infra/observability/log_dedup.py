@@ -20,6 +20,7 @@ KEY_FIELDS = (
     "type",
     "status",
     "logger",
+    "message",
     "webhook",
     "set_aside",
 )
@@ -28,8 +29,8 @@ KEY_FIELDS = (
 MAX_CORRELATIONS = 100
 """The maximum number of correlation ids listed with a repeat count."""
 
-OUTAGE_EVENTS = frozenset({"relay_paused", "subscription_paused", "rpc_disconnected"})
-"""These warnings are logged only once per outage, so they need no deduplication."""
+OUTAGE_EVENTS = frozenset({"outage_started", "outage_continued"})
+"""`outages` limits these warnings itself, and a second outage must not count as a repeat."""
 
 
 @dataclass
@@ -51,7 +52,7 @@ class LogDeduplicator:
 
     def __call__(self, _logger: Any, method: str, line: MutableMapping[str, Any]) -> Any:
         """Pass the line through, or raise DropEvent if it is a repeat."""
-        if method in ("info", "debug") or (line["event"] in OUTAGE_EVENTS and method == "warning"):
+        if method in ("info", "debug") or line["event"] in OUTAGE_EVENTS:
             return line
         if "times" in line:
             return line

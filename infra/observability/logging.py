@@ -5,57 +5,57 @@ have its correlation_id, causation_id, caller and unit. Each event is explained 
 docs/operating/monitor.md.
 """
 
-import logging
 import sys
+import traceback
 from collections.abc import MutableMapping
 from functools import partial
-from typing import Any
+from typing import Any, TextIO
 
 import orjson
 import structlog
-from structlog.dev import ConsoleRenderer, plain_traceback
+from structlog.dev import ConsoleRenderer
 from structlog.processors import ExceptionRenderer, JSONRenderer
 
 from infra import clock, context
-from infra.observability import telemetry
+from infra.observability import library_output, telemetry
 from infra.observability.log_dedup import LogDeduplicator
 
-# Tracebacks omit local variables, which may hold personal data.
-TRACEBACKS = ExceptionRenderer(structlog.tracebacks.ExceptionDictTransformer(show_locals=False))
-ERRORS_ONLY = ("nameko", "eventlet", "amqp", "kombu", "alembic", "sqlalchemy", "urllib3")
 DEDUPLICATOR = LogDeduplicator()
 
-log = structlog.get_logger(__name__)
 
-
-def setup(level: str, form: str, replica: str, service: str | None = None) -> None:
+def setup(level: str, form: str, replica: str, service: str) -> None:
     """Send every log line of this process to standard error.
 
     `form` is the log format: "json", "text" or "auto". "auto" means text on a terminal and JSON
-    elsewhere. `service` is the service name for lines logged outside any request, event or job.
+    elsewhere. `service` is the process's name, for lines logged outside any request, event or job.
     """
     as_text = form == "text" or (form == "auto" and sys.stderr.isatty())
-    renderers: list[Any] = [TRACEBACKS, JSONRenderer(_dumps)]
-    if as_text:
-        renderers = [
-            ConsoleRenderer(colors=sys.stderr.isatty(), exception_formatter=plain_traceback)
-        ]
+    renderer = ConsoleRenderer(colors=sys.stderr.isatty()) if as_text else JSONRenderer(_dumps)
+    logger = StreamLogger(sys.stderr)
     structlog.configure(
-        processors=[partial(_add_context, replica, service), DEDUPLICATOR, *renderers],
+        processors=[
+            partial(_add_context, replica, service),
+            DEDUPLICATOR,
+            ExceptionRenderer(lambda exc_info: _format_traceback(exc_info[1])),
+            renderer,
+        ],
         wrapper_class=structlog.make_filtering_bound_logger(level),
-        logger_factory=lambda *_: StderrLogger(),
+        logger_factory=lambda *_: logger,
         cache_logger_on_first_use=True,
     )
-    _redirect_library_logs()
+    library_output.forward()
 
 
-class StderrLogger:
-    """Writes lines to standard error. Lines that cannot be written are counted and dropped."""
+class StreamLogger:
+    """Writes lines to a stream. Lines that cannot be written are counted and dropped."""
+
+    def __init__(self, stream: TextIO) -> None:
+        self._stream = stream
 
     def msg(self, line: str) -> None:
         try:
-            sys.stderr.write(line + "\n")
-            sys.stderr.flush()
+            self._stream.write(line + "\n")
+            self._stream.flush()
         except OSError:
             telemetry.LOG_WRITE_FAILURES.inc()
 
@@ -63,7 +63,7 @@ class StderrLogger:
 
 
 def _add_context(
-    replica: str, service: str | None, _logger: Any, method: str, line: MutableMapping[str, Any]
+    replica: str, service: str, _logger: Any, method: str, line: MutableMapping[str, Any]
 ) -> MutableMapping[str, Any]:
     """Add the timestamp, replica and request context to a log line."""
     about = context.current()
@@ -82,25 +82,19 @@ def _add_context(
     return {name: value for name, value in fields.items() if value is not None}
 
 
-class StdlibLogHandler(logging.Handler):
-    """Forwards library warnings and errors to structlog as `library_warned`."""
+def _format_traceback(error: BaseException | None) -> str:
+    """Return the frames, type and error code of an exception and of its causes.
 
-    def emit(self, record: logging.LogRecord) -> None:
-        error = record.exc_info[1] if record.exc_info else None
-        fields = {"logger": record.name, "message": record.getMessage()[:500], "exc_info": error}
-        if record.levelno < logging.ERROR:
-            log.warning("library_warned", **fields)
-        else:
-            log.error("library_warned", **fields)
-
-
-def _redirect_library_logs() -> None:
-    logging.captureWarnings(True)
-    root = logging.getLogger()
-    root.handlers = [StdlibLogHandler()]
-    root.setLevel(logging.WARNING)
-    for name in ERRORS_ONLY:
-        logging.getLogger(name).setLevel(logging.ERROR)
+    The texts are left out. They can quote personal data, such as a duplicate key.
+    """
+    parts: dict[int, str] = {}
+    while error is not None and id(error) not in parts:
+        frames = "".join(traceback.format_tb(error.__traceback__))
+        codes = [getattr(error, name, None) for name in ("pgcode", "sqlite_errorname", "errno")]
+        code = "".join(f" [{each}]" for each in codes if each)
+        parts[id(error)] = f"{frames}{type(error).__module__}.{type(error).__qualname__}{code}"
+        error = error.__cause__ or (None if error.__suppress_context__ else error.__context__)
+    return "\nwhich led to:\n".join(reversed(parts.values()))
 
 
 def _dumps(event: dict[str, Any], **_: Any) -> str:

@@ -4,6 +4,7 @@ Spans are recorded for HTTP requests, RPC calls, event publishing and event hand
 events carry a W3C `traceparent`, which links the spans. Spans hold only names, types and statuses.
 """
 
+import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from importlib import import_module
@@ -55,7 +56,7 @@ def end() -> None:
         _processors.pop().shutdown()
 
 
-def start(service: str, name: str, kind: str, parent: object) -> Span:
+def start(service: str, name: str, kind: str, parent: object, seconds_ago: float = 0.0) -> Span:
     """Start a span, as a child of the `traceparent` if that is valid."""
     if service not in _tracers:
         return None
@@ -63,7 +64,9 @@ def start(service: str, name: str, kind: str, parent: object) -> Span:
     w3c = import_module("opentelemetry.trace.propagation.tracecontext")
     carrier = {"traceparent": parent} if isinstance(parent, str) else {}
     parent_context = w3c.TraceContextTextMapPropagator().extract(carrier)
-    return _tracers[service].start_span(name, parent_context, api.SpanKind[kind])
+    started = time.time_ns() - int(seconds_ago * 1e9)
+    tracer = _tracers[service]
+    return tracer.start_span(name, parent_context, api.SpanKind[kind], start_time=started)
 
 
 def header(span: Span) -> str | None:

@@ -7,18 +7,15 @@ from threading import Event as Signal
 
 import amqp
 import eventlet
-import structlog
 
 from infra.database import DATABASE_ERRORS
 from infra.events.feed_reader import FeedReader
 from infra.events.subscription import Message, Subscription
-from infra.observability import telemetry
+from infra.observability import outages, telemetry
 from infra.rabbitmq.connections import AMQP_ERRORS, Nodes, time_limit
 from infra.rabbitmq.declarations import declare_subscription, expect_exchange, queue_exists
 from infra.rabbitmq.deliveries import Deliveries
 from infra.rabbitmq.topology import event_type_of, exchange_of, queue_of
-
-log = structlog.get_logger(__name__)
 
 SUSPECT_DELIVERIES = 5
 """A message redelivered this many times is suspected of crashing the process."""
@@ -43,6 +40,8 @@ class Consumer:
         self._queue = queue_of(subscription.name)
         self._stopping = False
         self._failures = 0
+        self._broker = outages.broker(subscription.database.service)
+        self._database = outages.database(subscription.database.service)
         self._last_retry = 0.0
         self._declarations = 0
         self._fell_behind = Signal()
@@ -67,7 +66,6 @@ class Consumer:
 
     def catch_up(self) -> None:
         """Read missed events from any feed that falls behind. Runs until stopped."""
-        is_paused = False
         self._fell_behind.wait()
         while not self._stopping:
             self._fell_behind.clear()
@@ -75,13 +73,14 @@ class Consumer:
             try:
                 for source in self._reader.behind():
                     self._reader.run(source, should_continue)
-                is_paused = False
-            except (OSError, *DATABASE_ERRORS) as error:
-                if not is_paused:
-                    name = self._subscription.name
-                    log.info("feed_reading_paused", subscription=name, error=str(error))
-                is_paused = True
-            self._fell_behind.wait(FEED_RETRY_SECONDS if is_paused else None)
+                wait = None
+            except DATABASE_ERRORS as error:
+                self._database.failed(error)
+                wait = FEED_RETRY_SECONDS
+            except OSError:
+                # The feed has logged its outage.
+                wait = FEED_RETRY_SECONDS
+            self._fell_behind.wait(wait)
 
     def _is_current(self, declaration: int) -> bool:
         return not self._stopping and declaration == self._declarations
@@ -194,13 +193,14 @@ class Consumer:
             self._note_failure(error)
 
     def _note_failure(self, error: Exception) -> None:
-        if self._failures == 0:
-            name = self._subscription.name
-            log.warning("subscription_paused", subscription=name, error=str(error)[:300])
+        if isinstance(error, DATABASE_ERRORS):
+            # The consumer uses the database only while it is connected to the broker.
+            self._broker.succeeded(self)
+            self._database.failed(error)
+        else:
+            self._broker.failed(error, self)
         self._failures += 1
 
     def _note_success(self) -> None:
-        if self._failures:
-            name = self._subscription.name
-            log.info("subscription_recovered", subscription=name, failures=self._failures)
+        self._broker.succeeded(self)
         self._failures = 0

@@ -55,9 +55,9 @@ class RpcEntrypoint(Entrypoint):
         """Run the call in a message, and return its result as JSON."""
         service, anonymous = self.container.service_name, self.route.anonymous
         about, span, error, status = context.Context(service=service), None, None, 200
+        name, parent = f"call {self.method_name}", headers.get("nameko.traceparent")
         if not anonymous:
-            parent = headers.get("nameko.traceparent")
-            span = tracing.start(service, f"call {self.method_name}", "SERVER", parent)
+            span = None if self.route.polled else tracing.start(service, name, "SERVER", parent)
             request_id = headers.get("nameko.correlation_id")
             about = context.of_request(service, request_id, tracing.header(span) or parent)
         started = time.perf_counter()
@@ -70,12 +70,22 @@ class RpcEntrypoint(Entrypoint):
                 error, status = type(reported).__name__, getattr(reported, "status", 400)
                 raise reported from None
             finally:
-                tracing.finish(span)
                 seconds = time.perf_counter() - started
-                telemetry.REQUESTS.labels(service, self.route.url, str(status)).observe(seconds)
-                if not anonymous:
-                    ms = round(seconds * 1000, 2)
-                    log.info("call_answered", method=self.method_name, ms=ms, error=error)
+                if self.route.polled and error:
+                    span = tracing.start(service, name, "SERVER", parent, seconds)
+                tracing.finish(span)
+                self._record(status, error, seconds)
+
+    def _record(self, status: int, error: str | None, seconds: float) -> None:
+        labels = (self.container.service_name, self.route.url, str(status))
+        telemetry.REQUESTS.labels(*labels).observe(seconds)
+        if self.route.anonymous:
+            return
+        ms = round(seconds * 1000, 2)
+        if self.route.polled and not error:
+            log.debug("call_answered", method=self.method_name, ms=ms)
+        else:
+            log.info("call_answered", method=self.method_name, ms=ms, error=error)
 
     def _run(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         route, token = self.route, headers.get("nameko.auth_token")

@@ -21,6 +21,7 @@ from infra import context
 from infra.config import SERVICES
 from infra.errors import PROBLEMS, Problem
 from infra.formats import json
+from infra.observability import outages
 from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool, Nodes, connect, time_limit
 from infra.rabbitmq.topology import RPC_EXCHANGE
 from infra.workers import Resources, spawn_thread
@@ -48,7 +49,7 @@ class RpcServer(SharedExtension):
         self.methods: dict[str, Any] = {}
         self.calls = eventlet.GreenPool(MAX_CALLS)
         self._replying = Semaphore(2)
-        self._stopping = self._is_disconnected = False
+        self._stopping = False
         self._last_tag = 0
 
     def start(self) -> None:
@@ -93,9 +94,7 @@ class RpcServer(SharedExtension):
                 finally:
                     connection.collect()
             except AMQP_ERRORS as error:
-                if not self._is_disconnected:
-                    log.warning("rpc_disconnected", error=str(error)[:300])
-                self._is_disconnected = True
+                outages.broker(self.container.service_name).failed(error, self)
                 eventlet.sleep(RETRY_SECONDS)
 
     def _consume(self, connection: amqp.Connection) -> None:
@@ -109,7 +108,7 @@ class RpcServer(SharedExtension):
             channel.queue_bind(queue, RPC_EXCHANGE, f"{service}.*")
             channel.basic_qos(0, MAX_CALLS, False)
             consumer = channel.basic_consume(queue, callback=self._receive)
-        self._is_disconnected = False
+        outages.broker(service).succeeded(self)
         try:
             while not self._stopping:
                 with suppress(TimeoutError):

@@ -92,12 +92,12 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     def check_settings(cls, settings: Config, session: Session) -> None:
         """Raise Unavailable if the settings are incompatible with the stored data."""
 
-    @route("GET", "/health/live", None)
+    @route("GET", "/health/live", None, polled=True)
     def check_live(self) -> Liveness:
         """Check that the process responds."""
         return Liveness()
 
-    @route("GET", "/health/ready", None)
+    @route("GET", "/health/ready", None, polled=True)
     def check_ready(self) -> Readiness:
         """Check that the service is ready to take requests.
 
@@ -114,7 +114,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
             raise Unavailable("The organisation is not loaded yet. Try again in a few seconds.")
         return Readiness(units=units, demo=self.settings.plays_demo)
 
-    @route("GET", "/prometheus", None)
+    @route("GET", "/prometheus", None, polled=True)
     def get_prometheus_metrics(self) -> Raw:
         """Get this process's metrics in the Prometheus format."""
         return Raw(self.gauges.render(self.read_gauges), "text/plain; version=0.0.4; charset=utf-8")
@@ -141,7 +141,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         """Get a static file of the API documentation page."""
         return Raw.tagged(*openapi.asset(name))
 
-    @route("GET", "/freshness", "events:read")
+    @route("GET", "/freshness", "events:read", polled=True)
     def get_lag(self) -> Lag:
         """Get this service's lag behind each of its event sources."""
         lag: Lag = self.subscription.lag_report().report()
@@ -153,7 +153,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""
 
-    @route("GET", "/events", "events:read", response=FeedPage)
+    @route("GET", "/events", "events:read", response=FeedPage, polled=True)
     def list_events(self, query: EventsQuery) -> Raw:
         """List the events that this service has published, in order of position."""
         after = self._start_position(query)

@@ -5,7 +5,6 @@ from collections.abc import Callable
 from typing import Any
 
 import eventlet
-import structlog
 from eventlet.greenthread import GreenThread
 from nameko.extensions import DependencyProvider
 from prometheus_client import generate_latest
@@ -16,9 +15,7 @@ from infra.events import dead_letters
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Subscription
 from infra.events.unpublished import unpublished
-from infra.observability import telemetry
-
-log = structlog.get_logger(__name__)
+from infra.observability import outages, telemetry
 
 READ_TIMEOUT_SECONDS = 3.0
 """How long a scrape waits for fresh values. Prometheus times out after ten seconds."""
@@ -58,7 +55,7 @@ class Gauges(DependencyProvider):
         try:
             read_gauges()
         except DATABASE_ERRORS as error:
-            log.warning("database_connection_lost", error=type(error).__name__)
+            outages.database(self.container.service_name).failed(error)
         finally:
             self._reading = None
             self._read_at = time.monotonic()

@@ -7,6 +7,7 @@ import structlog
 from nameko.timer import Timer
 
 from infra.database import DATABASE_ERRORS
+from infra.observability import outages
 from infra.workers import run_worker
 
 log = structlog.get_logger(__name__)
@@ -23,7 +24,7 @@ class Job(Timer):
             while run_worker(self, (), {}) and not self.should_stop.ready():
                 pass
         except DATABASE_ERRORS as error:
-            log.warning("database_connection_lost", service=service, error=type(error).__name__)
+            outages.database(service).failed(error)
         except Exception:
             log.exception("job_failed", service=service, job=self.method_name)
         self.worker_complete.send()

@@ -1,5 +1,6 @@
 """The `@subscribe` decorator, which makes a service method an event handler."""
 
+import time
 from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any
@@ -13,8 +14,11 @@ from infra.events.feed import Feed, RemoteFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handle, Handler, Subscription
+from infra.observability import outages
 from infra.rabbitmq.consumer import Consumer
 from infra.workers import Resources, run_worker, spawn_thread
+
+PROBE_INTERVAL_SECONDS = 2.0
 
 
 class SubscriptionRunner(SharedExtension):
@@ -41,6 +45,7 @@ class SubscriptionRunner(SharedExtension):
             reader = FeedReader(self.subscription, self.feeds())
             self._consumer = Consumer(uri, self.subscription, reader)
             spawn_thread(self.container, self._consumer.catch_up)
+            spawn_thread(self.container, self._probe_feeds)
         self._thread = spawn_thread(self.container, self._consumer.run)
 
     def stop(self) -> None:
@@ -62,13 +67,22 @@ class SubscriptionRunner(SharedExtension):
 
     def feeds(self) -> Mapping[str, Feed]:
         """The feeds of the services that publish the subscription's events."""
-        settings = self.resources.settings
-        if settings.embedded:
-            return local_bus.BUS.feeds
-        token = partial(self.resources.tokens.for_service, self.container.service_name)
+        return local_bus.BUS.feeds if self.resources.settings.embedded else self._remote_feeds()
+
+    def _remote_feeds(self) -> dict[str, RemoteFeed]:
+        settings, service = self.resources.settings, self.container.service_name
+        token = partial(self.resources.tokens.for_service, service)
         return {
-            source: RemoteFeed(settings.url(source), token) for source in self.subscription.sources
+            source: RemoteFeed(settings.url(source), token, outages.feed(service, source))
+            for source in self.subscription.sources
         }
+
+    def _probe_feeds(self) -> None:
+        feeds = self._remote_feeds().values()
+        while True:
+            time.sleep(PROBE_INTERVAL_SECONDS)
+            for feed in feeds:
+                feed.probe()
 
 
 class Subscribe(Entrypoint):

@@ -25,7 +25,7 @@ from nameko.containers import ServiceContainer  # noqa: E402
 from infra.config import Config  # noqa: E402
 from infra.database import psycopg_eventlet  # noqa: E402
 from infra.errors import DeclarationConflict  # noqa: E402
-from infra.observability import logging, telemetry, tracing  # noqa: E402
+from infra.observability import logging, outages, telemetry, tracing  # noqa: E402
 from infra.service import Service  # noqa: E402
 from infra.workers import container_config  # noqa: E402
 
@@ -55,8 +55,8 @@ class Runner:
     """Runs the containers of this process, one per service."""
 
     def __init__(self, services: Sequence[type[Service]], config: Config) -> None:
-        only_service = services[0].name if len(services) == 1 else None
-        logging.setup(config.log_level, config.log_format, config.replica, only_service)
+        name = services[0].name if len(services) == 1 else "samtal"
+        logging.setup(config.log_level, config.log_format, config.replica, name)
         if config.traces:
             tracing.configure([cls.name for cls in services], config.traces)
         self._config = config
@@ -79,7 +79,9 @@ class Runner:
         gc.collect()
         gc.freeze()
         gc.set_threshold(*GARBAGE_THRESHOLDS)
-        threads = [eventlet.spawn(_log_repeats), eventlet.spawn(_measure_loop_delay)]
+        threads = [
+            eventlet.spawn(loop) for loop in (_log_repeats, _log_outages, _measure_loop_delay)
+        ]
         self._stop.wait()
         self._shut_down()
         for thread in threads:
@@ -145,6 +147,12 @@ def _log_repeats() -> None:
     while True:
         eventlet.sleep(REPEATS_INTERVAL_SECONDS)
         logging.DEDUPLICATOR.log_repeats()
+
+
+def _log_outages() -> None:
+    while True:
+        eventlet.sleep(1)
+        outages.log_reminders()
 
 
 def _measure_loop_delay() -> None:

@@ -84,7 +84,7 @@ def _check_publishing(session: Session, service: str) -> str:
     if age_seconds > MAX_PUBLISHING_SECONDS:
         raise click.ClickException(
             f"{count} events wait, the oldest for {age_seconds:.0f} s. Check that {service} is "
-            "running. Its log says under relay_paused why it does not publish"
+            "running. Its log says under outage_started why it does not publish"
         )
     return f"{count} events wait"
 

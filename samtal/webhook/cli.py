@@ -12,7 +12,7 @@ from sqlalchemy import delete, select, update
 from infra import clock, config
 from infra.config import SERVICES, Config
 from infra.events.event import Fact
-from infra.observability import logging
+from infra.observability import library_output, logging
 from infra.security.encryption import Cipher
 from samtal.client import Client
 from samtal.subscriber import EVENTS
@@ -144,13 +144,14 @@ def run() -> None:
     logging.setup(settings.log_level, settings.log_format, settings.replica, NAME)
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: stop.set())
-    client = Client(settings, ["events:read"])
+    client = Client(settings, ["events:read"], caller=f"service:{NAME}")
 
     def read(source: str, after: int, epoch: str) -> dict[str, Any]:
         return client.get(source, "/events", after=after, epoch=epoch, limit=PAGE_SIZE)
 
     cipher = Cipher(settings.secrets.data_keys)
-    Deliverer(open_database(settings), cipher, read, _allowed_networks(settings)).run(stop)
+    with library_output.capture_prints():
+        Deliverer(open_database(settings), cipher, read, _allowed_networks(settings)).run(stop)
 
 
 def _allowed_networks(settings: Config) -> list[Network]:

@@ -14,11 +14,13 @@ from sqlalchemy import or_, select, update
 
 from infra import clock
 from infra.database import DATABASE_ERRORS, Database
+from infra.observability import outages
 from infra.observability.logging import DEDUPLICATOR
 from infra.security.encryption import Cipher
+from samtal.client import Refused, Unreachable
 from samtal.webhook import signing_secrets
 from samtal.webhook.sender import SendFailed, send
-from samtal.webhook.store import FeedPosition, Webhook
+from samtal.webhook.store import NAME, FeedPosition, Webhook
 from samtal.webhook.url_policy import Network
 
 RETRY_DELAYS_SECONDS = (5, 60, 300, 1800, 7200, 18_000, 36_000, 72_000, 86_400)
@@ -62,6 +64,7 @@ class Deliverer:
                 for key in self._due():
                     if key not in running or running[key].done():
                         running[key] = pool.submit(self._deliver_all, key, stop)
+                outages.log_reminders()
                 if time.monotonic() >= summary_at:
                     DEDUPLICATOR.log_repeats()
                     summary_at = time.monotonic() + LOG_SUMMARY_SECONDS
@@ -78,6 +81,7 @@ class Deliverer:
             # The webhook was removed concurrently.
             return False
         events = self._read(key.source, feed.position, feed.epoch)["items"]
+        outages.feed(NAME, key.source).succeeded()
         for event in events:
             is_subscribed = event["type"] in webhook.events
             if is_subscribed:
@@ -104,10 +108,12 @@ class Deliverer:
         query = select(FeedPosition.webhook, FeedPosition.source).where(is_due)
         try:
             with self._database.read_only() as session:
-                return [Key(*row) for row in session.execute(query)]
+                due = [Key(*row) for row in session.execute(query)]
         except DATABASE_ERRORS as error:
-            log.warning("database_connection_lost", error=type(error).__name__)
+            outages.database(NAME).failed(error)
             return []
+        outages.database(NAME).succeeded()
+        return due
 
     def _deliver_all(self, key: Key, stop: Event) -> None:
         try:
@@ -115,10 +121,7 @@ class Deliverer:
                 pass
         except Exception as error:
             # Log the error here, because the thread pool would swallow it.
-            message = type(error).__name__
-            if isinstance(error, click.ClickException):
-                message = error.message
-            log.warning("webhook_paused", webhook=key.webhook, source=key.source, error=message)
+            _log_pause(key, error)
             stop.wait(ERROR_PAUSE_SECONDS)
 
     def _record_failure(self, feed: FeedPosition, error: SendFailed) -> None:
@@ -159,3 +162,13 @@ class Deliverer:
         with self._database.transaction() as session:
             result = session.execute(statement.values(**values))
             return bool(result.rowcount)  # type: ignore[attr-defined]
+
+
+def _log_pause(key: Key, error: Exception) -> None:
+    if isinstance(error, DATABASE_ERRORS):
+        outages.database(NAME).failed(error)
+    elif isinstance(error, Unreachable) or (isinstance(error, Refused) and error.status >= 500):
+        outages.feed(NAME, key.source).failed(ConnectionError(error.message))
+    else:
+        message = error.message if isinstance(error, click.ClickException) else type(error).__name__
+        log.warning("webhook_paused", webhook=key.webhook, source=key.source, error=message)

@@ -44,7 +44,7 @@ def test_subscriber_survives_database_outage(
     platform.database.kill()
     try:
         platform.offer((b"nobody can read this either", {}))
-        noticed = "subscription_paused"
+        noticed = '"down":"database"'
         eventually(lambda: noticed in since(metrics, size), "metrics has noticed")
     finally:
         platform.database.start()
@@ -81,7 +81,7 @@ def test_subscriber_recovers_after_missing_heartbeats(
     finally:
         os.kill(metrics.process.pid, signal.SIGCONT)
     platform.counts(before + 6)
-    assert "subscription_paused" in since(metrics, size)
+    assert '"down":"broker"' in since(metrics, size)
     assert lives(metrics)
 
 
@@ -101,7 +101,8 @@ def test_requests_succeed_while_broker_is_unresponsive(platform: Platform, befor
         start = time.monotonic()
         platform.report(4)
         assert time.monotonic() - start < 3.0
-        eventually(lambda: "relay_paused" in since(campaign, size), "publishing is given up", 30)
+        noticed = '"down":"broker"'
+        eventually(lambda: noticed in since(campaign, size), "publishing is given up", 30)
     finally:
         platform.to_broker.heal()
     platform.counts(before + 4)

@@ -1,4 +1,4 @@
-"""Tests logging, Prometheus scrapes and shutdown during a database outage."""
+"""Tests logging, Prometheus scrapes and shutdown during outages."""
 
 import json
 import time
@@ -8,9 +8,11 @@ import pytest
 import requests
 
 from tests.e2e.shared import Platform
+from tests.process import eventually
 from tests.stuck_request import unanswered
 
 REQUESTS = 300
+FEED = "campaign feed"
 
 
 @pytest.mark.long
@@ -29,7 +31,50 @@ def test_database_outage_does_not_flood_the_log(platform: Platform, before: int)
     assert len(written[size:].splitlines()) < 10
     # Search the whole log, because an earlier test's outage may already have logged these events.
     log_events = {json.loads(line)["event"] for line in written.splitlines()}
-    assert {"database_connection_lost", "request_answered"} <= log_events
+    assert {"outage_started", "request_answered"} <= log_events
+    platform.counts(before)
+
+
+def outage_lines(platform: Platform, service: str, down: str) -> list[str]:
+    """Return the starts and ends of the outages of `down` that the service has logged."""
+    text = platform.running[service].log.read_text(encoding="utf-8")
+    lines = [json.loads(line) for line in text.split("\n")[:-1]]
+    events = [line["event"] for line in lines if line.get("down") == down]
+    return [event for event in events if event != "outage_continued"]
+
+
+def wait_until_logged(platform: Platform, down: str, event: str) -> None:
+    """Wait until `event` is every service's last line about `down`, if it has any."""
+
+    def is_logged(service: str) -> bool:
+        return ["outage_ended", *outage_lines(platform, service, down)][-1] == event
+
+    eventually(lambda: all(map(is_logged, platform.running)), f"{event}: {down}")
+
+
+@pytest.mark.long
+def test_every_service_logs_start_and_end_of_outages(platform: Platform, before: int) -> None:
+    for down, server in (("database", platform.database), ("broker", platform.broker)):
+        wait_until_logged(platform, down, "outage_ended")
+        earlier = {name: len(outage_lines(platform, name, down)) for name in platform.running}
+        server.kill()
+        try:
+            wait_until_logged(platform, down, "outage_started")
+            # The lag check reads the feeds, which need their databases.
+            if down == "database":
+                assert (
+                    platform.running["metrics"].call("GET", "metrics", "/freshness").status_code
+                    == 503
+                )
+                eventually(
+                    lambda: outage_lines(platform, "metrics", FEED)[-1:] == ["outage_started"], FEED
+                )
+        finally:
+            server.start()
+        wait_until_logged(platform, down, "outage_ended")
+        for name, count in earlier.items():
+            assert outage_lines(platform, name, down)[count:] == ["outage_started", "outage_ended"]
+    wait_until_logged(platform, FEED, "outage_ended")
     platform.counts(before)
 
 

@@ -10,14 +10,13 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
-import structlog
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Base
 from infra.events import inbox
 from infra.events.dead_letters import DeadLetter
-from infra.events.feed import Feed
+from infra.events.feed import END_OF_FEED, Feed
 from infra.events.feed_table import Page
 from infra.events.inbox import Handled
 from infra.events.subscription import Subscription
@@ -26,8 +25,6 @@ from services.metrics.rebuilds import models
 from services.metrics.rebuilds.models import SourceStatus
 from services.metrics.rebuilds.shadow_database import ShadowDatabase, shadow_database
 
-log = structlog.get_logger(__name__)
-
 BATCH_SIZE = 1000
 BATCH_PAUSE_SECONDS = 0.02
 """Pause after each batch, so that the process has time for requests and live events."""
@@ -35,8 +32,6 @@ BATCH_PAUSE_SECONDS = 0.02
 BACKOFF_SECONDS = (0.5, 1.0, 2.0, 4.0, 8.0, 15.0, 30.0)
 MAX_ROUNDS = 20
 """The maximum number of catch-up rounds before live handling is paused for the swap."""
-
-END_OF_FEED = 2**53 - 1
 
 
 class RebuildFailed(Exception):
@@ -137,8 +132,8 @@ class RebuildJob:
             self._check()
             try:
                 return feed.read(after, BATCH_SIZE)
-            except OSError as error:
-                log.info("rebuild_delayed", error=str(error)[:300])
+            except OSError:
+                # The feed has logged its outage.
                 time.sleep(delay)
         return feed.read(after, BATCH_SIZE)
 

@@ -11,6 +11,7 @@ from infra.database import Database
 from infra.errors import DeclarationConflict
 from infra.events import feed_table, outbox, relay
 from infra.events.relay import Relay
+from infra.observability import outages
 from tests.databases import new_database
 from tests.infra.samples import ThingHappened
 
@@ -72,12 +73,14 @@ def test_backoff_grows_until_publishing_succeeds(
     quiet: Database,
 ) -> None:
     failure = ConnectionError("away")
+    outages.broker.cache_clear()
+    outages.database.cache_clear()
     with capture_logs() as logs:
         waits = run(quiet, failure, failure, failure, failure, None, failure)
     assert waits == [1000, 2000, 3000, 3000, 9000, 1000]
     # Each outage is logged once when it begins and once when it ends.
-    assert [line["event"] for line in logs] == ["relay_paused", "relay_recovered"] * 2
-    assert logs[0]["away"] == "broker"
+    assert [line["event"] for line in logs] == ["outage_started", "outage_ended"] * 2
+    assert logs[0]["down"] == "broker"
 
 
 def test_committing_an_event_wakes_the_relay(quiet: Database) -> None:

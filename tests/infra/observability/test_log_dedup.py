@@ -93,6 +93,6 @@ def test_info_lines_and_outage_warnings_are_never_dropped(written: Lines) -> Non
     log = structlog.get_logger()
     for _ in range(3):
         log.info("request_answered", status=200)
-        log.warning("relay_paused")
-        log.info("relay_recovered")
+        log.warning("outage_started")
+        log.info("outage_ended")
     assert len(written) == 9

@@ -132,13 +132,17 @@ def test_calls_are_answered_again_after_an_outage(
     site: Site, plain: PlainCaller, token: str
 ) -> None:
     assert is_answered(plain, token)
-    before = len(site.logged("rpc_disconnected"))
+
+    def broker_outages() -> int:
+        return sum(line["down"] == "broker" for line in site.logged("outage_started"))
+
+    before = broker_outages()
     site.proxy.cut()
-    eventually(lambda: site.logged("rpc_disconnected")[before:], "membership notices")
+    eventually(lambda: broker_outages() > before, "membership notices")
     plain.send(GET_UNIT, MALMO, headers={"nameko.auth_token": token})
     site.proxy.heal()
     assert plain.reply()["result"]["code"] == "1280"
-    assert len(site.logged("rpc_disconnected")) == before + 1
+    assert broker_outages() == before + 1
 
 
 @pytest.mark.long

@@ -40,7 +40,7 @@ def test_job_continues_at_once_while_it_returns_true() -> None:
 
 
 @pytest.mark.parametrize(
-    ("error", "event"), [(OUTAGE, "database_connection_lost"), (KeyError(), "job_failed")]
+    ("error", "event"), [(OUTAGE, "outage_started"), (KeyError(), "job_failed")]
 )
 def test_failed_job_is_logged_and_runs_again(error: Exception, event: str) -> None:
     assert run([error, False], interval_seconds=0.01) == [event]

@@ -15,8 +15,8 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import Conflict
 from infra.events import inbox
+from infra.events.feed import END_OF_FEED
 from services.metrics.rebuilds import models
-from services.metrics.rebuilds.replay import END_OF_FEED
 from services.metrics.rebuilds.shadow_database import ShadowDatabase
 from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.databases import copied, new_database

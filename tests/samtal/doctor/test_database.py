@@ -108,7 +108,7 @@ def test_stalled_outbox_is_reported(site: Site) -> None:
     line = site.says("campaign publishing")
     assert line.startswith("not ok")
     assert "1 events wait, the oldest for 30" in line
-    assert "Check that campaign is running. Its log says under relay_paused" in line
+    assert "Check that campaign is running. Its log says under outage_started" in line
     site.server.execute("DELETE FROM outbox", database="aches_campaign")
 
 

@@ -12,6 +12,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
+import requests
 import structlog
 from cryptography import x509
 from cryptography.fernet import Fernet
@@ -21,8 +22,10 @@ from cryptography.x509.oid import NameOID
 from structlog.testing import capture_logs
 
 from infra.database import Database
+from infra.observability import outages
 from infra.observability.logging import DEDUPLICATOR
 from infra.security.encryption import Cipher
+from samtal.client import Unreachable
 from samtal.webhook import deliverer as module
 from samtal.webhook import sender
 from samtal.webhook.deliverer import RETRY_DELAYS_SECONDS, Deliverer, Key
@@ -190,6 +193,25 @@ def test_delivery_is_paused_when_feed_cannot_be_read(
         assert len(tried) == 1
     about = {"webhook": "atlas", "source": "campaign", "error": "ZeroDivisionError"}
     assert lines == [{"event": "webhook_paused", "log_level": "warning", **about}]
+
+
+def test_feed_outage_is_logged_with_start_and_end(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(module, "POLL_SECONDS", 0.01)
+    monkeypatch.setattr(module, "ERROR_PAUSE_SECONDS", 0)
+    monkeypatch.setattr(outages, "SETTLE_SECONDS", 0)
+    errors = [Unreachable("campaign", HOST, requests.ConnectionError())] * 3
+
+    def read(*_: object) -> dict[str, Any]:
+        if errors:
+            raise errors.pop()
+        return {"items": []}
+
+    with capture_logs() as lines, run(Deliverer(database, CIPHER, read, HERE)):
+        eventually(lambda: len(lines) >= 2, "the outage ends")
+    assert [line["event"] for line in lines] == ["outage_started", "outage_ended"]
+    assert {(line["service"], line["down"]) for line in lines} == {("webhooks", "campaign feed")}
 
 
 def test_repeated_failures_are_summarised_in_log(

@@ -1,0 +1,109 @@
+"""Logs each outage of a service's dependency: its start, a line every minute, and its end."""
+
+import time
+from collections.abc import Hashable
+from functools import cache
+from threading import Lock
+
+import structlog
+from amqp import AMQPError
+
+from infra.database import DATABASE_ERRORS
+
+log = structlog.get_logger(__name__)
+
+REMINDER_INTERVAL_SECONDS = 60.0
+
+SETTLE_SECONDS = 2.0
+"""How long a failure without a reporter keeps the outage open.
+
+Under overload, failures and successes alternate. They must count as one outage.
+"""
+
+
+class Dependency:
+    """One thing that a service needs. All parts of the service report to the same object."""
+
+    def __init__(self, service: str, name: str, remedy: str) -> None:
+        self._fields = {"service": service, "down": name, "remedy": remedy}
+        self._lock = Lock()
+        self._reporters: set[Hashable] = set()
+        self._error = ""
+        self._started_at = self._remind_at = self._settled_at = 0.0
+        self._back_at: float | None = None
+
+    @property
+    def is_down(self) -> bool:
+        return self in _down
+
+    def failed(self, error: Exception, reporter: Hashable = None) -> None:
+        """Start an outage, or continue it.
+
+        A loop that retries passes itself as `reporter`. The outage then lasts until it succeeds.
+        """
+        with self._lock:
+            now = time.monotonic()
+            self._error, self._back_at = _describe(error), None
+            if reporter is None:
+                self._settled_at = now + SETTLE_SECONDS
+            else:
+                self._reporters.add(reporter)
+            if not self.is_down:
+                _down.add(self)
+                self._started_at, self._remind_at = now, now + REMINDER_INTERVAL_SECONDS
+                log.warning("outage_started", **self._fields, error=self._error)
+
+    def succeeded(self, reporter: Hashable = None) -> None:
+        """End the outage, unless another part of the service still fails."""
+        with self._lock:
+            self._reporters.discard(reporter)
+            if self._reporters or not self.is_down:
+                return
+            self._back_at = self._back_at or time.monotonic()
+            if time.monotonic() >= self._settled_at:
+                _down.remove(self)
+                seconds = round(self._back_at - self._started_at, 1)
+                fields = self._fields | {"remedy": "None. Waiting work continues by itself."}
+                log.info("outage_ended", **fields, seconds=seconds)
+
+    def remind(self) -> None:
+        with self._lock:
+            now = time.monotonic()
+            if self.is_down and now >= self._remind_at:
+                self._remind_at = now + REMINDER_INTERVAL_SECONDS
+                seconds = round(now - self._started_at, 1)
+                log.warning("outage_continued", **self._fields, error=self._error, seconds=seconds)
+
+
+_down: set[Dependency] = set()
+
+
+@cache
+def database(service: str) -> Dependency:
+    remedy = "Start the database. If it is running, run `samtal doctor`."
+    return Dependency(service, "database", remedy)
+
+
+@cache
+def broker(service: str) -> Dependency:
+    return Dependency(service, "broker", "Start RabbitMQ. If it is running, run `samtal doctor`.")
+
+
+@cache
+def feed(service: str, source: str) -> Dependency:
+    remedy = f"Start {source}. If it is running, check its log and SAMTAL_{source.upper()}_ADDRESS."
+    return Dependency(service, f"{source} feed", remedy)
+
+
+def log_reminders() -> None:
+    """Log the outages whose last line is a minute old. Call this about once a second."""
+    for dependency in list(_down):
+        dependency.remind()
+
+
+def _describe(error: Exception) -> str:
+    """Return the first line of a connection error. Other errors can quote data, so only a name."""
+    cause = getattr(error, "orig", None) or error
+    is_safe = isinstance(error, (OSError, AMQPError, *DATABASE_ERRORS))
+    text = getattr(cause, "sqlite_errorname", None) or (str(cause) if is_safe else "")
+    return text.strip().partition("\n")[0][:300] or type(cause).__name__

@@ -64,6 +64,7 @@ class Consumer:
         self._signal.set()
 
     def run(self) -> None:
+        database = outages.database(self._subscription.database.service)
         for source in self._subscription.sources:
             self._bus.listen(source, partial(self._wake, source))
         while not self._stopping:
@@ -71,9 +72,11 @@ class Consumer:
             try:
                 self._read_feeds()
             except DATABASE_ERRORS as error:
-                outages.database(self._subscription.database.service).failed(error)
+                database.failed(error, self)
             except Exception:
                 log.exception("subscription_failed", subscription=self._subscription.name)
+            else:
+                database.succeeded(self)
             if not self._stopping:
                 self._signal.wait(POLL_INTERVAL_SECONDS)
 

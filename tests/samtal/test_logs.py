@@ -97,6 +97,5 @@ def test_only_documented_json_events_are_logged(system: System, path: str) -> No
         for text in Path(name).read_text(encoding="utf-8").splitlines():
             line = json.loads(text)
             assert line["event"] in LOG_EVENTS
-            assert {"timestamp", "level", "replica"} <= line.keys()
-            assert "service" in line or line["event"] in ("shutdown_started", "shutdown_completed")
+            assert {"timestamp", "level", "service", "replica"} <= line.keys()
             assert None not in line.values()

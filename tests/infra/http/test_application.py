@@ -15,6 +15,7 @@ class Endpoint:
 
     url = "/"
     anonymous = True
+    polled = False
 
     def __init__(self) -> None:
         self.requests: list[weakref.ref[Request]] = []

@@ -32,6 +32,18 @@ def test_url_keys_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:
     assert "membership" not in lines
 
 
+def test_only_failed_polls_are_logged(tmp_path: Path) -> None:
+    def answer_feed(text: str) -> str:
+        feed = "location = /campaign/events { return 200; }\n"
+        return text.replace("location = /health {", feed + "location = /health {")
+
+    with gateway(tmp_path, answer_feed) as (url, log):
+        assert requests.get(f"{url}/campaign/events", timeout=60).status_code == 200
+        assert requests.get(f"{url}/training/events", timeout=60).status_code == 503
+        eventually(lambda: "training" in log.read_text(), "the failed poll is logged")
+    assert '"status":200' not in log.read_text()
+
+
 def test_rate_limit_cannot_be_bypassed_by_changing_authorization_header(tmp_path: Path) -> None:
     def lower(text: str) -> str:
         return text.replace("rate=1000r/s", "rate=1r/m").replace("burst=1000", "burst=5")

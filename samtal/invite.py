@@ -20,7 +20,7 @@ from samtal.token import parse_duration
 )
 @click.option("--for", "seconds", default="6h", callback=parse_duration, help="How long it works.")
 @click.option("--devices", default=1, help="Devices on which the link works.")
-@click.option("--address", help="Where people open the pages. [default: access's own address]")
+@click.option("--address", help="Where people open the pages. [default: SAMTAL_PUBLIC_ADDRESS]")
 @click.option("--revoke", type=click.UUID, metavar="ID", help="Withdraw a link and its devices.")
 def command(
     unit: str | None,
@@ -43,4 +43,5 @@ def command(
     body = {"role": role, "unit": unit, "until": until, "devices": devices}
     link = client.post("access", "/links", body)
     click.echo(f"To withdraw it: samtal invite --revoke {link['id']}", err=True)
-    click.echo(f"{(address or settings.url('access')).rstrip('/')}/#k={link['key']}")
+    address = address or settings.public_address or settings.url("access")
+    click.echo(f"{address.rstrip('/')}/#k={link['key']}")

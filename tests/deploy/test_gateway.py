@@ -119,3 +119,9 @@ def test_compose_publishes_ports_only_on_localhost_by_default(path: Path) -> Non
     assert ports
     for port in ports:
         assert port.startswith(("127.0.0.1:", "${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:"))
+
+
+def test_other_services_cannot_be_reached_through_access(tmp_path: Path) -> None:
+    paths = ("/access/membership/interest", "/access/metrics/prometheus", "/access/token")
+    with gateway(tmp_path) as (url, _):
+        assert [requests.get(url + p, timeout=60).status_code for p in paths] == [404, 404, 503]

@@ -24,8 +24,8 @@ def set_cookie(
         secret,
         max_age=max(0, int((expires - clock.now()).total_seconds())),
         path=path,
-        # Embedded mode has no TLS, and some browsers reject secure cookies without it.
-        secure=not settings.embedded,
+        # Embedded mode may have no TLS, and some browsers reject secure cookies without it.
+        secure=not settings.embedded or (settings.public_address or "").startswith("https://"),
         httponly=True,
         samesite=samesite,
     )

@@ -41,7 +41,7 @@ class CalendarRoutes(Service):
             tree = self.units.tree(session)
             self.caller.must_reach(tree, code)
             calendar_key, key = create_key(session, tree, code, body.id)
-        address = None if key is None else f"/units/{code}/calendar.ics?key={key}"
+        address = None if key is None else f"/campaign/units/{code}/calendar.ics?key={key}"
         return Created(
             from_attributes(schemas.CalendarKeyMade, calendar_key, address=address), key is not None
         )

@@ -25,7 +25,7 @@ class CalendarKeyResponse(CalendarKeyRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarKeyMade(CalendarKeyResponse):
-    """A new calendar key. `address` is the calendar URL, including the key.
+    """A new calendar key. `address` is the calendar's path at the gateway, including the key.
 
     `address` is null if the request repeats an earlier one.
     """

@@ -22,7 +22,8 @@ class ParticipantCalendarRoutes(Service):
             calendar, key = use_cases.create_calendar(
                 session, self.units.tree(session), self.caller.unit, member_id, body.id
             )
-        address = None if key is None else f"/calendars/{calendar.id}/sessions.ics?key={key}"
+        path = f"/training/calendars/{calendar.id}/sessions.ics"
+        address = None if key is None else f"{path}?key={key}"
         response = from_attributes(schemas.ParticipantCalendarResponse, calendar, address=address)
         return Created(response, key is not None)
 

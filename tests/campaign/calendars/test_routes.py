@@ -23,6 +23,7 @@ def address(campaign: Running, unit: str) -> str:
 
 def ask(campaign: Running, path: str, **headers: str) -> requests.Response:
     """Send a GET request without a token, as a calendar app does."""
+    path = path.removeprefix("/campaign")  # As the gateway does.
     return requests.get(campaign.url("campaign") + path, headers=headers, timeout=90)
 
 

@@ -56,7 +56,8 @@ def post_calendar(training: Running, member_id: UUID, **body: Any) -> dict[str, 
 
 def get_calendar(training: Running, address: str) -> requests.Response:
     """Fetch a calendar URL without a token, as a calendar app does."""
-    return requests.get(training.url("training") + address, timeout=90)
+    path = address.removeprefix("/training")  # As the gateway does.
+    return requests.get(training.url("training") + path, timeout=90)
 
 
 def test_calendar_shows_session_only_to_enrolled_members(training: Running) -> None:

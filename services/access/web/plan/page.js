@@ -75,7 +75,7 @@ const view = () => html`
 /** The calendar has the meetings that are open to all, and the wheel. */
 async function addCalendar() {
   const { address } = await call(`/campaign/units/${office.session.unit}/calendar`, { id: newId() });
-  state.calendar = `${location.origin}/campaign${address}`;
+  state.calendar = `${location.origin}${address}`;
 }
 
 function plan(what) {

@@ -1,0 +1,171 @@
+"""Follows docs/operating/install.md on a machine without containers, through the gateway."""
+
+import json
+import shutil
+import sqlite3
+import subprocess
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+import pytest
+from playwright.sync_api import expect
+
+from infra.clock import today
+from infra.config import DEMO_FILE, SERVICES
+from infra.security.auth import SCOPES
+from tests.browser import launched
+from tests.deploy.machine import UNITS, Machine, steps
+from tests.process import PROJECT, eventually
+from tests.servers import PostgresServer, RabbitServer
+
+MEMBER = {"unit": "1280", "joined_on": str(today()), "source": "digital", "name": "Åsa Öberg"}
+
+
+@pytest.fixture
+def machine(tmp_path: Path) -> Iterator[Machine]:
+    with closing(Machine(tmp_path)) as prepared:
+        prepared.run(*steps("Prepare the machine"))
+        yield prepared
+
+
+def authorise(machine: Machine) -> None:
+    token = machine.run(f"samtal token --scope '{' '.join(SCOPES)}'").strip()
+    machine.http.headers.update({"Authorization": f"Bearer {token}", "X-Purpose": "test"})
+
+
+def call(machine: Machine, path: str, body: object = None) -> Any:
+    method = "GET" if body is None else "POST"
+    response = machine.http.request(method, machine.url + path, json=body, timeout=90)
+    assert response.ok, response.text
+    return response.json()
+
+
+def settle(machine: Machine) -> None:
+    for service in (*SERVICES, *SERVICES):
+        eventually(lambda s=service: call(machine, f"/{s}/freshness")["current"], service)
+
+
+def check_pages(machine: Machine, link: str) -> None:
+    with launched() as browser:
+        page = browser.new_context(ignore_https_errors=True, locale="sv-SE").new_page()
+        page.goto(link)
+        with page.expect_response(lambda r: r.url.endswith("/access/token") and r.ok):
+            page.get_by_role("button", name="Börja").click()
+        assert [cookie["secure"] for cookie in page.context.cookies()] == [True]
+        page.goto(f"{machine.url}/plan")
+        expect(page.get_by_role("button", name="Få mötena i din kalender")).to_be_visible()
+
+
+def create_calendars(machine: Machine) -> list[str]:
+    member = call(machine, "/membership/members", MEMBER)["id"]
+    settle(machine)
+    paths = ("/campaign/units/1280/calendar", f"/training/members/{member}/calendar")
+    return [call(machine, path, {})["address"] for path in paths]
+
+
+def check_calendars(machine: Machine, addresses: list[str]) -> None:
+    for address in addresses:
+        anonymous: Any = {"Authorization": None}
+        response = machine.http.get(machine.url + address, headers=anonymous, timeout=90)
+        assert response.text.startswith("BEGIN:VCALENDAR")
+
+
+def read_state(machine: Machine) -> dict[str, Any]:
+    return {
+        "members": call(machine, "/membership/members?unit=SE&limit=500")["items"],
+        "conversations": call(machine, "/campaign/conversations?unit=SE&limit=500")["items"],
+        "goals": machine.http.get(f"{machine.url}/metrics/goals.csv", timeout=90).text,
+        "webhooks": machine.run("samtal webhook list").count("atlas"),
+    }
+
+
+def check_feeds(machine: Machine, databases: PostgresServer) -> None:
+    """Check that PostgreSQL has each event at its old position, and the same instant."""
+    template = (machine.root / "etc/samtal/database_url").read_text().strip().rpartition("/")[2]
+    for service in SERVICES:
+        with closing(sqlite3.connect(machine.root / f"var/lib/samtal/{service}.db")) as old:
+            rows = old.execute("SELECT position, event_id, time, body FROM feed ORDER BY 1")
+            expected = ["|".join(map(str, row)) for row in rows]
+        copied = databases.execute(
+            "SELECT position, replace(event_id::text, '-', ''), "
+            "to_char(time AT TIME ZONE 'UTC', 'YYYY-MM-DD HH24:MI:SS.US'), body "
+            f"FROM feed WHERE position <= {len(expected)} ORDER BY 1",
+            database=template.format(service=service),
+        )
+        assert copied.splitlines() == expected
+
+
+def count_conversations(machine: Machine) -> int:
+    settle(machine)
+    goals = call(machine, "/metrics/goals?unit=SE")["goals"]
+    return int(next(goal["value"] for goal in goals if goal["key"] == "conversations"))
+
+
+def test_units_are_valid_and_hardened(tmp_path: Path) -> None:
+    units = shutil.copytree(UNITS, tmp_path / "units")
+    for file in units.glob("*.service"):
+        file.write_text(file.read_text().replace("/opt/samtal", str(PROJECT)))
+    services = [str(file).replace("@", "@campaign") for file in units.glob("*.service")]
+    verify = ["systemd-analyze", "verify", *services, str(units / "samtal-backup.timer")]
+    verified = subprocess.run(verify, capture_output=True, text=True, check=True)
+    assert "samtal" not in verified.stderr
+    # A unit without limits has an exposure of 96.
+    security = ["systemd-analyze", "security", "--offline=true", "--threshold=25", *services]
+    subprocess.run(security, capture_output=True, check=True)
+
+
+@pytest.mark.long
+def test_guide_without_containers_serves_pages_and_calendars(
+    machine: Machine, databases: PostgresServer, broker: RabbitServer
+) -> None:
+    machine.create_databases(databases, broker)
+    start, load = steps("Start the services")
+    machine.run(start)
+    machine.wait_until_ready()
+    check_pages(machine, machine.run(load).split()[-1])
+    authorise(machine)
+    check_calendars(machine, create_calendars(machine))
+    machine.run("systemctl start samtal-backup\n", "samtal doctor")
+
+
+@pytest.mark.long
+def test_embedded_guide_works_and_all_data_moves_to_postgresql(
+    machine: Machine, databases: PostgresServer, broker: RabbitServer
+) -> None:
+    home = machine.root / "var/lib/samtal"
+    start, check = steps("Start it")
+    machine.run(start)
+    machine.wait_until_ready()
+    link = machine.run(check).split()[-1]
+    assert len(list(machine.root.glob("var/backups/samtal/*.zip"))) == 1
+    assert not (home / "secrets.json").exists()
+    # The demo fills most tables.
+    machine.run("samtal demo --scale 0.0005 --exit")
+    (home / DEMO_FILE).unlink()
+    machine.run("samtal webhook add atlas https://atlas.invalid/ --events campaign.area_assigned")
+    authorise(machine)
+    calendars = create_calendars(machine)
+    check_calendars(machine, calendars)
+    check_pages(machine, machine.run("samtal invite --unit 1280 --role leader").strip())
+    conversations, before = count_conversations(machine), read_state(machine)
+    assert "Åsa Öberg" in json.dumps(before["members"], ensure_ascii=False)
+    assert before["webhooks"] == 1
+
+    stop, restore = steps("Move to PostgreSQL and RabbitMQ")
+    machine.run(stop)
+    machine.create_databases(databases, broker)
+    machine.run(restore, steps("Start the services")[0])
+    machine.wait_until_ready()
+
+    assert count_conversations(machine) == conversations > 0
+    assert read_state(machine) == before
+    check_feeds(machine, databases)
+    check_calendars(machine, calendars)
+    check_pages(machine, link)
+    check_calendars(machine, create_calendars(machine))
+    conversation = {"unit": "1280", "held_on": str(today()), "arena": "door"}
+    call(machine, "/campaign/conversations", conversation)
+    assert count_conversations(machine) == conversations + 1
+    machine.run("samtal doctor")

@@ -18,6 +18,7 @@ from samtal.backup import (
     archive,
     data_key,
     last_backup,
+    move,
     postgres,
     sqlite,
     subscribers,
@@ -40,6 +41,8 @@ def command(path: Path) -> None:
 
     The command runs the services until they have caught up with each other, and ends with the
     doctor. Afterwards, start the services as usual.
+
+    A backup of embedded mode can also be restored into PostgreSQL.
     """
     settings = config.load(decrypts=True)
     # Leave the installation empty also when a supervisor stops the command.
@@ -66,10 +69,6 @@ def command(path: Path) -> None:
 
 
 def _check_engine(settings: Config, manifest: Manifest) -> None:
-    if manifest.engine == "sqlite" and not settings.embedded:
-        raise click.ClickException(
-            "This backup is from embedded mode: unset SAMTAL_DATABASE_URL and SAMTAL_AMQP_URI."
-        )
     if manifest.engine == "postgresql":
         if settings.embedded:
             raise click.ClickException(
@@ -81,11 +80,13 @@ def _check_engine(settings: Config, manifest: Manifest) -> None:
 def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> None:
     """Restore everything, or leave the installation empty."""
     engine = sqlite if settings.embedded else postgres
+    is_move = manifest.engine == "sqlite" and not settings.embedded
+    load = move.load if is_move else engine.load
     settings.home.mkdir(parents=True, exist_ok=True)
     try:
         for name, member in manifest.files.items():
             engine.clear(settings, name)
-            engine.load(settings, name, file, member)
+            load(settings, name, file, member)
         for name in SERVICES:
             _begin_epoch(settings, name)
         last_backup.record(settings, datetime.fromisoformat(manifest.taken_at))

@@ -103,6 +103,13 @@ def count_conversations(machine: Machine) -> int:
     return int(next(goal["value"] for goal in goals if goal["key"] == "conversations"))
 
 
+def check_findings(machine: Machine, command: str) -> None:
+    """Run a command that ends with the doctor. Only the tests' own clock may be wrong."""
+    lines = machine.run(f"{command.strip()} 2>&1 || true").splitlines()
+    assert any(line.startswith("ok") for line in lines), lines
+    assert not [line for line in lines if line.startswith("not ok") and "clock" not in line]
+
+
 def test_units_are_valid_and_hardened(tmp_path: Path) -> None:
     units = shutil.copytree(UNITS, tmp_path / "units")
     for file in units.glob("*.service"):
@@ -127,7 +134,8 @@ def test_guide_without_containers_serves_pages_and_calendars(
     check_pages(machine, machine.run(load).split()[-1])
     authorise(machine)
     check_calendars(machine, create_calendars(machine))
-    machine.run("systemctl start samtal-backup\n", "samtal doctor")
+    machine.run("systemctl start samtal-backup\n")
+    check_findings(machine, "samtal doctor")
 
 
 @pytest.mark.long
@@ -156,7 +164,8 @@ def test_embedded_guide_works_and_all_data_moves_to_postgresql(
     stop, restore = steps("Move to PostgreSQL and RabbitMQ")
     machine.run(stop)
     machine.create_databases(databases, broker)
-    machine.run(restore, steps("Start the services")[0])
+    check_findings(machine, restore)
+    machine.run(steps("Start the services")[0])
     machine.wait_until_ready()
 
     assert count_conversations(machine) == conversations > 0
@@ -168,4 +177,3 @@ def test_embedded_guide_works_and_all_data_moves_to_postgresql(
     conversation = {"unit": "1280", "held_on": str(today()), "arena": "door"}
     call(machine, "/campaign/conversations", conversation)
     assert count_conversations(machine) == conversations + 1
-    machine.run("samtal doctor")

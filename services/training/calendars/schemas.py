@@ -23,7 +23,7 @@ class ParticipantCalendarRequest:
 class ParticipantCalendarResponse(ParticipantCalendarRequest):
     """A member's calendar feed.
 
-    `address` is its path at the gateway, including the secret key, and is returned only on creation.
+    `address` is its path at the gateway, with the secret key, and is returned only on creation.
     """
 
     member_id: UUID

@@ -1,0 +1,135 @@
+"""Loads a backup of embedded mode into PostgreSQL, table by table."""
+
+import shutil
+import sqlite3
+import tempfile
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from dataclasses import replace
+from pathlib import Path
+from zipfile import ZipFile
+
+import click
+from sqlalchemy import (
+    Connection,
+    NullPool,
+    column,
+    create_engine,
+    insert,
+    select,
+    table,
+    text,
+    update,
+)
+from sqlalchemy.exc import DataError, IntegrityError
+
+from infra.config import Config
+from infra.database import migrate
+from infra.events import partitions
+from infra.events.feed_table import FeedHead
+from infra.rabbitmq.publisher import Published
+from samtal.migrate import open_database
+from samtal.webhook import store
+
+BATCH_SIZE = 1000
+
+TABLES = """
+SELECT name FROM sqlite_master
+WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name NOT GLOB 'schema_version_*'
+"""
+FOREIGN_KEYS = text("""
+SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname),
+    format('ALTER TABLE %s ADD CONSTRAINT %I %s',
+        conrelid::regclass, conname, pg_get_constraintdef(oid))
+FROM pg_constraint WHERE contype = 'f' AND connamespace = current_schema()::regnamespace
+""")
+SEQUENCE_UPDATES = text("""
+SELECT format('SELECT setval(%L, max(%I)) FROM %I',
+    pg_get_serial_sequence(quote_ident(table_name), column_name), column_name, table_name)
+FROM information_schema.columns
+WHERE table_schema = current_schema() AND (column_default ~ '^nextval' OR is_identity = 'YES')
+""")
+
+
+def load(settings: Config, name: str, archive: ZipFile, member: str) -> None:
+    """Create the schema in an empty PostgreSQL database, and copy the SQLite file's rows to it."""
+    with tempfile.TemporaryDirectory(prefix=".unfinished-", dir=settings.home) as folder:
+        file = Path(folder) / f"{name}.db"
+        with archive.open(member) as packed, file.open("wb") as unpacked:
+            shutil.copyfileobj(packed, unpacked)
+        # The backup may be from an earlier release.
+        _migrate(replace(settings, home=Path(folder), database_url=None), name)
+        _migrate(settings, name)
+        # A plain engine, since the services' engine limits how long a transaction may take.
+        engine = create_engine(settings.database(name), poolclass=NullPool, hide_parameters=True)
+        with closing(sqlite3.connect(file)) as source, engine.begin() as target:
+            if name == store.NAME:
+                _copy_tables(source, target)
+            else:
+                _copy_service(source, target)
+
+
+def _migrate(settings: Config, name: str) -> None:
+    if name == store.NAME:
+        store.open_database(settings).close()
+        return
+    with open_database(settings, name) as database:
+        migrate.upgrade(database.engine, name)
+
+
+def _copy_service(source: sqlite3.Connection, target: Connection) -> None:
+    [head] = source.execute("SELECT head FROM feed_head").fetchone()
+    room = partitions.extend(target, target.scalar(select(FeedHead.room)) or 0, head)
+    _copy_tables(source, target)
+    target.execute(update(FeedHead).values(room=room))
+    # Otherwise the relay would publish the whole history. Consumers catch up from the feed.
+    target.execute(update(Published).values(position=head))
+
+
+def _copy_tables(source: sqlite3.Connection, target: Connection) -> None:
+    # SQLite stores instants in UTC, without a zone.
+    target.execute(text("SET LOCAL TIME ZONE 'UTC'"))
+    with _without_foreign_keys(target):
+        for [name] in source.execute(TABLES).fetchall():
+            try:
+                _copy_table(source, target, name)
+            except (DataError, IntegrityError, ValueError) as error:
+                # The error's own text may quote personal data.
+                kind = type(getattr(error, "orig", error)).__name__
+                raise click.ClickException(
+                    f"Nothing was restored, because PostgreSQL refuses a row of the table {name} "
+                    f"({kind}): keep using embedded mode, and report this."
+                ) from None
+    for statement in target.scalars(SEQUENCE_UPDATES).all():
+        target.exec_driver_sql(statement)
+    target.execute(text("ANALYZE"))
+
+
+@contextmanager
+def _without_foreign_keys(target: Connection) -> Iterator[None]:
+    """Check foreign keys only at the end, because a row may refer to a later one."""
+    statements = target.execute(FOREIGN_KEYS).all()
+    for drop, _ in statements:
+        target.exec_driver_sql(drop)
+    yield
+    for _, add in statements:
+        target.exec_driver_sql(add)
+
+
+def _copy_table(source: sqlite3.Connection, target: Connection, name: str) -> None:
+    # This list leaves out generated columns, which PostgreSQL computes itself.
+    names = [row[0] for row in source.execute("SELECT name FROM pragma_table_info(?)", [name])]
+    quoted = ", ".join(f'"{each}"' for each in names)
+    rows = source.execute(f'SELECT {quoted} FROM "{name}"')  # noqa: S608
+    copy = table(name, *map(column, names))
+    # The migrations fill some tables. Others are append-only, and refuse even an empty DELETE.
+    if target.execute(select(copy).limit(1)).first():
+        target.execute(copy.delete())
+    while batch := rows.fetchmany(BATCH_SIZE):
+        values = [dict(zip(names, map(_literal, row), strict=True)) for row in batch]
+        target.execute(insert(copy), values)
+
+
+def _literal(value: object) -> object:
+    """Return text, which PostgreSQL parses as the column's type: UUID, JSON, boolean and so on."""
+    return value if value is None or isinstance(value, bytes) else str(value)

@@ -161,6 +161,6 @@ def test_every_documented_command_exists(line: str) -> None:
 
 
 def test_unknown_command_or_option_is_detected() -> None:
-    for line in ("restore campaign", "dead-letters list --kind T", "goals atlas"):
+    for line in ("repair campaign", "dead-letters list --kind T", "goals atlas"):
         with pytest.raises(click.UsageError):
             parse(line)

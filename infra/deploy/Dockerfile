@@ -17,11 +17,25 @@ COPY samtal ./samtal
 RUN /tools/bin/uv pip install --quiet --python /venv --offline --no-deps --no-build-isolation --target /app . \
     && /venv/bin/python -m compileall -q -j 0 /app
 
+# `samtal backup` and `samtal restore` need client programs in the server's version, so they come from the image that
+# docker-compose.yml runs. They bring their own libraries and loader, and so depend on nothing in the final image.
+FROM postgres:18.7-bookworm AS client
+RUN set -e; mkdir -p /client/bin /client/lib; \
+    for name in pg_dump pg_restore; do \
+        program=$(echo /usr/lib/postgresql/*/bin/$name); \
+        cp -L "$program" $(ldd "$program" | grep -o '/[^ ]*') /client/lib; \
+        printf '#!/bin/sh\nexec %s --library-path /client/lib /client/lib/%s "$@"\n' /client/lib/ld-linux* $name \
+            >/client/bin/$name; \
+        chmod 755 /client/bin/$name; \
+        /client/bin/$name --version; \
+    done
+
 FROM python:3.12.13-slim-bookworm
 RUN useradd --uid 10001 --no-create-home --shell /usr/sbin/nologin samtal
+COPY --from=client /client /client
 COPY --from=build /venv /venv
 COPY --from=build /app /app
-ENV PATH=/app/bin:/venv/bin:$PATH PYTHONPATH=/app PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
+ENV PATH=/app/bin:/venv/bin:/client/bin:$PATH PYTHONPATH=/app PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
 WORKDIR /app
 USER 10001:10001
 HEALTHCHECK --interval=5s --timeout=20s --start-period=60s --retries=10 CMD ["bash", "infra/deploy/healthcheck"]

@@ -4,6 +4,7 @@ import os
 import ssl
 import subprocess
 from collections.abc import Iterator
+from pathlib import Path
 from uuid import uuid4
 
 import pika
@@ -81,6 +82,7 @@ def test_counts_are_exact_after_any_container_crashes(site: Site, caller: Caller
 
 
 def test_data_survives_compose_down_and_up(site: Site, caller: Caller) -> None:
+    eventually(lambda: caller.get("/metrics/freshness").json().get("current"), "all is counted")
     total = caller.counted() + 7
     caller.log(report(7))
     caller.await_count(total)
@@ -88,6 +90,20 @@ def test_data_survives_compose_down_and_up(site: Site, caller: Caller) -> None:
     site.up()
     assert caller.counted() == total
     assert "already" in site.compose("logs", "organisation")
+
+
+def test_backup_is_restored_by_the_guide(site: Site, caller: Caller, tmp_path: Path) -> None:
+    total = caller.counted() + 7
+    caller.log(report(7))
+    run = ("run", "--rm", "--no-deps", "-T", "--user", str(os.getuid()))
+    samtal = (*run, "--volume", f"{tmp_path}:/backups", "migrate", "samtal")
+    site.compose(*samtal, "backup", "/backups/night.zip")
+    caller.log(report(5))
+    site.compose("down", "--volumes")
+    site.up("postgres", "rabbitmq")
+    assert "The restore is complete" in site.compose(*samtal, "restore", "/backups/night.zip")
+    site.up()
+    caller.await_count(total)
 
 
 def test_events_are_counted_once_with_two_replicas(site: Site, caller: Caller) -> None:

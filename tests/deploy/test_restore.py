@@ -24,12 +24,6 @@ from tests.servers.process import folder_for
 
 pytestmark = pytest.mark.long
 VHOST = "restore"
-PEOPLE = ("users", "vhosts", "permissions", "topic_permissions", "parameters", "policies")
-"""The kinds of RabbitMQ definition that the test restores.
-
-Queues are left out on purpose. A service that finds an existing queue assumes that no events were
-lost, and skips catching up from the event feeds.
-"""
 PUBLISHERS, SUBSCRIBERS = ("membership", "campaign"), ("training", "metrics", "access")
 BRANCH, YEAR = "1280", 2025
 
@@ -60,12 +54,12 @@ class Site:
         fork_server.samtal(arguments, self.home, self.env | addresses)
 
     def lose_broker(self) -> None:
-        """Delete the virtual host, then restore only users, permissions and policies."""
+        """Delete the virtual host, then restore all its definitions but the services' queues."""
         found = json.loads(self.broker.ctl("export_definitions", "-"))
         definitions_file = self.home / "definitions.json"
-        definitions_file.write_text(
-            json.dumps({name: found[name] for name in PEOPLE}), encoding="utf-8"
-        )
+        for kind, queue in (("queues", "name"), ("bindings", "destination")):
+            found[kind] = [each for each in found[kind] if ".subscription" not in each[queue]]
+        definitions_file.write_text(json.dumps(found), encoding="utf-8")
         self.broker.ctl("delete_vhost", VHOST)
         self.broker.ctl("import_definitions", str(definitions_file))
 

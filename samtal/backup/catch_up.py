@@ -9,6 +9,7 @@ from dataclasses import replace
 import click
 
 from infra.config import SERVICES, Config
+from samtal.backup.target import consuming_services
 from samtal.client import Client
 from samtal.demo.server_process import LOG_FILE, serving, wait_until_ready
 
@@ -27,7 +28,7 @@ def caught_up(settings: Config) -> Iterator[Config]:
     client = Client(private, ["metrics:read", "events:read", "ops"])
     with serving(private) as process:
         wait_until_ready(process, client, settings.home / LOG_FILE)
-        _wait_until_current(client)
+        _wait_until_current(private, client)
         yield private
 
 
@@ -40,8 +41,11 @@ def _free_addresses() -> dict[str, str]:
     return addresses
 
 
-def _wait_until_current(client: Client) -> None:
-    """Wait for two rounds without lag, because handling an event can publish another."""
+def _wait_until_current(settings: Config, client: Client) -> None:
+    """Wait for two rounds without lag, because handling an event can publish another.
+
+    A service that does not yet consume its queue counts as lag.
+    """
     previous, changed_at = None, time.monotonic()
     while True:
         lags = [
@@ -49,6 +53,7 @@ def _wait_until_current(client: Client) -> None:
             for service in SERVICES
             for source in client.get(service, "/freshness")["sources"]
         ]
+        lags.append(len(SERVICES) - len(consuming_services(settings)) if settings.amqp_uri else 0)
         if lags != previous:
             previous, changed_at = lags, time.monotonic()
         elif set(lags) == {0}:

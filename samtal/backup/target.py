@@ -47,13 +47,14 @@ def _check_stopped(settings: Config, databases: list[str]) -> None:
     for name in databases:
         if (sqlite if settings.embedded else postgres).is_in_use(settings, name):
             raise click.ClickException(f"The database of {name} is in use: {remedy}.")
-    if settings.embedded:
-        return
+    if not settings.embedded and (services := consuming_services(settings)):
+        raise click.ClickException(f"{services[0]} is connected to this broker: {remedy}.")
+
+
+def consuming_services(settings: Config) -> list[str]:
     with connect(settings) as connection:
-        for service in SERVICES:
-            _, consumers = queue_counts(connection, queue_of(service)) or (0, 0)
-            if consumers:
-                raise click.ClickException(f"{service} is connected to this broker: {remedy}.")
+        counts = {name: queue_counts(connection, queue_of(name)) or (0, 0) for name in SERVICES}
+    return [name for name, (_, consumers) in counts.items() if consumers]
 
 
 def _has_data(settings: Config, name: str) -> bool:

@@ -25,7 +25,7 @@ class Installation:
         extra = {"SAMTAL_WEBHOOK_NETWORKS": "127.0.0.0/8", **env}
         self.env = process.environment(home, self.ports, extra)
 
-    def samtal(self, *arguments: object, ok: bool = True, **env: str) -> str:
+    def samtal(self, *arguments: object, ok: bool | None = True, **env: str) -> str:
         """Run a command and return all its output."""
         result = fork_server.samtal([*map(str, arguments)], self.home, self.env | env, ok=ok)
         return result.stdout + result.stderr

@@ -77,7 +77,12 @@ def run_worker(
         return result, exc_info
 
     entrypoint.container.spawn_worker(entrypoint, args, kwargs, context_data, handle_result)
-    return finished.wait()
+    try:
+        return finished.wait()
+    finally:
+        # An error's traceback refers to `finished`. That cycle would keep the arguments in memory.
+        if finished.ready():
+            finished.reset()
 
 
 def spawn_thread(container: Any, function: Callable[[], Any]) -> Any:

@@ -48,6 +48,9 @@ class Budget:
 class Admission(SharedExtension):
     """Decides whether a request or call runs now, waits for its turn, or gets Unavailable."""
 
+    is_stopping = False
+    """If true, no more heavy requests start. The process would end before the queue is empty."""
+
     def __init__(self) -> None:
         self._requests = Budget(MAX_REQUESTS)
         self._probes = Budget(MAX_REQUESTS)
@@ -67,6 +70,8 @@ class Admission(SharedExtension):
                     held.enter_context(self._heavy.acquire())
                 except WaitTimeout:
                     raise Unavailable(AT_CAPACITY) from None
+                if self.is_stopping:
+                    raise Unavailable("The service is stopping. Try again in a few seconds.")
             # Health checks, metrics and pages are served even when the service is at capacity.
             is_probe = route.scope is None and route.body is None and route.query is None
             held.enter_context((self._probes if is_probe else self._requests).take())

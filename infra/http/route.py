@@ -102,6 +102,7 @@ class HttpEntrypoint(HttpRequestHandler):
     def stop(self) -> None:
         # nameko would stop the server last, after it has closed the database.
         super().stop()
+        self.admission.is_stopping = True
         self.server.stop()
 
     def handle_request(self, request: Any) -> Response:

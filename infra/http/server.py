@@ -89,6 +89,8 @@ class HttpServer(WebServer):
         if self.is_stopping:
             return
         self.is_stopping = True
+        # Otherwise busy clients would go on sending, until the process ends during a request.
+        self.wsgi_server.keepalive = False
         # Closing the listener resets the connections in its backlog, so they are accepted first.
         listener = self.wsgi_server.socket
         listener.setblocking(False)

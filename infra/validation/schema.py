@@ -16,6 +16,7 @@ from dataclasses import fields as dataclass_fields
 from datetime import date, datetime
 from inspect import get_annotations
 from itertools import islice
+from traceback import clear_frames
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin, get_type_hints
 from uuid import UUID
@@ -74,7 +75,12 @@ class TypedSchema(Schema):
             raise ValidationError(
                 f"Has {len(data)} fields. Send only the {len(self.fields)} that are documented."
             )
-        return super().load(data, **kwargs)
+        try:
+            return super().load(data, **kwargs)
+        except ValidationError as error:
+            # marshmallow's error is in a reference cycle, which would keep the request in memory.
+            clear_frames(error.__traceback__)
+            raise
 
     @post_load
     def _make(self, values: dict[str, Any], **_: Any) -> Any:

@@ -1,7 +1,11 @@
 """Tests what the web server adds to nameko's."""
 
+import gc
 import socket
+import weakref
 from collections.abc import Iterator
+from contextlib import closing
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -10,8 +14,16 @@ import pytest
 from eventlet.green.http.client import HTTPConnection
 from nameko.containers import ServiceContainer
 
+from infra.api.admission import HEAVY_BODY, MAX_HEAVY
+from infra.errors import Conflict
 from infra.http import route
+from infra.http.batch import Batch, load_items
 from tests.servers import free_ports
+
+
+@dataclass(frozen=True, kw_only=True)
+class Parcel:
+    weight: int
 
 
 class Porter:
@@ -19,6 +31,7 @@ class Porter:
     hosts_others = False
     entered: Any
     may_answer: Any
+    batches: list[weakref.ref[Batch]]
 
     @route("GET", "/door", None)
     def knock(self) -> dict[str, bool]:
@@ -26,6 +39,15 @@ class Porter:
         self.entered.send()
         self.may_answer.wait()
         return {"open": True}
+
+    @route("POST", "/parcels", None)
+    def deliver(self, body: Batch) -> dict[str, int]:
+        """Count the valid parcels when the test allows it. Refuse an empty batch."""
+        self.batches.append(weakref.ref(body))
+        self.may_answer.wait()
+        if not body.items:
+            raise Conflict("Nothing to deliver.")
+        return {"valid": len(load_items(Parcel, body.items, 1).valid)}
 
 
 def start(port: int) -> ServiceContainer:
@@ -38,6 +60,7 @@ def start(port: int) -> ServiceContainer:
 def port(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[int]:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
     Porter.entered, Porter.may_answer = eventlet.Event(), eventlet.Event()
+    Porter.batches = []
     with eventlet.Timeout(60):
         yield free_ports(1)[0]
 
@@ -57,9 +80,50 @@ def test_stop_answers_the_running_request_and_refuses_others(port: int) -> None:
     while is_listening(port):
         eventlet.sleep(0.01)
     Porter.may_answer.send()
-    assert client.getresponse().read() == b'{"open":true}'
+    answer = client.getresponse()
+    assert (answer.read(), answer.headers["Connection"]) == (b'{"open":true}', "close")
     client.close()
     stopping.wait()
+
+
+def send_batch(port: int, items: str) -> HTTPConnection:
+    client = HTTPConnection("127.0.0.1", port)
+    body = f'{{"items": {items}}}' + " " * HEAVY_BODY
+    client.request("POST", "/parcels", body, {"Content-Type": "application/json"})
+    return client
+
+
+def status(client: HTTPConnection) -> int:
+    with closing(client):
+        return int(client.getresponse().status)
+
+
+def test_stop_answers_waiting_batches_with_503(port: int) -> None:
+    container = start(port)
+    clients = [send_batch(port, "[1]") for _ in range(MAX_HEAVY + 3)]
+    while len(Porter.batches) < MAX_HEAVY:
+        eventlet.sleep(0.01)
+    stopping = eventlet.spawn(container.stop)
+    while is_listening(port):
+        eventlet.sleep(0.01)
+    Porter.may_answer.send()
+    assert sorted(map(status, clients)) == [200] * MAX_HEAVY + [503] * 3
+    stopping.wait()
+
+
+@pytest.mark.parametrize(("items", "expected"), [("[]", 409), ('[{"weight": "a"}]', 200)])
+def test_errors_free_the_body_without_garbage_collection(
+    port: int, items: str, expected: int
+) -> None:
+    container = start(port)
+    Porter.may_answer.send()
+    gc.disable()
+    try:
+        assert status(send_batch(port, items)) == expected
+        container.stop()
+        assert Porter.batches[0]() is None
+    finally:
+        gc.enable()
 
 
 def is_listening(port: int) -> bool:

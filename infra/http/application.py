@@ -97,6 +97,11 @@ class Application:
         if "\0" in environ["PATH_INFO"]:
             return UnmatchedRoute(NotFound(NO_ROUTE)), {}
         try:
+            # werkzeug would fail later on a query that is not UTF-8.
+            environ.get("QUERY_STRING", "").encode("latin-1").decode()
+        except UnicodeError:
+            return UnmatchedRoute(Malformed("The query is not UTF-8. Percent-encode it.")), {}
+        try:
             urls = self._url_map.bind_to_environ(environ)
             return urls.match()
         except BadHost:

@@ -30,6 +30,8 @@ def read_body(request: Request, limit: int) -> bytes:
         # eventlet raises ValueError for a malformed chunk.
         raise Malformed("The body is incomplete, or its chunks are malformed.") from error
     check_size(len(body), limit)
+    if len(body) < (request.content_length or 0):
+        raise Malformed("The body is shorter than its Content-Length. Send it again.")
     return body
 
 

@@ -200,6 +200,7 @@ def test_non_http_bytes_do_not_affect_other_requests(system: System) -> None:
         ("POST /conversations HTTP/1.1", "Content-Length: -1\r\n", 400),
         ("POST /visits HTTP/1.1", "Content-Length: 2\r\nTransfer-Encoding: chunked\r\n", 400),
         ("GET /events and more HTTP/1.1", "", 400),
+        ("GET /events?names=\xff HTTP/1.1", "", 400),
     ],
 )
 def test_malformed_request_is_refused_and_not_logged(
@@ -207,7 +208,7 @@ def test_malformed_request_is_refused_and_not_logged(
 ) -> None:
     host, port = embedded.url("campaign").removeprefix("http://").split(":")
     with socket.create_connection((host, int(port)), timeout=90) as connection:
-        connection.sendall(f"{line}\r\nHost: samtal\r\n{headers}\r\n".encode())
+        connection.sendall(f"{line}\r\nHost: samtal\r\n{headers}\r\n".encode("latin-1"))
         answer = HTTPResponse(connection)
         answer.begin()
         assert answer.status == status

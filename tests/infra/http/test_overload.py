@@ -107,9 +107,11 @@ def test_thousand_slow_clients_do_not_delay_others(alone: Running, sent: int) ->
     assert min(times) < 0.5
 
 
-def test_truncated_body_returns_400(alone: Running) -> None:
+@pytest.mark.parametrize("is_json", [False, True])
+def test_truncated_body_returns_400(alone: Running, is_json: bool) -> None:
+    whole = report(alone)
     with connect(alone.url("campaign")) as client:
-        client.sendall(report(alone)[:-5])
+        client.sendall(whole.replace(b"Length: ", b"Length: 1") if is_json else whole[:-5])
         client.shutdown(socket.SHUT_WR)
         assert status(client) == 400
     assert "request_failed" not in alone.log.read_text(encoding="utf-8")

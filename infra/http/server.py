@@ -1,5 +1,6 @@
 """nameko's web server, with a graceful stop and protection against hostile connections."""
 
+import io
 import time
 from contextlib import suppress
 from functools import partial
@@ -30,8 +31,28 @@ DRAIN_TIMEOUT_SECONDS = 8.0
 This must be under ten seconds, after which process supervisors kill the service.
 """
 
+MAX_CHUNK_LINE_BYTES = 1000
 
-class QuietProtocol(HttpOnlyProtocol):
+
+class BoundedLines(io.BufferedReader):
+    """A reader that limits the lines between chunks, which eventlet would buffer without limit."""
+
+    def readline(self, size: int | None = None, /) -> bytes:
+        line = super().readline(MAX_CHUNK_LINE_BYTES if size is None else size)
+        if size is None and len(line) == MAX_CHUNK_LINE_BYTES:
+            # Further reads would mistake the rest of the line for data.
+            self.close()
+            raise OSError("The line is too long.")
+        return line
+
+
+class GuardedProtocol(HttpOnlyProtocol):
+    rfile: Any
+
+    def setup(self) -> None:
+        super().setup()
+        self.rfile = BoundedLines(self.rfile.detach())
+
     def log_message(self, *_: Any) -> None:
         """Do nothing. Python would print malformed request lines, which can hold personal data."""
 
@@ -64,7 +85,7 @@ class HttpServer(WebServer):
             sock,
             sock.getsockname(),
             wsgi_app,
-            protocol=QuietProtocol,
+            protocol=GuardedProtocol,
             log_output=False,
             # In debug mode, eventlet would send tracebacks to the client.
             debug=False,

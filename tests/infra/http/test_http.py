@@ -18,7 +18,7 @@ from infra.api.declaration import SMALL_BODY
 from infra.config import SERVICES
 from tests.conftest import System
 from tests.process import TOKEN_KEY, eventually
-from tests.slow_clients import crowd
+from tests.slow_clients import connect, crowd
 
 PROBLEM = "application/problem+json"
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-05-04"}
@@ -159,6 +159,17 @@ def test_malformed_chunks_return_400(embedded: System, chunks: bytes) -> None:
         answer = HTTPResponse(connection)
         answer.begin()
         assert (answer.status, answer.headers["Content-Type"]) == (400, PROBLEM)
+
+
+@pytest.mark.parametrize("has_token", [True, False])
+def test_endless_chunk_line_ends_the_connection(embedded: System, has_token: bool) -> None:
+    head = (
+        "POST /conversations HTTP/1.1\r\nHost: samtal\r\nTransfer-Encoding: chunked\r\n"
+        f"Authorization: Bearer {embedded.token() if has_token else ''}\r\n"
+        "Content-Type: application/json\r\n\r\n"
+    )
+    with connect(embedded.url("campaign")) as client, pytest.raises(ConnectionError):
+        client.sendall(head.encode() + b"1" * 50_000_000)
 
 
 def test_responses_have_cache_and_security_headers(system: System) -> None:

@@ -30,14 +30,25 @@ def command(file: Path) -> None:
             remove_data_keys(home)
     except OSError as error:
         raise click.ClickException(
-            f"can't use {error.filename or file}: {error.strerror}. Create its folder, or run the "
-            "command as a user who may write there."
+            f"can't put the key of {home} into {file}: {error.strerror}. Create its folder, free "
+            "some space, or run the command as a user who may write to both."
         ) from error
+    if stored and is_configured():
+        click.echo(
+            f"Moved the folder's data key to {file}. Samtal uses the key in its settings instead: "
+            "change those only if samtal doctor says that it does not decrypt the register."
+        )
+        return
     click.echo(
         f"{'Moved the data key to' if stored else 'Created a data key in'} {file}. Keep a copy "
         "apart from the backups: without it, nobody can read the register.\n"
         f"From now on, start Samtal with SAMTAL_DATA_KEY_FILE={quote(str(file))}"
     )
+
+
+def is_configured() -> bool:
+    """Whether the environment names a data key, which takes the place of the folder's."""
+    return bool(os.environ.get("SAMTAL_DATA_KEY_FILE") or os.environ.get("SAMTAL_DATA_KEY"))
 
 
 def exposure(settings: Config) -> str | None:
@@ -61,10 +72,16 @@ def _write_once(file: Path, keys: str) -> None:
         if file.read_bytes().strip() == keys.encode():
             return
         raise click.ClickException(f"{file} exists, and may be another key. Choose a new file.")
-    with os.fdopen(os.open(file, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w") as opened:
-        opened.write(f"{keys}\n")
-        opened.flush()
-        os.fsync(opened.fileno())
+    descriptor = os.open(file, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
+    try:
+        with os.fdopen(descriptor, "w") as opened:
+            opened.write(f"{keys}\n")
+            opened.flush()
+            os.fsync(opened.fileno())
+    except OSError:
+        # An empty file would pass for a key.
+        file.unlink()
+        raise
     # The file's name must be on the disk too, before the only other copy is removed.
     folder = os.open(file.parent, os.O_RDONLY)
     try:

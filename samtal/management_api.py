@@ -46,6 +46,12 @@ class ManagementApi:
                     "The management API does not answer. Check SAMTAL_BROKER_API."
                 ) from error
         if response.status_code == requests.codes.not_found:
+            # Lists such as `users` always exist.
+            if len(path) == 1:
+                raise click.ClickException(
+                    "SAMTAL_BROKER_API is not RabbitMQ's management API. Write it without /api, "
+                    "as http://user:…@broker:15672"
+                )
             return None
         # A failed health check returns 503 with the details in the body.
         if not response.ok and path[0] != "health":

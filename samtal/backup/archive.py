@@ -2,11 +2,14 @@
 
 import json
 import os
+import shutil
 import tempfile
+import time
 import zlib
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass
+from datetime import datetime
 from importlib.metadata import version
 from pathlib import Path
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile
@@ -15,9 +18,15 @@ import click
 
 from infra.config import SERVICES
 from infra.database import migrate
+from samtal.webhook import store
 
 MANIFEST = "manifest.json"
 SUBSCRIBERS = "subscribers.json"
+ZIP_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError)
+"""`zipfile` raises RuntimeError if a damaged header names a password or an unknown method."""
+
+DRAFT_PREFIX = ".unfinished-"
+MAX_DRAFT_AGE_SECONDS = 20 * 3600
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,7 +54,8 @@ class Manifest:
 @contextmanager
 def create(path: Path) -> Iterator[ZipFile]:
     """Write an archive that only its owner can read. It appears at `path` when it is complete."""
-    with tempfile.TemporaryDirectory(prefix=".unfinished-", dir=path.parent) as folder:
+    _remove_old_drafts(path.parent)
+    with tempfile.TemporaryDirectory(prefix=DRAFT_PREFIX, dir=path.parent) as folder:
         draft = Path(folder) / path.name
         draft.touch(0o600)
         with draft.open("wb") as file:
@@ -54,6 +64,14 @@ def create(path: Path) -> Iterator[ZipFile]:
             file.flush()
             os.fsync(file.fileno())
         move(draft, path)
+
+
+def _remove_old_drafts(folder: Path) -> None:
+    """Remove what killed backups left, which would keep erased members forever."""
+    for draft in folder.glob(f"{DRAFT_PREFIX}*"):
+        with suppress(OSError):
+            if draft.stat().st_mtime < time.time() - MAX_DRAFT_AGE_SECONDS:
+                shutil.rmtree(draft)
 
 
 def move(source: Path, target: Path) -> None:
@@ -76,12 +94,16 @@ def verify(path: Path) -> Manifest:
             # The version comes first, because a newer manifest may have other fields.
             _check_version(path, fields["version"])
             manifest = Manifest(**fields)
+            # A restore builds paths and database addresses from these names.
+            if set(manifest.files) - {*SERVICES, store.NAME}:
+                raise BadZipFile
+            datetime.fromisoformat(manifest.taken_at)
             for name in {*SERVICES, *manifest.files}:
                 archive.getinfo(manifest.files[name])
             states = {migrate.compare(manifest.revisions[name], name) for name in SERVICES}
     except PermissionError as error:
         raise click.ClickException(f"{path} cannot be read: run this as its owner.") from error
-    except (BadZipFile, zlib.error, EOFError, OSError, LookupError, TypeError, ValueError) as error:
+    except (*ZIP_ERRORS, OSError, LookupError, TypeError, ValueError) as error:
         raise click.ClickException(
             f"{path} is incomplete, damaged or not a backup: copy it again, or use another backup."
         ) from error

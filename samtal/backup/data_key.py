@@ -1,15 +1,17 @@
 """Lets a restore check the data key, although a backup never contains it."""
 
 import os
+from pathlib import Path
 
 import click
 from cryptography.fernet import InvalidToken
 from sqlalchemy import Connection, select
 
-from infra.config import Config
+from infra.config import DEFAULT_HOME, Config
 from infra.security import secrets
 from infra.security.encryption import Cipher
 from samtal.backup.archive import Manifest
+from samtal.data_key import is_configured
 from services.membership.personal_data.vault import BlindKey
 
 
@@ -35,9 +37,23 @@ def opens(settings: Config, samples: list[str]) -> bool:
 def check(settings: Config, manifest: Manifest) -> None:
     if not opens(settings, manifest.key_samples):
         raise click.ClickException(
-            f"The data key in {location(settings)} does not decrypt this backup: replace it with "
-            f"the key that was in {manifest.key_location} on {manifest.taken_at[:10]}."
+            f"The data key in {location(settings)} does not decrypt this backup: keep that key, "
+            f"and {_remedy(manifest)}."
         )
+
+
+def check_exists(manifest: Manifest) -> None:
+    """Refuse before loading the settings would generate a key, which could not be the right one."""
+    home = Path(os.environ.get("SAMTAL_HOME", DEFAULT_HOME))
+    if not is_configured() and not os.path.exists(home / secrets.FILE):  # noqa: PTH110
+        raise click.ClickException(f"A restore needs the data key: {_remedy(manifest)}.")
+
+
+def _remedy(manifest: Manifest) -> str:
+    source = f"{manifest.key_location} on {manifest.taken_at[:10]}"
+    if Path(manifest.key_location).name == secrets.FILE:
+        return f"restore into a new data folder with a copy of the file that was {source}"
+    return f"set SAMTAL_DATA_KEY_FILE to a file with the key that was in {source}"
 
 
 def location(settings: Config) -> str:

@@ -93,7 +93,14 @@ def _run(
             stdout=subprocess.PIPE,
             stderr=errors,
         ) as process:
-            yield process
+            try:
+                yield process
+                process.wait()
+            except BaseException:
+                # Otherwise pg_restore could commit after its database has been cleared.
+                process.kill()
+                process.wait()
+                raise
         if process.returncode:
             errors.seek(0)
             # Later lines can quote a row.

@@ -32,6 +32,7 @@ from samtal.demo.server_process import Stopped
 from samtal.doctor.cli import findings
 from samtal.management_api import ManagementApi
 from samtal.migrate import first_line, open_database
+from samtal.preflight import UNFINISHED_RESTORE
 
 
 @click.command("restore")
@@ -44,10 +45,11 @@ def command(path: Path) -> None:
 
     A backup of embedded mode can also be restored into PostgreSQL.
     """
+    manifest = archive.verify(path)
+    data_key.check_exists(manifest)
     settings = config.load(decrypts=True)
     # Leave the installation empty also when a supervisor stops the command.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    manifest = archive.verify(path)
     data_key.check(settings, manifest)
     _check_engine(settings, manifest)
     try:
@@ -59,9 +61,11 @@ def command(path: Path) -> None:
         raise click.ClickException(
             f"Nothing was restored ({reason}): solve that, and restore again."
         ) from error
+    except KeyboardInterrupt:
+        raise click.ClickException("The restore was interrupted: restore again.") from None
     click.echo(f"Restored the data of {manifest.taken_at[:19]}Z. The services are catching up.")
     is_healthy = _catch_up_and_examine(config.load())  # The token key may have changed.
-    click.echo("Repeat any erasure, revocation or removal of a subscriber since that time.")
+    click.echo("Repeat any erasure, revocation, rotation or removal of a subscriber since then.")
     if not is_healthy:
         click.echo("The data is restored. Start the services, and solve what is not ok.")
         sys.exit(1)
@@ -83,6 +87,8 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> No
     is_move = manifest.engine == "sqlite" and not settings.embedded
     load = move.load if is_move else engine.load
     settings.home.mkdir(parents=True, exist_ok=True)
+    marker = settings.home / UNFINISHED_RESTORE
+    marker.touch()
     try:
         for name, member in manifest.files.items():
             engine.clear(settings, name)
@@ -97,7 +103,9 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> No
     except BaseException:
         for name in target.existing_databases(settings):
             engine.clear(settings, name)
+        marker.unlink()
         raise
+    marker.unlink()
 
 
 def _begin_epoch(settings: Config, service: str) -> None:

@@ -47,6 +47,8 @@ def command(path: Path) -> None:
         raise click.ClickException(
             f"{path} cannot be written ({reason}): choose a folder of yours with enough free space."
         ) from error
+    except KeyboardInterrupt:
+        raise click.ClickException("The backup was interrupted: take it again.") from None
     last_backup.record(settings, datetime.fromisoformat(manifest.taken_at))
     click.echo(f"Saved {path} ({path.stat().st_size / 1e6:.1f} MB).")
     if not data_key.opens(settings, manifest.key_samples):

@@ -1,9 +1,11 @@
 """Tests `samtal data-key`, and the warnings about a key beside the register."""
 
+import errno
 import os
 import stat
 from contextlib import closing
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from click.testing import CliRunner, Result
@@ -54,6 +56,14 @@ def test_moved_key_is_never_generated_again(home: Path) -> None:
         config.load(decrypts=True)
 
 
+def test_unused_key_is_not_recommended(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    config.load()
+    monkeypatch.setenv("SAMTAL_DATA_KEY", DATA_KEY)
+    output = data_key(home.with_name("key")).output
+    assert "uses the key in its settings" in output
+    assert "From now on" not in output
+
+
 def test_interrupted_move_can_be_finished(home: Path) -> None:
     home.with_name("key").write_text(config.load().secrets.data_keys[0])
     assert data_key(home.with_name("key")).exit_code == 0
@@ -69,6 +79,13 @@ def test_unfit_file_leaves_both_keys_alone(home: Path, name: str, error: str) ->
     home.with_name("other").write_text(DATA_KEY)
     assert error in data_key(home.parent / name).output
     assert (stored_data_keys(home), home.with_name("other").read_text()) == (before, DATA_KEY)
+
+
+def test_full_disk_leaves_no_key_file(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    before = config.load().secrets.data_keys
+    monkeypatch.setattr(os, "fsync", Mock(side_effect=OSError(errno.ENOSPC, "No space")))
+    assert "No space" in data_key(home.with_name("key")).output
+    assert (stored_data_keys(home), home.with_name("key").exists()) == (before, False)
 
 
 def test_existing_register_gets_no_new_key(home: Path) -> None:

@@ -1,6 +1,7 @@
 """Each bad input gets one sentence, and changes nothing."""
 
 import json
+import os
 import resource
 import sqlite3
 import subprocess
@@ -49,7 +50,7 @@ def restore_refusal(backup: Path, **env: str) -> str:
     return refusal(Installation(backup.with_name("target"), {}), "restore", backup, **env)
 
 
-def rewrite(backup: Path, files: dict[str, bytes], **fields: Any) -> None:
+def rewrite(backup: Path, files: dict[str, bytes], /, **fields: Any) -> None:
     with ZipFile(backup) as file:
         contents = {name: file.read(name) for name in file.namelist()} | files
     contents["manifest.json"] = json.dumps(json.loads(contents["manifest.json"]) | fields).encode()
@@ -110,3 +111,44 @@ def test_full_disk_leaves_no_partial_backup(source: Installation, tmp_path: Path
     [line] = result.stderr.splitlines()
     assert "with enough free space" in line
     assert (result.returncode, list(folder.iterdir())) == (1, [])
+
+
+def test_backup_cannot_name_files_outside_the_folder(source: Installation, backup: Path) -> None:
+    victim = source.home / "campaign.db"
+    before = victim.read_bytes()
+    files = {name: f"{name}.db" for name in SERVICES}
+    rewrite(backup, {}, files=files | {str(victim.with_suffix("")): "manifest.json"})
+    assert "not a backup" in restore_refusal(backup)
+    assert victim.read_bytes() == before
+
+
+def test_unknown_compression_method_counts_as_damage(backup: Path) -> None:
+    content = bytearray(backup.read_bytes())
+    content[content.rindex(b"PK\x01\x02") + 10] = 77
+    backup.write_bytes(content)
+    assert "is incomplete, damaged or not a backup" in restore_refusal(backup)
+
+
+def test_restore_without_data_key_generates_none(backup: Path) -> None:
+    assert "A restore needs the data key" in restore_refusal(backup, SAMTAL_DATA_KEY="")
+    assert not (backup.with_name("target") / "secrets.json").exists()
+
+
+def test_services_refuse_to_start_after_killed_restore(backup: Path) -> None:
+    target = Installation(backup.with_name("target"), {})
+    killed_halfway = (
+        "import os; from samtal.backup import restore; "
+        "restore.begin_epoch = lambda _: os._exit(9); restore.command()"
+    )
+    command = [sys.executable, "-c", killed_halfway, str(backup)]
+    assert subprocess.run(command, env=target.env, check=False).returncode == 9
+    assert "a restore has not finished" in target.samtal("run", ok=False)
+
+
+def test_backup_removes_only_old_drafts(source: Installation, tmp_path: Path) -> None:
+    old, running = tmp_path / ".unfinished-old", tmp_path / ".unfinished-running"
+    old.mkdir()
+    running.mkdir()
+    os.utime(old, (0, 0))
+    source.samtal("backup", tmp_path)
+    assert list(tmp_path.glob(".unfinished-*")) == [running]

@@ -183,6 +183,8 @@ def test_real_backup_under_load_restores_everything(
     call_api(broker, "DELETE", "users/archive")
     create_vhost(broker)
     leave_stale_message(samtal, lost)
+    wrong_api = {"SAMTAL_BROKER_API": f"{broker.api}/api"}
+    assert "without /api" in samtal.samtal("restore", path, ok=False, **wrong_api)
     check_failed_restore_leaves_nothing(samtal, databases, path)
     output = samtal.samtal("restore", path, ok=None)
     assert "ok      subscriber archive" in output, output

@@ -26,6 +26,7 @@ from infra.errors import DecodeError, NotFound
 from infra.events import inbox
 from infra.events.event import Event, decode
 from infra.events.feed_table import Entry
+from infra.observability.error_text import summary
 from infra.validation.fields import UNSTORABLE
 from infra.validation.query_strings import Paging
 
@@ -241,5 +242,6 @@ def _id_of(subscription: str, body: bytes, event_type: str | None) -> UUID:
 
 
 def _error_text(error: Exception) -> str:
-    # An error message may contain a NUL character from the input, which PostgreSQL cannot store.
-    return UNSTORABLE.sub("\N{REPLACEMENT CHARACTER}", f"{type(error).__name__}: {error}")[:2000]
+    text = f"DecodeError: {error}" if isinstance(error, DecodeError) else summary(error)
+    # A field's name may contain a NUL character from the input, which PostgreSQL cannot store.
+    return UNSTORABLE.sub("\N{REPLACEMENT CHARACTER}", text)[:2000]

@@ -6,7 +6,6 @@ docs/operating/monitor.md.
 """
 
 import sys
-import traceback
 from collections.abc import MutableMapping
 from functools import partial
 from typing import Any, TextIO
@@ -18,6 +17,7 @@ from structlog.processors import ExceptionRenderer, JSONRenderer
 
 from infra import clock, context
 from infra.observability import library_output, telemetry
+from infra.observability.error_text import format_traceback
 from infra.observability.log_dedup import LogDeduplicator
 
 DEDUPLICATOR = LogDeduplicator()
@@ -36,7 +36,7 @@ def setup(level: str, form: str, replica: str, service: str) -> None:
         processors=[
             partial(_add_context, replica, service),
             DEDUPLICATOR,
-            ExceptionRenderer(lambda exc_info: _format_traceback(exc_info[1])),
+            ExceptionRenderer(lambda exc_info: format_traceback(exc_info[1])),
             renderer,
         ],
         wrapper_class=structlog.make_filtering_bound_logger(level),
@@ -80,21 +80,6 @@ def _add_context(
         **line,
     }
     return {name: value for name, value in fields.items() if value is not None}
-
-
-def _format_traceback(error: BaseException | None) -> str:
-    """Return the frames, type and error code of an exception and of its causes.
-
-    The texts are left out. They can quote personal data, such as a duplicate key.
-    """
-    parts: dict[int, str] = {}
-    while error is not None and id(error) not in parts:
-        frames = "".join(traceback.format_tb(error.__traceback__))
-        codes = [getattr(error, name, None) for name in ("pgcode", "sqlite_errorname", "errno")]
-        code = "".join(f" [{each}]" for each in codes if each)
-        parts[id(error)] = f"{frames}{type(error).__module__}.{type(error).__qualname__}{code}"
-        error = error.__cause__ or (None if error.__suppress_context__ else error.__context__)
-    return "\nwhich led to:\n".join(reversed(parts.values()))
 
 
 def _dumps(event: dict[str, Any], **_: Any) -> str:

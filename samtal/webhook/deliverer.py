@@ -13,6 +13,7 @@ from cryptography.fernet import InvalidToken
 from sqlalchemy import or_, select, update
 
 from infra import clock
+from infra.config import SERVICES
 from infra.database import DATABASE_ERRORS, Database
 from infra.observability import outages
 from infra.observability.logging import DEDUPLICATOR
@@ -113,6 +114,9 @@ class Deliverer:
             outages.database(NAME).failed(error)
             return []
         outages.database(NAME).succeeded()
+        for source in set(SERVICES) - {key.source for key in due}:
+            # Nothing reads this feed any more, so no read would end its outage.
+            outages.feed(NAME, source).succeeded()
         return due
 
     def _deliver_all(self, key: Key, stop: Event) -> None:

@@ -83,7 +83,7 @@ class RebuildJob:
         with self._live.read_only() as session:
             known_feeds = set(inbox.last_positions(session, self._plan.live.name))
         for name, feed in self._plan.feeds.items():
-            page = self._read(feed, END_OF_FEED)
+            page = self._read(name, feed, END_OF_FEED)
             self._sources.append(Source(name, feed, page.epoch, page.head))
         with shadow_database(self._live, self._id.hex) as shadow:
             name = f"{self._plan.live.name}.rebuild"
@@ -100,11 +100,11 @@ class RebuildJob:
         """
         is_far_behind = False
         for source in self._sources:
-            source.check(self._read(source.feed, END_OF_FEED))
+            source.check(self._read(source.name, source.feed, END_OF_FEED))
             head = source.head
             is_far_behind = is_far_behind or head - source.position > BATCH_SIZE
             while source.position < head:
-                page = self._read(source.feed, source.position)
+                page = self._read(source.name, source.feed, source.position)
                 self._process(subscription, source, page, head)
                 with self._live.transaction() as session:
                     models.note(session, self._id, [each.status() for each in self._sources])
@@ -127,7 +127,7 @@ class RebuildJob:
             subscription.process_feed(source.name, entries)
         source.position = page.entries[-1].position
 
-    def _read(self, feed: Feed, after: int) -> Page:
+    def _read(self, name: str, feed: Feed, after: int) -> Page:
         for delay in BACKOFF_SECONDS:
             self._check()
             try:
@@ -135,7 +135,12 @@ class RebuildJob:
             except OSError:
                 # The feed has logged its outage.
                 time.sleep(delay)
-        return feed.read(after, BATCH_SIZE)
+        try:
+            return feed.read(after, BATCH_SIZE)
+        except OSError as error:
+            raise RebuildFailed(
+                f"The feed of {name} can't be read. Run samtal doctor, then rebuild again."
+            ) from error
 
     def _swap(
         self, shadow: ShadowDatabase, subscription: Subscription, known_feeds: set[inbox.Feed]

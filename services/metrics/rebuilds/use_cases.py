@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from infra.database import DATABASE_ERRORS, Database
 from infra.errors import Conflict
+from infra.observability.error_text import summary
 from services.metrics.rebuilds import lock, models
 from services.metrics.rebuilds.lock import Release
 from services.metrics.rebuilds.models import Rebuild
@@ -94,8 +95,7 @@ class Rebuilds:
             raise RebuildFailed("The service was stopped. Rebuild again.")
 
     def _record_failure(self, rebuild_id: UUID, error: Exception) -> None:
-        is_ours = isinstance(error, RebuildFailed)
-        reason = str(error) if is_ours else f"{type(error).__name__}: {error}"
+        reason = str(error) if isinstance(error, RebuildFailed) else summary(error)
         try:
             with self._database.transaction() as session:
                 rebuild = models.running(session, rebuild_id)

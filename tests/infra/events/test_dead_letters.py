@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy.exc import OperationalError
 
 from infra.database import Database
-from infra.errors import NotFound
+from infra.errors import DecodeError, NotFound
 from infra.events import dead_letters
 from infra.events.dead_letters import RETRY_DELAYS, DeadLetter, Selection
 from infra.events.feed import LocalFeed
@@ -85,7 +85,7 @@ def test_failed_manual_retry_does_not_restart_automatic_retries(
     assert takes.subscription.retry() == 1
     (after,) = letters(database)
     assert after.set_aside
-    assert after.error == "KeyError: 'another'"
+    assert after.error.startswith(f"KeyError in {__name__}._another_error:")
     assert after.attempts == before.attempts + 1
     assert after.first_failed_at == before.first_failed_at < before.failed_at < after.failed_at
 
@@ -135,12 +135,12 @@ def test_malformed_event_type_is_not_stored_in_dead_letter(
 
 def test_unstorable_characters_in_error_are_replaced(database: Database, takes: Takes) -> None:
     def fail(_session: object, _events: object) -> None:
-        raise RuntimeError("at \x00 and \ud800")
+        raise DecodeError("at \x00 and \ud800")
 
     takes.subscription.add(_handler(takes, fail))
     process(takes.subscription, bodies(database, 1))
     (letter,) = letters(database)
-    assert letter.error == "RuntimeError: at \ufffd and \ufffd"
+    assert letter.error == "DecodeError: at \ufffd and \ufffd"
 
 
 def test_failed_retry_rolls_back_handler_writes(database: Database, takes: Takes) -> None:
@@ -153,7 +153,9 @@ def test_failed_retry_rolls_back_handler_writes(database: Database, takes: Takes
     make_due(database)
     takes.subscription.retry()
     (letter,) = letters(database)
-    assert (letter.attempts, letter.error) == (2, "RuntimeError: after it wrote")
+    assert letter.attempts == 2
+    assert letter.error.startswith(f"RuntimeError in {__name__}.write_and_fail:")
+    assert "after it wrote" not in letter.error
 
 
 def test_database_outage_does_not_count_as_an_attempt(database: Database, takes: Takes) -> None:

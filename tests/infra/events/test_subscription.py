@@ -22,7 +22,8 @@ def test_poison_event_does_not_block_the_rest_of_its_batch(
     process(takes.subscription, bodies(database, *range(1, 21)))
     assert sorted(takes.taken) == [n for n in range(1, 21) if n != 13]
     (letter,) = letters(database)
-    assert letter.error == "RuntimeError: cannot take 13"
+    assert letter.error.startswith("RuntimeError in tests.infra.takes.")
+    assert "cannot take" not in letter.error
     assert b'"number":13' in letter.body
     assert letter.retry_at is not None
 

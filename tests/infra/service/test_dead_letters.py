@@ -107,7 +107,8 @@ def test_failed_event_is_counted_once_after_successful_retry(
         letter = site.kept()
         assert letter["type"] == LOGGED
         assert letter["subscription"] == "metrics"
-        assert poison.CLOSED in letter["error"]
+        assert "called from services.metrics." in letter["error"]
+        assert poison.CLOSED not in letter["error"]
         assert site.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
         again = site.kept()
         assert again["attempts"] > letter["attempts"]

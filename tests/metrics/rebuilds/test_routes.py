@@ -409,9 +409,20 @@ def test_rebuild_fails_if_counted_event_cannot_be_replayed(
     kind = "campaign.conversation_voided.v1"
     assert_rebuild_fails(
         briefly_counted,
-        "could not be counted again: RuntimeError: broken since",
+        "could not be counted again: RuntimeError in tests.",
         spoil=lambda: briefly_counted.failing_once(kind, RuntimeError("broken since")),
     )
+
+
+@FEEDS_ALONE
+def test_unexpected_rebuild_error_is_stored_without_its_text(briefly_counted: Metrics) -> None:
+    def fail(_: int) -> None:
+        raise LookupError("Ulf Provsson")
+
+    briefly_counted.feeds["training"].before_read = fail
+    error = rebuild(briefly_counted).error
+    assert error.startswith(f"LookupError in {__name__}.fail:")
+    assert "Provsson" not in error
 
 
 @FEEDS_ALONE
@@ -466,7 +477,7 @@ def test_rebuild_fails_if_source_is_unreachable(
     def spoil() -> None:
         briefly_counted.feeds["training"].before_read = refuse
 
-    assert_rebuild_fails(briefly_counted, "nobody answers", spoil=spoil)
+    assert_rebuild_fails(briefly_counted, "feed of training can't be read", spoil=spoil)
 
 
 def test_stopped_rebuild_changes_nothing(briefly_counted: Metrics) -> None:

@@ -214,6 +214,23 @@ def test_feed_outage_is_logged_with_start_and_end(
     assert {(line["service"], line["down"]) for line in lines} == {("webhooks", "campaign feed")}
 
 
+def test_feed_outage_ends_when_its_last_webhook_is_removed(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(module, "POLL_SECONDS", 0.01)
+    monkeypatch.setattr(outages, "SETTLE_SECONDS", 0)
+
+    def read(*_: object) -> dict[str, Any]:
+        raise Unreachable("campaign", HOST, requests.ConnectionError())
+
+    with capture_logs() as lines, run(Deliverer(database, CIPHER, read, HERE)):
+        eventually(lambda: lines, "the outage starts")
+        with database.transaction() as session:
+            session.delete(session.get(FeedPosition, FEED))
+        eventually(lambda: len(lines) >= 2, "the outage ends")
+    assert [line["event"] for line in lines] == ["outage_started", "outage_ended"]
+
+
 def test_repeated_failures_are_summarised_in_log(
     site: Site, database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:

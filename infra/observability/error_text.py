@@ -1,0 +1,34 @@
+"""Describes exceptions without their texts, which can quote personal data."""
+
+import traceback
+
+
+def summary(error: BaseException) -> str:
+    """Return one line: the type, where it was raised, and the last service code before that."""
+    places = [
+        f"{frame.f_globals.get('__name__')}.{frame.f_code.co_name}:{line}"
+        for frame, line in traceback.walk_tb(error.__traceback__)
+    ]
+    text = f"{type(error).__name__}{_codes(getattr(error, 'orig', None) or error)}"
+    if places:
+        text += f" in {places[-1]}"
+    in_services = [place for place in places if place.startswith("services.")]
+    if in_services and in_services[-1] != places[-1]:
+        text += f", called from {in_services[-1]}"
+    return text
+
+
+def format_traceback(error: BaseException | None) -> str:
+    """Return the frames, type and error code of an exception and of its causes."""
+    parts: dict[int, str] = {}
+    while error is not None and id(error) not in parts:
+        frames = "".join(traceback.format_tb(error.__traceback__))
+        name = f"{type(error).__module__}.{type(error).__qualname__}"
+        parts[id(error)] = f"{frames}{name}{_codes(error)}"
+        error = error.__cause__ or (None if error.__suppress_context__ else error.__context__)
+    return "\nwhich led to:\n".join(reversed(parts.values()))
+
+
+def _codes(error: object) -> str:
+    codes = [getattr(error, name, None) for name in ("pgcode", "sqlite_errorname", "errno")]
+    return "".join(f" [{each}]" for each in codes if each)

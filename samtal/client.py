@@ -39,8 +39,16 @@ Json = dict[str, Any]
 class Unreachable(click.ClickException):
     """A service is not running, or does not answer in time."""
 
-    def __init__(self, service: str, address: str, error: requests.RequestException) -> None:
-        remedy = f"Start it with: samtal run {service}"
+    def __init__(
+        self,
+        service: str,
+        address: str,
+        error: requests.RequestException,
+        *,
+        embedded: bool = False,
+    ) -> None:
+        # Embedded services exchange events only within one process.
+        remedy = "Start it with: samtal run" + ("" if embedded else f" {service}")
         if isinstance(error, requests.ReadTimeout):
             remedy = "The request timed out, but may still take effect"
         super().__init__(f"{service} does not answer at {address}. {remedy}")
@@ -127,7 +135,7 @@ class Client:
             except requests.RequestException as error:
                 limit = len(RETRY_DELAYS_SECONDS) if served else FIRST_CONTACT_RETRIES
                 if retries >= limit or not isinstance(error, requests.ConnectionError):
-                    raise Unreachable(service, self.address(service), error) from error
+                    raise self._unreachable(service, error) from error
                 retry_after = 0
             else:
                 if served != self._served[service]:
@@ -155,6 +163,9 @@ class Client:
             return False
         return True
 
+    def _unreachable(self, service: str, error: requests.RequestException) -> Unreachable:
+        return Unreachable(service, self.address(service), error, embedded=self._settings.embedded)
+
     def address(self, service: str) -> str:
         return self._settings.addresses[service]
 
@@ -162,7 +173,7 @@ class Client:
         try:
             return self._send(service, "GET", path, SINGLE_TRY_TIMEOUTS)
         except requests.RequestException as error:
-            raise Unreachable(service, self.address(service), error) from error
+            raise self._unreachable(service, error) from error
 
     def _send(
         self,

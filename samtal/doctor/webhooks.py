@@ -25,8 +25,9 @@ def findings(settings: Config) -> Iterator[Finding]:
         yield Finding(True, "webhooks", f"none, or not readable: {first_line(error)}")
         return
     for name, feeds in groupby(positions, lambda position: position.webhook):
-        stopped = [f"{feed.source} ({feed.error})" for feed in feeds if feed.is_stopped]
-        text = "delivering"
+        failing = {f"{feed.source} ({feed.error})": feed for feed in feeds if feed.failures}
+        stopped = [text for text, feed in failing.items() if feed.is_stopped]
+        text = f"failed, and is retried: {', '.join(failing)}" if failing else "no failed delivery"
         if stopped:
             text = (
                 f"stopped: {', '.join(stopped)}. Solve the problem, then run: "

@@ -94,7 +94,7 @@ def rotate_secret(name: str, overlap: int) -> None:
             ) from error
         webhook.secret = cipher.encrypt(stored)
     click.echo(stored["secret"])
-    end = clock.rfc3339(now.replace(microsecond=0) + timedelta(seconds=overlap))
+    end = f"{clock.rfc3339(now + timedelta(seconds=overlap))[:19]}Z"
     click.echo(f"Give {name} the new secret. The old one stops signing at {end}.", err=True)
 
 
@@ -109,7 +109,7 @@ def list_webhooks() -> None:
         for feed in session.scalars(query):
             next_try = "stopped" if feed.is_stopped else "now"
             if feed.retry_at is not None:
-                next_try = clock.rfc3339(feed.retry_at)
+                next_try = f"{clock.rfc3339(feed.retry_at)[:19]}Z"
             counts = (str(feed.position), str(feed.failures or ""))
             table.add_row(feed.webhook, feed.source, *counts, next_try, feed.error)
     stdout_console().print(table)

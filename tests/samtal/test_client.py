@@ -4,6 +4,7 @@ import socket
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
+from dataclasses import replace
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from threading import Thread
 from types import SimpleNamespace
@@ -83,9 +84,16 @@ def client(metrics: Metrics) -> Client:
 
 
 def test_client_fails_fast_if_service_was_never_reachable(client: Client, metrics: Metrics) -> None:
-    with pytest.raises(Unreachable, match="Start it with: samtal run metrics"):
+    with pytest.raises(Unreachable, match="Start it with: samtal run$"):
         client.get("metrics", "/goals")
     assert sum(metrics.slept) < 0.5
+
+
+@pytest.mark.usefixtures("metrics")
+def test_remedy_names_the_service_in_real_mode() -> None:
+    client = Client(replace(config.load(), amqp_uri="amqp://broker"), ["metrics:read"])
+    with pytest.raises(Unreachable, match="Start it with: samtal run metrics"):
+        client.get("metrics", "/goals")
 
 
 def test_client_retries_if_service_was_reachable_before(client: Client, metrics: Metrics) -> None:

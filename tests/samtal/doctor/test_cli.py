@@ -86,7 +86,7 @@ def test_unused_folder_gets_one_line(tmp_path: Path) -> None:
 
 
 def test_stopped_installation_is_not_called_new(running: Running) -> None:
-    assert "Start it with: samtal run campaign" in says(running, "campaign live", **nowhere())
+    assert says(running, "campaign live", **nowhere()).endswith("Start it with: samtal run")
 
 
 def test_wrong_data_key_is_reported(running: Running) -> None:

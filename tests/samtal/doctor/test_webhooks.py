@@ -7,7 +7,7 @@ import pytest
 from cryptography.fernet import Fernet
 from sqlalchemy import update
 
-from infra import config
+from infra import clock, config
 from infra.config import Config
 from infra.security.encryption import Cipher
 from samtal.doctor import webhooks
@@ -46,9 +46,15 @@ def test_stopped_webhook_is_reported(
         assert list(webhooks.findings(settings)) == []
 
     database = with_atlas(settings.database("webhooks"), CIPHER)
-    assert list(webhooks.findings(settings)) == [Finding(True, "webhook atlas", "delivering")]
+    text = "no failed delivery"
+    assert list(webhooks.findings(settings)) == [Finding(True, "webhook atlas", text)]
     with database.transaction() as session:
-        session.execute(update(FeedPosition).values(failures=1, error="answered 410"))
+        failed = update(FeedPosition).values(failures=1)
+        session.execute(failed.values(error="answered 500", retry_at=clock.now()))
+    text = "failed, and is retried: campaign (answered 500)"
+    assert list(webhooks.findings(settings)) == [Finding(True, "webhook atlas", text)]
+    with database.transaction() as session:
+        session.execute(failed.values(error="answered 410", retry_at=None))
     database.close()
     text = (
         "stopped: campaign (answered 410). Solve the problem, then run: samtal webhook replay atlas"

@@ -10,6 +10,8 @@ from typing import Any
 
 import structlog
 
+from infra.errors import ConfigError
+
 ERRORS_ONLY = ("nameko", "eventlet", "amqp", "kombu", "alembic", "sqlalchemy", "urllib3")
 MAX_MESSAGE_LENGTH = 500
 
@@ -54,6 +56,8 @@ class PrintLogger(io.StringIO):
         if error is None:
             if message := text.strip()[:MAX_MESSAGE_LENGTH]:
                 log.warning("library_warned", logger="stderr", message=message)
+        elif isinstance(error, ConfigError):
+            pass  # A service refuses to start, and the command ends with this error's sentence.
         elif error is not self._last_error:
             # A traceback arrives in many pieces, and includes the exception's text.
             self._last_error = error

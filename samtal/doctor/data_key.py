@@ -20,8 +20,9 @@ def finding(settings: Config) -> Finding:
         return Finding(True, NAME, _check(settings))
     except WrongDataKey:
         text = (
-            "does not decrypt the register. Set SAMTAL_DATA_KEY to the keys that encrypted it, "
-            "for this command and for membership. Do not create a new key"
+            "does not decrypt the register. Set SAMTAL_DATA_KEY or SAMTAL_DATA_KEY_FILE to the "
+            "keys that encrypted it, for this command and for membership. Do not create a new "
+            "key"
         )
         return Finding(False, NAME, text)
     except click.ClickException:

@@ -84,7 +84,7 @@ def client(metrics: Metrics) -> Client:
 
 
 def test_client_fails_fast_if_service_was_never_reachable(client: Client, metrics: Metrics) -> None:
-    with pytest.raises(Unreachable, match="Start it with: samtal run$"):
+    with pytest.raises(Unreachable, match=r"Start it with: samtal run$"):
         client.get("metrics", "/goals")
     assert sum(metrics.slept) < 0.5
 

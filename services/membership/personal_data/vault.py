@@ -20,8 +20,9 @@ class WrongDataKey(Unavailable):
 
     def __init__(self) -> None:
         super().__init__(
-            "The data key does not decrypt the register. Set SAMTAL_DATA_KEY to the keys that "
-            "encrypted it, or restore secrets.json in embedded mode, and start membership again."
+            "The data key does not decrypt the register. Set SAMTAL_DATA_KEY or "
+            "SAMTAL_DATA_KEY_FILE to the keys that encrypted it, or restore secrets.json if it had "
+            "them. Then start again."
         )
 
 

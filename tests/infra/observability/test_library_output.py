@@ -13,6 +13,7 @@ import samtal.main
 def run(prog_name):
     warnings.warn("raised by an import")
     import eventlet, structlog
+    from infra.errors import ConfigError
     from infra.observability import library_output, logging as logs
 
     name = sys.argv[2]
@@ -22,6 +23,9 @@ def run(prog_name):
         except KeyError as error:
             raise ValueError(name) from error
 
+    def refuse():
+        raise ConfigError("reported by the command")
+
     class Leaking:
         def __del__(self):
             raise OSError(28, name)
@@ -29,6 +33,7 @@ def run(prog_name):
     logs.setup("info", "json", "one", "campaign")
     with library_output.capture_prints():
         eventlet.spawn_n(fail)
+        eventlet.spawn_n(refuse)
         eventlet.sleep(0)
         thread = threading.Thread(target=lambda: int(name))
         thread.start()

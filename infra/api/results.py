@@ -9,6 +9,7 @@ from typing import Any, Generic, TypeVar
 
 import structlog
 from eventlet import sleep
+from nameko.exceptions import ContainerBeingKilled
 
 from infra import context
 from infra.database import DATABASE_ERRORS
@@ -116,5 +117,7 @@ def as_problem(error: Exception) -> Problem:
     if isinstance(error, DATABASE_ERRORS):
         outages.database(context.current().service or "samtal").failed(error)
         return Unavailable("The database is unavailable. Try again in a few seconds.")
+    if isinstance(error, ContainerBeingKilled):
+        return Unavailable("The service is stopping. Try again in a few seconds.")
     log.error("request_failed", exc_info=error)
     return Problem("An unexpected error occurred. Report the request's id, or its time.")

@@ -4,7 +4,7 @@ import io
 import time
 from contextlib import suppress
 from functools import partial
-from socket import IPPROTO_TCP, TCP_NODELAY
+from socket import IPPROTO_TCP, SHUT_RDWR, TCP_NODELAY
 from typing import Any
 from wsgiref.types import WSGIApplication
 
@@ -130,4 +130,7 @@ class HttpServer(WebServer):
 
     def kill(self) -> None:
         """Refuse connections from now on."""
-        self.wsgi_server.socket.close()
+        self.is_stopping = True
+        # Closing would free the descriptor for another service while `accept` still waits on it.
+        with suppress(OSError):
+            self.wsgi_server.socket.shutdown(SHUT_RDWR)

@@ -6,6 +6,8 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
+from eventlet.support.greenlets import GreenletExit
+from nameko.exceptions import ContainerBeingKilled
 from nameko.extensions import Entrypoint, SharedExtension
 
 from infra.events import local_bus
@@ -116,7 +118,11 @@ class Subscribe(Entrypoint):
         self.runner.stop()
 
     def call(self, session: Any, events: list[Any]) -> None:
-        run_worker(self, (session, events), {})
+        try:
+            run_worker(self, (session, events), {})
+        except ContainerBeingKilled:
+            # End the thread, since the events are not at fault and must not become dead letters.
+            raise GreenletExit from None
 
 
 subscribe = Subscribe.decorator

@@ -105,7 +105,7 @@ class _IdOrNew(Id):
         return new_id() if value is None else super().deserialize(value, attr, data, **kwargs)
 
 
-NewId = Annotated[UUID, _IdOrNew()]
+NewId = Annotated[UUID, _IdOrNew(metadata={"type": ["string", "null"]})]
 """A client-chosen id for a new record. Its default is `new_id`, and null counts as left out."""
 
 

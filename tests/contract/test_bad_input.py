@@ -168,6 +168,8 @@ def test_every_path_parameter_rejects_invalid_values(
         for op, good, body in routes
         for name in op.in_path
         for value in HOSTILE.get(name, NO_UUID)
+        # For an unknown unit, the public page asks the visitor to choose a municipality.
+        if (op.path, value) != ("/mot-oss/{unit}", "nowhere")
     )
     faults = []
     with unchanged():

@@ -19,6 +19,7 @@ import requests
 from infra.config import SERVICES
 from tests.process import PROJECT, TIMEOUT_SECONDS, eventually, session
 from tests.servers import PostgresServer, RabbitServer, free_ports
+from tests.servers.postgres import install_clients
 
 GUIDE = (PROJECT / "docs/operating/install.md").read_text("utf-8")
 UNITS = PROJECT / "infra/deploy/systemd"
@@ -70,6 +71,7 @@ class Machine:
             copy = self.root / "opt/samtal" / file.relative_to(PROJECT)
             copy.parent.mkdir(parents=True, exist_ok=True)
             copy.write_text(self._localise(file.read_text()))
+        install_clients(self.root / "usr/local/bin")
         for name, script in STAND_INS.items():
             (self.root / "usr/local/bin" / name).write_text(f"#!/bin/sh\n{script}\n")
             (self.root / "usr/local/bin" / name).chmod(0o755)

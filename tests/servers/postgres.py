@@ -1,6 +1,7 @@
 """A PostgreSQL server for the tests."""
 
 import os
+import shlex
 import shutil
 import signal
 import subprocess
@@ -46,6 +47,13 @@ def command(name: str) -> list[str]:
     """The command that runs one of PostgreSQL's programs."""
     image = image_of("postgres")
     return command_in(image, USER, name) if image else [program(name)]
+
+
+def install_clients(folder: Path) -> None:
+    """Put `pg_dump` and `pg_restore` in the server's version into the folder."""
+    for name in ("pg_dump", "pg_restore"):
+        (folder / name).write_text(f'#!/bin/sh\nexec {shlex.join(command(name))} "$@"\n')
+        (folder / name).chmod(0o755)
 
 
 def program(name: str) -> str:

@@ -126,6 +126,11 @@ def test_errors_free_the_body_without_garbage_collection(
         gc.enable()
 
 
+def test_killed_service_stops_listening(port: int) -> None:
+    start(port).kill()
+    assert not is_listening(port)
+
+
 def is_listening(port: int) -> bool:
     with socket.socket() as probe:
         return probe.connect_ex(("127.0.0.1", port)) == 0

@@ -2,7 +2,6 @@
 
 import json
 import os
-import shlex
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from pathlib import Path
@@ -30,7 +29,7 @@ from tests.samtal.backup.installation import (
 )
 from tests.samtal.webhook.sample_site import Site, site  # noqa: F401
 from tests.servers import PostgresServer, RabbitServer
-from tests.servers.postgres import command
+from tests.servers.postgres import install_clients
 
 pytestmark = pytest.mark.long
 VHOST = "backup"
@@ -114,9 +113,7 @@ def real_installation(
     tmp_path: Path, broker: RabbitServer, databases: PostgresServer
 ) -> Iterator[Installation]:
     """An empty installation, with client programs in the version of the server."""
-    for program in ("pg_dump", "pg_restore"):
-        (tmp_path / program).write_text(f'#!/bin/sh\nexec {shlex.join(command(program))} "$@"\n')
-        (tmp_path / program).chmod(0o755)
+    install_clients(tmp_path)
     databases.create_databases(DATABASES)
     samtal = Installation(
         tmp_path / "var",

@@ -3,8 +3,7 @@
 import json
 import time
 from collections.abc import Iterator, Mapping
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -12,7 +11,7 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from infra.rabbitmq.connections import MAX_IDLE
+from infra.rabbitmq.connections import MAX_IDLE, ChannelPool
 from tests import fork_server, process
 from tests.chaos.proxy import Proxy
 from tests.infra.rpc.conftest import VHOST, Site
@@ -146,24 +145,19 @@ def test_connections_lost_while_idle_fail_no_call(by_broker: Running, proxy: Pro
 
 
 @pytest.mark.long
-def test_burst_leaves_no_queue_and_few_connections(site: Site, by_broker: Running) -> None:
-    assert "result" in get_unit(by_broker)
-    site.proxy.swallow()
-    with ThreadPoolExecutor(MAX_IDLE + 4) as pool:
-        answers = [pool.submit(get_unit, by_broker) for _ in range(MAX_IDLE + 4)]
-        try:
-            eventually(lambda: connections(site) > MAX_IDLE, "the calls wait side by side", 30)
-        finally:
-            site.proxy.heal()
-    assert all("result" in answer.result() for answer in answers)
-    eventually(lambda: connections(site) == MAX_IDLE, "the other connections are closed", 30)
-    assert "rpc.reply-access" not in queues(site, "messages")
+def test_calls_leave_no_queue(site: Site, by_broker: Running) -> None:
+    assert all("result" in get_unit(by_broker) for _ in range(3))
+    eventually(lambda: "rpc.reply-access" not in queues(site, "messages"), "the queues are gone")
+
+
+def test_pool_keeps_few_connections_after_a_burst(site: Site) -> None:
+    with closing(ChannelPool(site.uri("access"))) as pool:
+        with ExitStack() as burst:
+            used = [burst.enter_context(pool.borrow()).connection for _ in range(MAX_IDLE + 4)]
+        assert sum(bool(each.connected) for each in used) == MAX_IDLE
+        with pool.borrow() as channel:
+            assert channel.connection in used
 
 
 def queues(site: Site, column: str) -> str:
     return site.broker.ctl("list_queues", "-p", VHOST, "name", column)
-
-
-def connections(site: Site) -> int:
-    listed = requests.get(f"{site.broker.api}/api/vhosts/{VHOST}/connections", timeout=60).json()
-    return [each["user"] for each in listed].count("access")

@@ -150,7 +150,8 @@ def test_stop_answers_the_calls_in_progress(
     site: Site, plain: PlainCaller, token: str, databases: PostgresServer
 ) -> None:
     def queue() -> Any:
-        return plain.channel.queue_declare("rpc-membership", passive=True).method
+        with pika.BlockingConnection(pika.URLParameters(site.uri("membership"))) as connection:
+            return connection.channel().queue_declare("rpc-membership", passive=True).method
 
     body = joining()
     with closing(psycopg2.connect(databases.url("calls_membership"))) as holding:

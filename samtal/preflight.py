@@ -4,7 +4,6 @@ import os
 import shutil
 import socket
 from collections.abc import Sequence
-from contextlib import suppress
 
 from sqlalchemy import NullPool, create_engine
 from sqlalchemy.exc import DatabaseError
@@ -52,13 +51,19 @@ def _check_schemas(config: Config, services: Sequence[str]) -> None:
             continue
         # A plain engine, since `Database` would change the file's mode and settings.
         engine = create_engine(config.database(name), poolclass=NullPool)
-        # The service itself reports a damaged file.
-        with suppress(DatabaseError), engine.connect() as connection:
-            if migrate.state(connection, name) == "obsolete":
-                raise ConfigError(
-                    f"{config.home} is from an earlier version that cannot be upgraded: move it "
-                    f"aside (mv {config.home} {config.home}-old) and start again."
-                )
+        try:
+            with engine.connect() as connection:
+                state = migrate.state(connection, name)
+        except DatabaseError as error:
+            raise ConfigError(
+                f"can't read {config.home / name}.db: {error.orig}. If it is damaged, move the "
+                "folder aside and run `samtal restore`."
+            ) from error
+        if state == "obsolete":
+            raise ConfigError(
+                f"{config.home} is from an earlier version that cannot be upgraded: move it "
+                f"aside (mv {config.home} {config.home}-old) and start again."
+            )
 
 
 def _check_ports(config: Config, services: Sequence[str]) -> None:

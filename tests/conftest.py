@@ -15,6 +15,7 @@ from hypothesis import HealthCheck, settings
 from xdist.scheduler import LoadFileScheduling
 
 from infra.config import SERVICES
+from infra.observability import outages
 from tests import fork_server, process
 from tests.process import Running, eventually
 from tests.servers import PostgresServer, RabbitServer, free_ports, managed, postgres
@@ -191,3 +192,11 @@ def system(request: pytest.FixtureRequest) -> System:
     """
     chosen: System = request.getfixturevalue(request.param)
     return chosen
+
+
+@pytest.fixture(autouse=True)
+def _no_earlier_outages(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Forget the outages of earlier tests, whose reminders would appear in this test's log."""
+    monkeypatch.setattr(outages, "_down", set())
+    for dependencies in (outages.database, outages.broker, outages.feed):
+        dependencies.cache_clear()

@@ -11,7 +11,6 @@ from infra.database import Database
 from infra.errors import DeclarationConflict
 from infra.events import feed_table, outbox, relay
 from infra.events.relay import Relay
-from infra.observability import outages
 from tests.databases import new_database
 from tests.infra.samples import ThingHappened
 
@@ -73,8 +72,6 @@ def test_backoff_grows_until_publishing_succeeds(
     quiet: Database,
 ) -> None:
     failure = ConnectionError("away")
-    outages.broker.cache_clear()
-    outages.database.cache_clear()
     with capture_logs() as logs:
         waits = run(quiet, failure, failure, failure, failure, None, failure)
     assert waits == [1000, 2000, 3000, 3000, 9000, 1000]

@@ -2,6 +2,7 @@
 
 import shutil
 import signal
+import sqlite3
 import subprocess
 import sys
 from collections import Counter
@@ -301,5 +302,12 @@ def test_demo_reports_why_services_failed_to_start(
 ) -> None:
     (tmp_path / "membership.db").write_bytes(b"no database" * 1000)
     result = fork_server.samtal([*SMALL, "--exit"], tmp_path, addresses, ok=False)
+    assert "membership.db: file is not a database" in result.stderr
+
+    # A table that is in the way makes the migration fail, which only the services find out.
+    (tmp_path / "membership.db").unlink()
+    with closing(sqlite3.connect(tmp_path / "membership.db")) as database:
+        database.execute("CREATE TABLE member (id)")
+    result = fork_server.samtal([*SMALL, "--exit"], tmp_path, addresses, ok=False)
     assert "The services did not start" in result.stderr
-    assert "file is not a database" in result.stderr
+    assert "OperationalError" in result.stderr

@@ -47,8 +47,8 @@ def of_request(service: str, request_id: object, traceparent: object) -> Context
     If neither is valid, a new correlation id is generated.
     """
     trace = TRACEPARENT.match(traceparent) if isinstance(traceparent, str) else None
-    given = REQUEST_ID.match(request_id) if isinstance(request_id, str) else None
-    correlation = given[0] if given else trace["trace"] if trace else str(new_id())
+    valid_id = REQUEST_ID.match(request_id) if isinstance(request_id, str) else None
+    correlation = valid_id[0] if valid_id else trace["trace"] if trace else str(new_id())
     return Context(correlation, None, trace[0] if trace else None, service)
 
 

@@ -95,11 +95,11 @@ class RpcEntrypoint(Entrypoint):
         route.authorise(caller)
         check_size(len(payload), route.max_body)
         with self.admission.reserve_memory(len(payload)), self.admission.admit(route, len(payload)):
-            given = self._keyword_arguments(_parse(payload))
-            arguments = _path_values(route, given)
+            kwargs = self._keyword_arguments(_parse(payload))
+            arguments = _path_values(route, kwargs)
             caller.check_resource(arguments.values())
-            sent = {name.lower(): text for name, text in _texts(given, "headers").items()}
-            arguments |= route.load(caller, _texts(given, "query"), sent, given.get("body", {}))
+            sent = {name.lower(): text for name, text in _texts(kwargs, "headers").items()}
+            arguments |= route.load(caller, _texts(kwargs, "query"), sent, kwargs.get("body", {}))
             stack = [] if route.anonymous else _call_ids(headers.get("nameko.call_id_stack"))
             result = run_worker(self, (), arguments, caller=caller, call_id_stack=stack)
             if isinstance(result, Raw) and isinstance(result.body, bytes):
@@ -109,13 +109,13 @@ class RpcEntrypoint(Entrypoint):
     def _keyword_arguments(self, call: Any) -> dict[str, Any]:
         if not isinstance(call, dict) or not isinstance(call.get("kwargs"), dict):
             raise MalformedRequest("The message has no `kwargs`.")
-        given: dict[str, Any] = call["kwargs"]
+        kwargs: dict[str, Any] = call["kwargs"]
         # `route` marks every argument as sensitive.
         names = sorted(self.sensitive_arguments)
-        if call.get("args") or given.keys() - names:
+        if call.get("args") or kwargs.keys() - names:
             expected = ", ".join(names) or "none"
             raise IncorrectSignature(f"Send only these arguments, each by its name: {expected}.")
-        return given
+        return kwargs
 
 
 def _parse(payload: bytes) -> Any:
@@ -127,22 +127,22 @@ def _parse(payload: bytes) -> Any:
         raise Malformed("Send only JSON values, UUIDs, dates and times.") from None
 
 
-def _path_values(route: Route, given: Mapping[str, Any]) -> dict[str, Any]:
+def _path_values(route: Route, kwargs: Mapping[str, Any]) -> dict[str, Any]:
     values = {}
     for variable in PATH_VARIABLE.finditer(route.url):
         name = variable["name"]
-        if given.get(name) is None:
+        if kwargs.get(name) is None:
             raise invalid(name, "Missing data for required field.")
         try:
-            values[name] = PATH_FIELDS[variable["kind"]].deserialize(given[name])
+            values[name] = PATH_FIELDS[variable["kind"]].deserialize(kwargs[name])
         except ValidationError as error:
             raise invalid(name, " ".join(error.messages)) from error
     return values
 
 
-def _texts(given: Mapping[str, Any], part: str) -> dict[str, str]:
+def _texts(kwargs: Mapping[str, Any], part: str) -> dict[str, str]:
     """Return the values of `query` or `headers` as the texts that HTTP would carry."""
-    values = given.get(part, {})
+    values = kwargs.get(part, {})
     if not isinstance(values, dict):
         raise invalid(part, "Send an object with names and values.")
     for name, value in values.items():

@@ -120,13 +120,14 @@ def _field_of(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
     """Return a new field for a type. Annotations other than fields and validators are ignored."""
     origin, arguments = get_origin(hint), get_args(hint)
     if origin is Annotated:
-        given = [each for each in arguments[1:] if isinstance(each, fields.Field)]
+        annotated = [each for each in arguments[1:] if isinstance(each, fields.Field)]
         if any(
-            each.required or each.allow_none or each.load_default is not missing for each in given
+            each.required or each.allow_none or each.load_default is not missing
+            for each in annotated
         ):
             raise TypeError("Use a default and `| None`, not required, load_default or allow_none.")
         # An alias shares its field among all its uses.
-        field = copy(given[-1]) if given else _field_of(arguments[0], ignore_unknown)
+        field = copy(annotated[-1]) if annotated else _field_of(arguments[0], ignore_unknown)
         field.validators = [*field.validators, *filter(callable, arguments[1:])]
         field.allow_none |= _without_none(arguments[0]) is not None
         return field

@@ -1,0 +1,68 @@
+/** Sends the queue whenever that may succeed, and knows what hinders it. */
+
+import { isAboutSession, renewToken } from "../api/requests.js";
+import { sendQueue } from "./deliveries.js";
+import { deleteAll, readQueue, saveState } from "./queue.js";
+
+const AFTER_TAP_SECONDS = 5;
+/** After a conversation, the volunteer may add topics. A report that was sent never changes. */
+const AFTER_CONVERSATION_SECONDS = 30;
+const MAX_WAIT_SECONDS = 60;
+
+/** What the page shows. `refusal` is why the last report at a door was refused, and `returned` the assignment that had ended then. `access` is `unknown` until the server has answered, then `open`, `closed` or `withdrawn`. */
+export const status = { session: undefined, access: "unknown", isOnline: true, refusal: null, returned: null };
+
+let onChange = () => {};
+let timer;
+let failures = 0;
+
+/** Sends now, and again after taps, with coverage, when the page comes to the front, and every minute. */
+export function start(redraw) {
+  onChange = redraw;
+  addEventListener("online", sendNow);
+  document.addEventListener("visibilitychange", () => document.hidden || sendNow());
+  return sendNow();
+}
+
+export const sendSoon = (canChange = false) => schedule(canChange ? AFTER_CONVERSATION_SECONDS : AFTER_TAP_SECONDS);
+
+function schedule(seconds) {
+  clearTimeout(timer);
+  timer = setTimeout(sendNow, seconds * 1000);
+}
+
+export async function sendNow() {
+  clearTimeout(timer);
+  let wait = MAX_WAIT_SECONDS;
+  try {
+    if (status.access === "unknown") await keepSession(await renewToken());
+    await sendQueue(keepSession, (refusal, returned = status.returned) => Object.assign(status, { refusal, returned }));
+    failures = 0;
+    status.isOnline = true;
+  } catch (error) {
+    failures += 1;
+    wait = Math.max(error.seconds ?? 0, Math.min(2 ** failures, MAX_WAIT_SECONDS));
+    await handle(error);
+  }
+  if (status.access !== "withdrawn") {
+    if ((await readQueue()).some((entry) => !entry.problem)) schedule(wait);
+  }
+  onChange();
+}
+
+/** Keeps what the server says about this device's session. */
+export async function keepSession({ token, now, ...session }) {
+  status.access = "open";
+  status.session = { ...session, difference: Date.parse(now) - Date.now(), seen_at: Date.now() };
+  await saveState("session", status.session);
+}
+
+async function handle(error) {
+  status.isOnline = error.status !== undefined;
+  if (isAboutSession(error, 401)) status.access = "closed";
+  if (isAboutSession(error, 403)) {
+    status.access = "withdrawn";
+    // The browser may be deleting the same: the server asks it to.
+    await deleteAll().catch(() => {});
+  }
+}

@@ -39,6 +39,7 @@ SCOPES = (
     "metrics:read",
     "metrics:targets",
     "access:invite",
+    "access:settings",
     "events:read",
     "ops",
 )

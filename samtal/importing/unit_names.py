@@ -1,23 +1,22 @@
 """Looks up a unit by its code or by common spellings of its name."""
 
 import re
+import tomllib
 import unicodedata
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from difflib import get_close_matches
+from pathlib import Path
 from typing import Any
 
 from samtal.importing.summary import list_some
 
 Unit = Mapping[str, Any]
 
+_AFFIX_FILE = Path(__file__).parent / "data" / "unit_affixes.toml"
 AFFIXES = {
-    "branch": re.compile(
-        r"^(?:socialdemokraterna(?: i)?|region) "
-        r"| (?:(?:socialdemokratiska )?arbetare?kommun|kommun|stad|ak)$"
-    ),
-    "district": re.compile(r"^socialdemokraterna(?: i)? | (?:parti)?distrikt$"),
-    "association": re.compile(r"^s föreningen | (?:s |socialdemokratiska )?förening$"),
+    kind: re.compile(f"^(?:{'|'.join(words['before'])}) | (?:{'|'.join(words['after'])})$")
+    for kind, words in tomllib.loads(_AFFIX_FILE.read_text("utf-8")).items()
 }
 """Optional prefixes and suffixes of unit names, for each kind of unit."""
 
@@ -87,7 +86,7 @@ class UnitNames:
             for unit in units
             if _stem(_fold(unit["name"]), unit["kind"]) == _stem(folded, unit["kind"])
         ] or units
-        # Prefer an exact name if a branch matches: "Lund" means the branch, not "Lunds S-förening".
+        # Prefer an exact name if a branch matches: "Lund" means the branch, not "Lunds förening".
         # Two matching associations remain ambiguous.
         branches = [unit for unit in units if unit["kind"] == "branch"]
         exact = [unit for unit in units if _fold(unit["name"]) == folded]

@@ -11,7 +11,10 @@ WELCOME_OFFICER = (
 PROGRAMME_OFFICER = (
     "campaign:read campaign:write membership:read membership:organise access:invite metrics:read"
 )
-LEADER = f"{WELCOME_OFFICER} {PROGRAMME_OFFICER} membership:appoint training:read metrics:targets"
+LEADER = (
+    f"{WELCOME_OFFICER} {PROGRAMME_OFFICER} membership:appoint training:read metrics:targets "
+    "access:settings"
+)
 
 ROLES = {
     "volunteer": VOLUNTEER,

@@ -1,17 +1,16 @@
 """Unit constants and checks that several features share."""
 
+import csv
 from collections.abc import Callable, Collection
+from pathlib import Path
 
 from infra.errors import invalid
 from infra.organisation.tree import KINDS, Tree
 
 ACTIVE_KINDS = tuple(kind for kind in KINDS if kind != "side_organisation")
+_SIDE_FILE = Path(__file__).parent / "units" / "data" / "side_organisations.csv"
 SIDE_ORGANISATIONS = {
-    "ssu": "SSU",
-    "s-studenter": "S-studenter",
-    "s-kvinnor": "S-kvinnor",
-    "hbtq-s": "HBTQ+Socialdemokrater",
-    "tro-och-solidaritet": "Socialdemokrater för tro och solidaritet",
+    row["code"]: row["name"] for row in csv.DictReader(_SIDE_FILE.read_text("utf-8").splitlines())
 }
 """The names of the party's affiliated organisations, by unit code.
 

@@ -34,6 +34,7 @@ OPEN = {
     "/mot-oss/{unit}",
     "/svara",
     "/branches",
+    "/organisation",
     "/trials",
     "/sign-in",
     "/sign-in/callback",
@@ -113,6 +114,7 @@ FROM_THE_ROOT = {
     "POST /events/revoke",
     "GET /sign-in/provider",
     "POST /consultation-links",
+    "PUT /organisation",
 }
 """Routes that need a party-wide token."""
 

@@ -1023,6 +1023,11 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "access POST /sessions": lambda given: {"key": given.link()["key"], "id": str(uuid4())},
     "access POST /token": partial(_signed_in, "/token"),
     "access POST /codes": partial(_signed_in, "/codes"),
+    "access PUT /organisation": lambda _: {
+        "name": "Partiet",
+        "colour": "#0d6b7a",
+        "logo": "data:image/jpeg;base64,/9j/4AAQ",
+    },
     "access POST /leave": lambda _: {},
     "access POST /sign-in/begin": lambda _: {},
     "access POST /sign-in/session": lambda _: {

@@ -151,6 +151,7 @@ REPEATABLE = {
     "metrics DELETE /targets/{key}/{year}/{unit}",
     "metrics POST /targets/{key}/{year}/{unit}/break-down",
     "metrics PUT /baselines/{key}",
+    "access PUT /organisation",
 }
 """Routes that do not return 409 when a request is resent with a different body.
 

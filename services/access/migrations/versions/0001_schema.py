@@ -68,6 +68,13 @@ def upgrade() -> None:
     op.create_index("link_by_digest", "link", ["digest"], unique=True)
     op.create_index("link_by_creator_session", "link", ["creator_session_id"])
     op.create_table(
+        "organisation",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("name", sa.String(60)),
+        sa.Column("colour", sa.String(7), nullable=False),
+        sa.Column("logo", sa.Text),
+    )
+    op.create_table(
         "post",
         sa.Column("assignment_id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, nullable=False),

@@ -1,0 +1,1 @@
+"""The name, logo and colour of the organisation, which every page shows."""

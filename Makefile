@@ -50,13 +50,14 @@ chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@.venv/bin/python -m tests.chaos $(CHAOS_ARGS)
 
 # All of it runs, so that one call shows everything that is wrong.
-check: setup ## check format, lint, types, imports, documents, published events and migrations
+check: setup ## check format, lint, types, imports, web pages, documents, published events and migrations
 	@scripts/tag-releases
 	@failed=0; \
 	.venv/bin/ruff format --check --quiet --output-format concise . || { echo "Mended by: make format"; failed=1; }; \
 	.venv/bin/ruff check --quiet --output-format concise . || failed=1; \
 	.venv/bin/mypy || failed=1; \
 	.venv/bin/lint-imports --no-cache --no-logo || failed=1; \
+	.venv/bin/python scripts/check-web || failed=1; \
 	.venv/bin/python scripts/check-documents || failed=1; \
 	.venv/bin/python scripts/generate-documents --check || failed=1; \
 	.venv/bin/python scripts/check-migrations || failed=1; \
@@ -65,6 +66,7 @@ check: setup ## check format, lint, types, imports, documents, published events 
 format: setup ## format the code and apply lint fixes
 	@.venv/bin/ruff check --quiet --fix . || true
 	@.venv/bin/ruff format --quiet .
+	@.venv/bin/python scripts/check-web --format
 
 bench: setup ## run the benchmarks and update docs/performance.md; about 15 minutes
 	@scripts/servers-install

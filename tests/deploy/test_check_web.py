@@ -1,0 +1,82 @@
+"""Tests that scripts/check-web finds each kind of mistake, in a web folder of a few files."""
+
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.process import PROJECT
+
+pytestmark = pytest.mark.long
+
+SWEDISH = """export default {
+  "a.count": { one: "{count} person", other: "{count} personer" },
+  "a.goal.doors": "Dörrar",
+  "a.hello": "Hej {name}",
+  "a.swedish": "Bara här",
+  "a.unused": "Oanvänd",
+};
+"""
+ENGLISH = """export default {
+  "a.count": { one: "One person", other: "{count} people" },
+  "a.goal.doors": "Doors",
+  "a.hello": "Hello {who}",
+  "a.unused": "Unused",
+};
+"""
+PAGE = """import sv from "../texts/sv.js";
+
+/** @param {keyof typeof sv} key */
+const t = (key) => sv[key];
+
+/** @param {"doors"} goal */
+export const texts = (goal) => [t("a.count"), t(`a.goal.${goal}`), t("a.hello"), t("a.swedish"), t("a.missing")];
+
+/** @param {import("../../build/api/membership").components["schemas"]["UnitResponse"]} unit */
+export const names = (unit) => [unit.name.length, unit.former_name];
+"""
+FILES = {
+    "texts/sv.js": SWEDISH,
+    "texts/en.js": ENGLISH,
+    "a/page.js": PAGE,
+    "a/untidy.js": "export const a =  1\n",
+    "ute/worker.js": "export const title = document.title;\n",
+    "lib/versions.json": '{"a": {"sha256": {"changed.js": "0"}}}',
+    "lib/a/changed.js": "",
+}
+FINDINGS = (
+    "Property 'former_name' does not exist",
+    """Argument of type '"a.missing"' is not assignable""",
+    "web/texts/sv.js: a.unused is not used",
+    "web/texts/en.js: a.swedish is missing",
+    "web/texts/en.js: a.hello has other placeholders",
+    "Cannot find name 'document'",
+    "web/lib/a/changed.js: differs from versions.json",
+    "untidy.js",
+)
+
+
+def test_each_mistake_is_reported_and_nothing_else(tmp_path: Path) -> None:
+    for name in (".venv", "infra", "services", "requirements.lock"):
+        (tmp_path / name).symlink_to(PROJECT / name)
+    for name, text in FILES.items():
+        (tmp_path / "web" / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / "web" / name).write_text(text, "utf-8")
+    for name in ("biome.json", "tsconfig.json", "tsconfig.worker.json"):
+        shutil.copy(PROJECT / "web" / name, tmp_path / "web")
+    (tmp_path / "scripts").mkdir()
+    for name in ("node", "servers-install"):
+        (tmp_path / "scripts" / name).symlink_to(PROJECT / "scripts" / name)
+    script = shutil.copy(PROJECT / "scripts" / "check-web", tmp_path / "scripts")
+    # The script generates the types only if they are out of date, which saves ten seconds.
+    if (PROJECT / "build" / "api").exists():
+        shutil.copytree(PROJECT / "build" / "api", tmp_path / "build" / "api")
+
+    result = subprocess.run([sys.executable, script], capture_output=True, text=True, check=False)
+
+    printed = result.stdout + result.stderr
+    assert result.returncode == 1
+    assert [finding for finding in FINDINGS if finding not in printed] == [], printed
+    assert len([line for line in printed.splitlines() if line.startswith("web/")]) == 7, printed

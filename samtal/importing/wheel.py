@@ -100,10 +100,12 @@ def create(client: Client, templates: list[Template], today: date) -> int:
     title = f"Årshjul {first.year}-{last.year}"
     wheel = {"id": wheel_id, "unit": ROOT, "title": title, "starts_on": first, "ends_on": last}
     client.post("campaign", "/wheels", wheel)
-    entries = 0
+    entries, existing = 0, _periods_of_other_wheels(client, wheel_id)
     for template, template_id in zip(templates, template_ids, strict=True):
         client.post("campaign", f"/templates/{template_id}/share", {})
         for from_on, to_on in _periods(template, today):
+            if (str(template_id), str(from_on)) in existing:
+                continue
             entry = {
                 "id": uuid5(wheel_id, f"{template['title']} {from_on}"),
                 "template_id": template_id,
@@ -117,6 +119,20 @@ def create(client: Client, templates: list[Template], today: date) -> int:
             entries += 1
     client.post("campaign", f"/wheels/{wheel_id}/publish", {})
     return entries
+
+
+def _periods_of_other_wheels(client: Client, wheel_id: UUID) -> set[tuple[str, str]]:
+    """Return the template id and first day of each entry in the party's other published wheels.
+
+    Last year's import already covers this year.
+    """
+    return {
+        (entry["template_id"], entry["from"])
+        for wheel in client.pages("campaign", "/wheels")
+        if wheel["unit"] == ROOT and wheel["published_at"] and wheel["id"] != str(wheel_id)
+        for entry in client.get("campaign", f"/wheels/{wheel['id']}")["entries"]
+        if not entry["withdrawn_at"]
+    }
 
 
 def _create_template(client: Client, template: Template) -> UUID:

@@ -865,7 +865,12 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "membership POST /units/{code}/commitments/{commitment}": lambda _: {
         "fulfilled_on": str(RECENT)
     },
+    "membership POST /units/{code}/commitments/{commitment}/void": lambda _: {
+        "fulfilled_on": str(RECENT)
+    },
     "membership POST /follow-ups": _follow_up,
+    "membership POST /follow-ups/{follow_up_id}/reopen": lambda _: {},
+    "membership POST /follow-ups/{follow_up_id}/void": lambda _: {},
     "membership POST /follow-ups/{follow_up_id}/end": lambda _: {"ended_on": str(TODAY)},
     "campaign POST /campaigns": _campaign,
     "campaign PATCH /campaigns/{campaign_id}": lambda _: {

@@ -31,6 +31,7 @@ def list_assignments(session: Session, tree: Tree, query: AssignmentsQuery) -> P
         is_within(Assignment.unit, tree, query.unit),
         ~Assignment.voided,
         agrees(Assignment.ended_on.is_(None), query.open),
+        agrees(Assignment.unit == query.unit, query.own),
         *matches(Assignment, query, "role", "member_id"),
     )
     return page(session, statement, (Assignment.started_on, Assignment.id), query)

@@ -75,6 +75,9 @@ class VoidRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AssignmentsQuery(UnitPageQuery):
+    """Filters for assignments. `own` selects those of the unit itself, not of its descendants."""
+
+    own: QueryFlag | None = None
     role: Annotated[str | None, Word(*ROLES)] = None
     member_id: UUID | None = None
     open: QueryFlag | None = None

@@ -30,3 +30,13 @@ class CommitmentRoutes(MembershipRoutesBase):
             unit = get_unit(session, code).code
             self.caller.must_reach(tree, unit)
             return use_cases.fulfil_commitment(session, tree, unit, commitment, body.fulfilled_on)
+
+    @route("POST", "/units/<code>/commitments/<commitment>/void", "membership:organise")
+    def void_fulfilment(
+        self, code: str, commitment: str, body: schemas.FulfilmentRequest
+    ) -> schemas.FulfilmentResponse:
+        """Undo a fulfilment that a unit recorded by mistake, as if it had never been recorded."""
+        with self.database.transaction() as session:
+            self.authorise_unit(session, get_unit(session, code).code)
+            use_cases.void_fulfilment(session, code, commitment, body.fulfilled_on)
+        return schemas.FulfilmentResponse(unit=code, key=commitment, fulfilled_on=body.fulfilled_on)

@@ -17,7 +17,7 @@ from infra.organisation.commitments import (
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_future
 from infra.validation.schema import from_attributes
-from services.membership.commitments.events import CommitmentFulfilled
+from services.membership.commitments.events import CommitmentFulfilled, CommitmentReopened
 from services.membership.commitments.fulfilment import fulfilled_by_facts
 from services.membership.commitments.models import NOT_YEARLY, Commitment
 from services.membership.commitments.schemas import CommitmentResponse, CommitmentsQuery
@@ -42,6 +42,18 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
             "The unit has already fulfilled this commitment, on another day. The first day stays."
         )
     return stored
+
+
+def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
+    """Undo the fulfilment that a unit recorded for `day`. Does nothing if there is no record."""
+    year = day.year if get_commitment_kind(key).yearly else NOT_YEARLY
+    stored = session.get(Commitment, (unit, key, year), with_for_update=True)
+    if stored is None:
+        return
+    if stored.fulfilled_on != day:
+        raise Conflict("The unit recorded another day. Use the day that `GET /commitments` shows.")
+    session.delete(stored)
+    outbox.append(session, CommitmentReopened(unit=unit, key=key, reopened_on=day))
 
 
 def list_commitments(

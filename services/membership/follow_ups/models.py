@@ -16,6 +16,8 @@ class FollowUp(Base):
     is None.
 
     `text` is encrypted. `digest` is a hash of the create request, used to detect replays.
+
+    `counted_for` is the district whose commitment the agreement counts towards, if any.
     """
 
     __tablename__ = "follow_up"
@@ -27,10 +29,21 @@ class FollowUp(Base):
     text: Mapped[bytes | None] = mapped_column(LargeBinary)
     ended_on: Mapped[date | None]
     digest: Mapped[bytes] = mapped_column(LargeBinary)
+    counted_for: Mapped[str | None] = mapped_column(String(64))
+    voided: Mapped[bool]
 
     def end(self, ended_on: date) -> None:
+        self._check_not_voided()
         if self.ended_on not in (None, ended_on):
             raise Conflict("The follow-up has already ended, on another day. The first day stays.")
         check_not_future("ended_on", ended_on)
         check_not_before("ended_on", ended_on, self.agreed_on, "the follow-up was agreed")
         self.ended_on = ended_on
+
+    def reopen(self) -> None:
+        self._check_not_voided()
+        self.ended_on = None
+
+    def _check_not_voided(self) -> None:
+        if self.voided:
+            raise Conflict("The follow-up was voided. Record a new one.")

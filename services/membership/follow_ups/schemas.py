@@ -6,7 +6,8 @@ from typing import Annotated, Any
 from marshmallow import ValidationError
 
 from infra.ids import new_id
-from infra.validation.fields import NewId, Text, UnitCode
+from infra.validation.fields import NewId, Text, UnitCode, Word
+from services.membership.assignments.models import UNIT_KINDS_OF_ROLE
 
 CONTACT_DETAILS = re.compile(
     r"@|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"
@@ -37,7 +38,25 @@ class FollowUpRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class FollowUpResponse(FollowUpRequest):
+    """An agreement to support a unit.
+
+    `counted_for` is the district whose commitment it counts towards, if any. `voided` marks an
+    agreement that was entered by mistake. Lists omit voided agreements.
+    """
+
     ended_on: date | None
+    counted_for: UnitCode | None
+    voided: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedFollowUp(FollowUpResponse):
+    unit_name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowUpUndoRequest:
+    """An empty object."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -47,20 +66,24 @@ class FollowUpEndRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class NeedResponse:
-    """A summary of how much support a unit needs, with its open follow-ups.
+    """A summary of how much support a unit needs.
 
     `heard_on` is the last day in the past year when the unit or a descendant was active. New
     members, conversations, activities, courses, new assignments and recorded commitments all count.
 
     `silent` is true if the unit has been inactive for more than 90 days.
+
+    `open_follow_ups` counts the open agreements with the unit and its descendants. `follow_up_on`
+    is the earliest of their planned end dates.
     """
 
     unit: UnitCode
     name: str
     need: int
-    vacancies: list[str]
+    vacancies: list[Annotated[str, Word(*UNIT_KINDS_OF_ROLE)]]
     silent: bool
     heard_on: date | None
     members: int
     members_a_year_ago: int
-    follow_ups: list[FollowUpResponse]
+    open_follow_ups: int
+    follow_up_on: date | None

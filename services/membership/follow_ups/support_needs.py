@@ -14,6 +14,7 @@ from services.membership.assignments.models import Assignment
 from services.membership.assignments.vacancies import vacancies_of_units
 from services.membership.commitments.models import Commitment
 from services.membership.facts.fact_counts import SIGNS_OF_LIFE, last_day
+from services.membership.follow_ups.models import FollowUp
 from services.membership.follow_ups.schemas import NeedResponse
 from services.membership.members.models import Member, PastMembership, Transfer
 
@@ -39,6 +40,7 @@ class UnitActivity:
     change: int = 0
     active_on: date | None = None
     vacancies: list[str] = field(default_factory=list)
+    follow_up_days: list[date] = field(default_factory=list)
 
     def add_active_day(self, day: date | None) -> None:
         if day is not None and (self.active_on is None or day > self.active_on):
@@ -59,6 +61,11 @@ def list_support_needs(session: Session, tree: Tree, unit: str, today: date) -> 
     return sorted(needs, key=_neediest_first)
 
 
+def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> NeedResponse:
+    node = tree.check_known(unit)
+    return _need(node, _activities(session, tree, [unit], today - YEAR)[unit], today)
+
+
 def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
     inactive = activity.active_on is None or activity.active_on < today - INACTIVE_AFTER
     return NeedResponse(
@@ -70,7 +77,8 @@ def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
         heard_on=activity.active_on,
         members=activity.members,
         members_a_year_ago=activity.members - activity.change,
-        follow_ups=[],
+        open_follow_ups=len(activity.follow_up_days),
+        follow_up_on=min(activity.follow_up_days, default=None),
     )
 
 
@@ -93,6 +101,10 @@ def _activities(
             by_unit[unit].add_active_day(day)
     for child, roles in vacancies_of_units(session, children).items():
         activities[child].vacancies = roles
+    is_open = FollowUp.ended_on.is_(None) & ~FollowUp.voided
+    agreements = select(FollowUp.unit, FollowUp.until).where(FollowUp.unit.in_(by_unit), is_open)
+    for unit, until in session.execute(agreements):
+        by_unit[unit].follow_up_days.append(until)
     return activities
 
 

@@ -19,8 +19,11 @@ def create_follow_up(
     This happens only if the caller has access to the district.
     """
     values = {name: value for name, value in vars(request).items() if name != "id"}
-    follow_up = FollowUp(**vars(request), digest=vault.digest("follow_up", values))
+    follow_up = FollowUp(**vars(request), voided=False, digest=vault.digest("follow_up", values))
     follow_up.text = None if request.text is None else vault.encrypt({"text": request.text})
+    unit = tree.get(request.unit)
+    if unit and unit.kind == "branch" and unit.parent is not None and reaches(unit.parent):
+        follow_up.counted_for = unit.parent
 
     def check() -> None:
         check_not_future("agreed_on", request.agreed_on)
@@ -30,7 +33,18 @@ def create_follow_up(
     stored, is_new = create_one(
         session, follow_up, check=check, is_replay=lambda stored: stored.digest == follow_up.digest
     )
-    unit = tree.check_known(stored.unit)
-    if is_new and unit.kind == "branch" and unit.parent is not None and reaches(unit.parent):
-        count_facts(session, [(unit.parent, "follow_up", stored.agreed_on)])
+    if is_new:
+        _count(session, stored, 1)
     return stored, is_new
+
+
+def void_follow_up(session: Session, follow_up: FollowUp) -> None:
+    """Void a locked follow-up and delete its text. It no longer counts for the district."""
+    if not follow_up.voided:
+        follow_up.voided, follow_up.text = True, None
+        _count(session, follow_up, -1)
+
+
+def _count(session: Session, follow_up: FollowUp, change: int) -> None:
+    if follow_up.counted_for is not None:
+        count_facts(session, [(follow_up.counted_for, "follow_up", follow_up.agreed_on)], change)

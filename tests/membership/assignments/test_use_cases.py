@@ -316,6 +316,7 @@ def test_assignments_can_be_filtered_by_unit_role_member_and_state(
     assert listed_ids(database) == [third.id, second.id, first.id]
     assert listed_ids(database, unit="1280") == [third.id, first.id]
     assert listed_ids(database, unit="1281") == []
+    assert listed_ids(database, unit="skane", own=True) == [second.id]
     assert listed_ids(database, role="mentor") == [second.id]
     assert listed_ids(database, member_id=holder) == [second.id, first.id]
     assert listed_ids(database, open=True) == [third.id, second.id]

@@ -13,12 +13,13 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
+from infra.validation.query_strings import UnitPageQuery
 from services.membership.assignments.corrections import void_assignment
 from services.membership.checks import reaches_all
 from services.membership.commitments.use_cases import fulfil_commitment
 from services.membership.facts.fact_counts import count_facts
 from services.membership.follow_ups.models import FollowUp
-from services.membership.follow_ups.queries import decrypt_follow_up, open_follow_ups
+from services.membership.follow_ups.queries import decrypt_follow_up, list_follow_ups
 from services.membership.follow_ups.schemas import FollowUpRequest
 from services.membership.follow_ups.support_needs import INACTIVE_AFTER, list_support_needs
 from services.membership.follow_ups.use_cases import create_follow_up
@@ -205,7 +206,7 @@ def test_query_count_does_not_grow_with_number_of_units(database: Database, vaul
             asked.append(counting.asked)
 
     assert len(set(asked)) == 1
-    assert asked[0] <= 3
+    assert asked[0] <= 4
 
 
 class Counting:
@@ -247,10 +248,11 @@ def end(database: Database, follow_up_id: UUID, on: date) -> FollowUp:
     return follow_up
 
 
-def still_open(database: Database, *codes: str) -> list[UUID]:
-    """Return the ids of the units' open follow-ups."""
+def end_days(database: Database, vault: Vault, unit: str) -> dict[UUID, date | None]:
+    """Return the day on which each listed follow-up ended, by id."""
     with database.read_only() as session:
-        return [each.id for each in open_follow_ups(session, codes)]
+        page = list_follow_ups(session, load_tree(session), UnitPageQuery(unit=unit), vault)
+    return {each.id: each.ended_on for each in page.items}
 
 
 def test_follow_up_is_stored_once_with_encrypted_text(
@@ -263,7 +265,8 @@ def test_follow_up_is_stored_once_with_encrypted_text(
     )
 
     assert (first[1], again[1]) == (True, False)
-    assert asdict(decrypt_follow_up(vault, again[0])) == {**asdict(request), "ended_on": None}
+    state = {"ended_on": None, "counted_for": "norr", "voided": False}
+    assert asdict(decrypt_follow_up(vault, again[0])) == {**asdict(request), **state}
     assert b"medlemsansvarig" not in bytes(again[0].text or b"")
     for change in ({"text": "Annat"}, {"text": None}, {"until": TODAY}, {"unit": "0002"}):
         with pytest.raises(Conflict):
@@ -293,7 +296,11 @@ def test_ended_follow_up_is_not_listed_as_open(small_database: Database, vault: 
     later, _ = add_follow_up(small_database, vault, follow_up_request())
     other, _ = add_follow_up(small_database, vault, follow_up_request(unit="0003", text=None))
 
-    assert still_open(small_database, "0001", "0001-by") == [sooner.id, later.id]
+    def open_ones() -> tuple[int, date]:
+        need = needs_by_unit(small_database, "norr")["0001"]
+        return need["open_follow_ups"], need["follow_up_on"]
+
+    assert open_ones() == (2, TODAY)
     end(small_database, sooner.id, TODAY)
     end(small_database, sooner.id, TODAY)
     with pytest.raises(Conflict):
@@ -305,8 +312,9 @@ def test_ended_follow_up_is_not_listed_as_open(small_database: Database, vault: 
             end(small_database, later.id, day)
         assert set(refused.value.errors) == {"ended_on"}
 
-    assert still_open(small_database, "0001", "0001-by") == [later.id]
-    assert still_open(small_database, "0003") == [other.id]
+    assert open_ones() == (1, later.until)
+    assert end_days(small_database, vault, "0001") == {sooner.id: TODAY, later.id: None}
+    assert end_days(small_database, vault, "0003") == {other.id: None}
 
 
 def body(**changes: Any) -> Row:
@@ -325,22 +333,47 @@ def test_follow_up_is_created_listed_and_ended_over_http(membership: Running) ->
     first, again = (membership.call("POST", "membership", "/follow-ups", request) for _ in "ab")
     changed = {**request, "until": "2031-01-01"}
     other = membership.call("POST", "membership", "/follow-ups", changed)
-    whole = membership.call("GET", "membership", "/follow-ups").json()
-    district = membership.call("GET", "membership", "/follow-ups?unit=norrbotten").json()
-    path = f"/follow-ups/{request['id']}/end"
-    ended = membership.call("POST", "membership", path, {"ended_on": str(TODAY)})
-    after = membership.call("GET", "membership", "/follow-ups?unit=norrbotten").json()
+
+    def get(path: str) -> Any:
+        return membership.call("GET", "membership", path).json()
+
+    def post(verb: str, sent: Row) -> Any:
+        return membership.call("POST", "membership", f"/follow-ups/{request['id']}/{verb}", sent)
+
+    def open_by_unit(unit: str) -> dict[str, int]:
+        items = get(f"/support-needs?unit={unit}")["items"]
+        return {item["unit"]: item["open_follow_ups"] for item in items}
 
     assert [first.status_code, again.status_code, other.status_code] == [201, 200, 409]
-    expected = {**request, "ended_on": None}
+    expected = {**request, "ended_on": None, "counted_for": "norrbotten", "voided": False}
     assert first.json() == again.json() == expected
-    by_unit = {item["unit"]: item for item in district["items"]}
-    assert by_unit["2583"]["follow_ups"] == [expected]
-    assert by_unit["2584"]["follow_ups"] == []
-    assert expected in {item["unit"]: item for item in whole["items"]}["norrbotten"]["follow_ups"]
-    assert len(whole["items"]) == 26
-    assert ended.json() == {**expected, "ended_on": str(TODAY)}
-    assert [item["follow_ups"] for item in after["items"] if item["unit"] == "2583"] == [[]]
+    assert [open_by_unit("norrbotten")[unit] for unit in ("2583", "2584")] == [1, 0]
+    assert (open_by_unit("SE")["norrbotten"], len(open_by_unit("SE"))) == (1, 26)
+    assert get("/units/2583/support-need") in get("/support-needs?unit=norrbotten")["items"]
+
+    ended = {**expected, "ended_on": str(TODAY)}
+    assert post("end", {"ended_on": str(TODAY)}).json() == ended
+    assert open_by_unit("norrbotten")["2583"] == 0
+    assert get("/follow-ups?unit=norrbotten")["items"] == [{**ended, "unit_name": "Haparanda"}]
+
+    assert post("reopen", {}).json() == expected
+    assert open_by_unit("norrbotten")["2583"] == 1
+
+    assert post("void", {}).json() == {**expected, "voided": True, "text": None}
+    assert open_by_unit("norrbotten")["2583"] == 0
+    assert get("/follow-ups?unit=norrbotten")["items"] == []
+    assert post("reopen", {}).status_code == 409
+
+
+def test_branch_cannot_void_what_counts_for_its_district(membership: Running) -> None:
+    token = membership.token("membership:appoint", "1281")
+    statuses = []
+    for creator in (None, token):
+        made = membership.call("POST", "membership", "/follow-ups", body(unit="1281"), creator)
+        path = f"/follow-ups/{made.json()['id']}/void"
+        statuses.append(membership.call("POST", "membership", path, {}, token).status_code)
+
+    assert statuses == [403, 200]
 
 
 @pytest.mark.parametrize(
@@ -377,9 +410,9 @@ def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     follow_up_id = membership.call("POST", "membership", "/follow-ups", body()).json()["id"]
     assert status("POST", "/follow-ups", body()) == 403
     assert status("POST", f"/follow-ups/{follow_up_id}/end", {"ended_on": str(TODAY)}) == 403
-    assert status("GET", "/follow-ups?unit=norrbotten") == 403
-    assert status("GET", "/follow-ups?unit=SE") == 403
-    assert status("GET", "/follow-ups?unit=skane") == 200
+    for path in ("/follow-ups?unit={}", "/support-needs?unit={}", "/units/{}/support-need"):
+        statuses = [status("GET", path.format(unit)) for unit in ("norrbotten", "SE", "skane")]
+        assert statuses == [403, 403, 200]
     assert status("POST", "/follow-ups", body(unit="1280")) == 201
     assert status("POST", f"/follow-ups/{uuid4()}/end", {"ended_on": str(TODAY)}) == 404
 
@@ -394,4 +427,4 @@ def test_validation_error_says_which_fields_are_invalid(membership: Running) -> 
         answer = membership.call("POST", "membership", path, sent)
         assert (answer.status_code, set(answer.json()["errors"])) == (422, {"ended_on"})
     for query in ("unit=nowhere", "unit=å", "limit=5"):
-        assert membership.call("GET", "membership", f"/follow-ups?{query}").status_code == 422
+        assert membership.call("GET", "membership", f"/support-needs?{query}").status_code == 422

@@ -1,12 +1,15 @@
 """Tests `samtal import wheel`, which creates the national yearly plan."""
 
 from collections.abc import Iterator
+from datetime import date
 from pathlib import Path
 
 import click
 import pytest
 
-from samtal.importing.wheel import read_templates
+from infra import clock, config
+from samtal.client import Client
+from samtal.importing.wheel import create, read_templates
 from tests import fork_server
 from tests.process import Running
 
@@ -39,6 +42,21 @@ def test_default_yearly_plan_is_created_only_once(running: Running, tmp_path: Pa
     entries = running.call("GET", "campaign", path, token=token).json()["entries"]
     assert len(wheels) == 1
     assert len({entry["template_id"] for entry in entries}) == 13
+
+
+def test_next_years_import_repeats_no_entry(
+    running: Running, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for name, value in running.env.items():
+        monkeypatch.setenv(name, value)
+    file = tmp_path / "wheel.toml"
+    file.write_text(TEMPLATE)
+    client = Client(config.load(), ["campaign:read", "campaign:write"])
+    year = clock.today().year + 5
+
+    counts = [create(client, read_templates(file), date(year + n, 3, 1)) for n in (0, 1, 1)]
+
+    assert counts == [2, 1, 1]
 
 
 def test_missing_template_keys_are_named_in_error(running: Running, tmp_path: Path) -> None:

@@ -230,6 +230,8 @@ def upgrade() -> None:
         sa.Column("text", sa.LargeBinary),
         sa.Column("ended_on", sa.Date),
         sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("counted_for", sa.String(64)),
+        sa.Column("voided", sa.Boolean, nullable=False),
     )
     op.create_index("follow_up_by_unit", "follow_up", ["unit", "ended_on"])
     op.create_table(

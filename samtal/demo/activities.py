@@ -1,8 +1,8 @@
-"""Generates demo activities for the branches, and the party's yearly conference."""
+"""Generates demo activities for the other branches, and the party's yearly conference."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from datetime import date, timedelta
+from datetime import date
 from random import Random
 
 from infra.organisation.tree import ROOT
@@ -29,16 +29,6 @@ FROM_WHEEL_SHARE = 0.6
 MAX_MEMBERS = 4
 CONFERENCE_DAY = (11, 14)
 CONFERENCE_ATTENDANCE_SHARE = 0.86
-MEETINGS_TO_TRY = {
-    -1: ("Samtal om vården", "Folkets hus"),
-    8: ("Fika med oss", "Biblioteket"),
-    15: ("Samtal om skolan", "Folkets hus"),
-    29: ("Språkkafé", "Medborgarhuset"),
-}
-"""The title and place of each sample meeting.
-
-The key is the number of days from the first demo run to the meeting.
-"""
 
 
 def generate(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
@@ -49,7 +39,7 @@ def generate(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
     for day, count in _daily_counts(plan):
         rng = plan.random(day, "activities")
         kinds = rng.choices(list(KIND_WEIGHTS), list(KIND_WEIGHTS.values()), k=count)
-        branches = plan.draw_branches(rng, count)
+        branches = plan.draw_others(rng, count)
         for number, (branch, kind) in enumerate(zip(branches, kinds, strict=True)):
             activity_id = plan.id("activity", day, number)
             present = _draw_present(rng, by_branch[branch.code], day)
@@ -94,14 +84,6 @@ def conferences(plan: Plan) -> Iterator[Fact]:
         yield Fact(day, steps, [Count("local_activities", day, (ROOT,)), *counts])
 
 
-def meetings_to_try(plan: Plan, unit: str) -> Iterator[Fact]:
-    """Yield sample meetings that have no attendance report, so no goal counts them yet."""
-    for days, (title, place) in MEETINGS_TO_TRY.items():
-        day = plan.imported_on + timedelta(days=days)
-        body = _body(plan.id("meeting", days), unit, "theme_meeting", title, day)
-        yield Fact(plan.imported_on, [Request("campaign", "/activities", {**body, "place": place})])
-
-
 def _daily_counts(plan: Plan) -> Iterator[tuple[date, int]]:
     for year in plan.years:
         growth = YEARLY_GROWTH ** (year - plan.first_year)
@@ -119,10 +101,7 @@ def _draw_present(rng: Random, members: list[Member], day: date) -> list[str]:
 
 
 def _draw_entry(rng: Random, entries: list[wheel.Entry], kind: str, day: date) -> str | None:
-    if rng.random() >= FROM_WHEEL_SHARE:
-        return None
-    matching = (each.id for each in entries if each.kind == kind and each.first <= day <= each.last)
-    return next(matching, None)
+    return wheel.find_entry(entries, kind, day) if rng.random() < FROM_WHEEL_SHARE else None
 
 
 def _body(activity_id: str, unit: str, kind: str, title: str, day: date) -> dict[str, object]:

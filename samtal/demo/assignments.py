@@ -1,7 +1,7 @@
 """Generates demo role assignments, such as officers, mentors and volunteers."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from random import Random
@@ -9,6 +9,7 @@ from random import Random
 from samtal.demo.facts import Fact, Request, count_between
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
+from services.access.demo_roles.schemas import TRIED_BRANCH
 from services.metrics.programme.goals import is_election_year
 
 OFFICER_SHARES = {"welcome_officer": 0.26, "programme_officer": 0.15, "union_leader": 0.1}
@@ -24,8 +25,16 @@ DISTRICT_OFFICER_SHARE = 0.85
 POST_SPHERES = {"Ordförande": "party", "Kassör": "party", "Ledamot i fullmäktige": "public"}
 BRANCHES_PER_POST = 12
 FIRST_TASKS = ("volunteer_campaign", "volunteer_organisation", "activity_leader")
-FIRST_TASK_SHARE = 0.05
-MENTORED_SHARE = 0.04
+FIRST_TASK_SHARES = {True: 0.18, False: 0.05}
+MENTORED_SHARES = {True: 0.15, False: 0.04}
+"""The shares of new members, in the tried branch and elsewhere."""
+
+TRIED_ROLES = (
+    *OFFICER_SHARES,
+    *POST_SPHERES,
+    *("mentor", "mentor", "mentor", "activity_leader", "volunteer_campaign"),
+)
+"""The roles and elected posts of the tried branch's core members."""
 
 Pool = dict[str, list[Member]]
 """Members without an assignment, by branch."""
@@ -63,18 +72,23 @@ class Assignment:
             **self.post,
         }
         counts = count_between(f"{self.role}s", self.started_on, self.ended_on, self.path)
+        if self.role == "welcome_officer" and TRIED_BRANCH in self.path[1:]:
+            counts = []  # The goal leaves associations out.
         return Fact(self.started_on, [Request("membership", "/assignments", body)], counts)
 
 
-def generate(plan: Plan, members: Iterable[Member]) -> list[Assignment]:
+def generate(plan: Plan, members: Sequence[Member]) -> list[Assignment]:
     """Return all assignments up to today, at most one per member."""
     old: Pool = defaultdict(list)
     new: Pool = defaultdict(list)
     for member in members:
-        (old if member.imported else new)[member.branch.code].append(member)
+        if not member.core:
+            (old if member.imported else new)[member.branch.code].append(member)
     for pool in old.values():
         pool.sort(key=lambda member: (member.joined_on, member.id))
     drafts = [
+        *_in_tried(plan, [member for member in members if member.core]),
+        *_in_associations(plan, old),
         *_in_districts(plan, old),
         *_officers(plan, old, new),
         *_posts(plan, old),
@@ -90,16 +104,21 @@ def generate(plan: Plan, members: Iterable[Member]) -> list[Assignment]:
 def mentorships(
     plan: Plan, members: Iterable[Member], assignments: Iterable[Assignment]
 ) -> Iterator[Fact]:
-    mentors = {each.unit: each for each in assignments if each.role == "mentor"}
+    mentors: dict[str, list[Assignment]] = defaultdict(list)
+    for each in assignments:
+        if each.role == "mentor":
+            mentors[each.unit].append(each)
     for mentee in members:
-        mentor = mentors.get(mentee.branch.district)
-        if mentee.imported or mentor is None:
+        nearest = next((mentors[unit] for unit in mentee.branch.path if unit in mentors), None)
+        if mentee.imported or nearest is None:
             continue
         rng = plan.random(mentee.id, "mentor")
+        mentor = rng.choice(nearest)
         started_on = mentee.joined_on + timedelta(days=rng.randint(3, 30))
         ends = [day for day in (mentor.ended_on, mentee.left_on) if day is not None]
         both_present = mentor.started_on <= started_on < min(ends, default=date.max)
-        if not both_present or started_on > plan.today or rng.random() >= MENTORED_SHARE:
+        share = MENTORED_SHARES[mentee.branch.is_tried]
+        if not both_present or started_on > plan.today or rng.random() >= share:
             continue
         body = {
             "id": plan.id("mentorship", mentee.id),
@@ -115,6 +134,23 @@ def mentorships(
         yield Fact(started_on, [Request("membership", "/mentorships", body)], counts)
 
 
+def _in_tried(plan: Plan, core: list[Member]) -> Iterator[Assignment]:
+    for member, role in zip(core, TRIED_ROLES, strict=False):
+        rng = plan.random(member.id, role)
+        if role in POST_SPHERES:
+            yield _new(plan, rng, member, "elected_post", plan.tried.code, **_post(plan, role))
+        else:
+            yield _new(plan, rng, member, role, plan.tried.code)
+
+
+def _in_associations(plan: Plan, old: Pool) -> Iterator[Assignment]:
+    """Yield the associations' welcome officers. The smallest association has none."""
+    for association in plan.associations[:-1]:
+        if pool := old[association.code]:
+            rng = plan.random(association.code, "welcome_officer")
+            yield _new(plan, rng, pool.pop(), "welcome_officer", association.code)
+
+
 def _in_districts(plan: Plan, old: Pool) -> Iterator[Assignment]:
     """Yield the district-level assignments of mentors and welcome officers.
 
@@ -124,13 +160,14 @@ def _in_districts(plan: Plan, old: Pool) -> Iterator[Assignment]:
         largest = max(branches, key=lambda branch: branch.population)
         rng = plan.random(district, "assignments")
         has_officer = rng.random() < DISTRICT_OFFICER_SHARE * plan.unit_share
+        has_officer |= district == plan.tried.district
         for role in ("welcome_officer", "mentor") if has_officer else ("mentor",):
             if old[largest.code]:
                 yield _new(plan, rng, old[largest.code].pop(), role, district)
 
 
 def _officers(plan: Plan, old: Pool, new: Pool) -> Iterator[Assignment]:
-    for branch in plan.branches:
+    for branch in plan.others:
         for role, share in OFFICER_SHARES.items():
             rng = plan.random(branch.code, role)
             chance = rng.random() / plan.unit_share
@@ -141,22 +178,26 @@ def _officers(plan: Plan, old: Pool, new: Pool) -> Iterator[Assignment]:
 
 
 def _posts(plan: Plan, old: Pool) -> Iterator[Assignment]:
-    election = next(year for year in range(plan.first_year, 9999) if is_election_year(year))
-    mandates = {"party": f"{plan.first_year + 2}-03-31", "public": f"{election}-12-31"}
-    for number, (title, sphere) in enumerate(POST_SPHERES.items()):
+    for number, title in enumerate(POST_SPHERES):
         for branch in plan.largest(BRANCHES_PER_POST * (len(POST_SPHERES) - number)):
             rng = plan.random(branch.code, title)
-            if old[branch.code]:
-                post = {"title": title, "sphere": sphere, "mandate_until": mandates[sphere]}
+            if old[branch.code] and not branch.is_tried:
                 member = old[branch.code].pop()
-                yield _new(plan, rng, member, "elected_post", branch.code, **post)
+                yield _new(plan, rng, member, "elected_post", branch.code, **_post(plan, title))
+
+
+def _post(plan: Plan, title: str) -> dict[str, str]:
+    election = next(year for year in range(plan.imported_on.year, 9999) if is_election_year(year))
+    mandates = {"party": f"{plan.first_year + 2}-03-31", "public": f"{election}-12-31"}
+    sphere = POST_SPHERES[title]
+    return {"title": title, "sphere": sphere, "mandate_until": mandates[sphere]}
 
 
 def _first_tasks(plan: Plan, new: Pool) -> Iterator[Assignment]:
     for code, members in new.items():
         for member in members:
             rng = plan.random(member.id, "first task")
-            if rng.random() < FIRST_TASK_SHARE:
+            if rng.random() < FIRST_TASK_SHARES[member.branch.is_tried]:
                 yield _new(plan, rng, member, rng.choice(FIRST_TASKS), code)
 
 

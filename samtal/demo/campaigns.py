@@ -1,4 +1,4 @@
-"""Generates the demo's conversation campaign, with a goal for each district."""
+"""Generates the demo's conversation campaign, with goals for districts and the tried branch."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -26,12 +26,11 @@ def generate(plan: Plan) -> Iterator[Fact]:
         "ends_on": f"{year}-12-31",
     }
     steps = [Request("campaign", "/campaigns", body)]
-    total_population = sum(branch.population for branch in plan.branches)
-    for district, branches in plan.districts.items():
-        share = sum(branch.population for branch in branches) / total_population
-        target = max(1, round(plan.conversations(year) * GOAL_SHARE * share))
-        path = f"/campaigns/{_id(plan)}/goals/{district}"
-        steps.append(Request("campaign", path, {"target": target}, "PUT"))
+    tried, others = plan.split(round(plan.conversations(year) * GOAL_SHARE))
+    targets = {**plan.by_district(tried, others), plan.tried.code: tried}
+    for unit, target in targets.items():
+        path = f"/campaigns/{_id(plan)}/goals/{unit}"
+        steps.append(Request("campaign", path, {"target": max(1, target)}, "PUT"))
     yield Fact(plan.imported_on, steps)
 
 

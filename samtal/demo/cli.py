@@ -16,7 +16,7 @@ from samtal.terminal import progress
 
 SCOPES = (
     *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),
-    *("access:invite", "campaign:answer", "membership:panel"),
+    *("access:invite", "access:settings", "campaign:answer", "membership:panel"),
     *("campaign:read", "metrics:read", "metrics:targets", "events:read"),
 )
 INTERRUPTED = 130

@@ -14,13 +14,15 @@ from services.metrics.counters.intervals import Interval, interval_steps
 FULFILLED_SHARES = {"party": 0.9, "district": 0.35, "branch": 0.6}
 BRANCHES_REPORTING_ALL = 12
 
-LEVEL_OF_PATH = {1: "party", 2: "district", 3: "branch"}
-"""Maps the length of a unit's path to the unit's level."""
+LEVEL_OF_PATH = {1: "party", 2: "district", 3: "branch", 4: "branch"}
+"""Maps the length of a unit's path to the unit's level. Associations have a branch's."""
 
 KEYS_OF_COUNTS = {
     "conversations": ("campaign.run", "digital.use"),
     "local_activities": ("planning.open_activity", "planning.conference"),
     "conference_attendance": ("planning.attend_conference",),
+    "union_meetings": ("union.activity",),
+    "follow_ups": ("organise.weak_areas",),
 }
 """Maps each counter to the commitments that a unit fulfils by increasing that counter."""
 
@@ -41,9 +43,9 @@ def generate(plan: Plan) -> Iterator[Fact]:
     for kind in CATALOGUE.values():
         if kind.fact is None:
             for level in kind.levels:
-                share = FULFILLED_SHARES[level] * plan.unit_share
                 for path in paths[level]:
-                    yield from _draw(plan, kind.key, share, path)
+                    size = plan.tried_size if path[0] in plan.tried.path else plan.unit_share
+                    yield from _draw(plan, kind.key, FULFILLED_SHARES[level] * size, path)
 
 
 def fulfilled_by_facts(

@@ -14,7 +14,17 @@ from services.metrics.programme.goals import is_election_year
 ARENAS = ("door", "phone", "online", "workplace", "neighbourhood", "own_network", "member_activity")
 ELECTION_YEAR_WEIGHTS = (42, 18, 10, 8, 14, 5, 3)
 OTHER_YEAR_WEIGHTS = (16, 20, 24, 16, 10, 9, 5)
-TOPICS = ("bostad", "jobb", "klimat", "pension", "skola", "trygghet", "vård")
+TOPICS = {
+    "vård": 28,
+    "skola": 22,
+    "trygghet": 17,
+    "bostad": 11,
+    "jobb": 9,
+    "pension": 7,
+    "klimat": 6,
+}
+"""How often voters bring up each topic."""
+
 MEAN_REPORT_SIZE = {True: 40.0, False: 10.0}
 MAX_REPORT_SIZE = 150
 VOLUNTEERS = 12
@@ -53,22 +63,32 @@ def workplaces(plan: Plan) -> Iterator[Fact]:
 
 
 def generate(plan: Plan) -> Iterator[Report]:
+    yield from _reports(plan, tried=True)
+    yield from _reports(plan, tried=False)
+
+
+def draw_topics(rng: random.Random) -> list[str]:
+    return sorted(set(rng.choices(list(TOPICS), list(TOPICS.values()), k=rng.choice((0, 1, 1, 2)))))
+
+
+def _reports(plan: Plan, *, tried: bool) -> Iterator[Report]:
+    """Yield the reports of the tried branch, or those of all the others."""
     with_workplaces = plan.largest(BRANCHES_WITH_WORKPLACES)
-    for day, sizes in _report_sizes(plan):
-        rng = plan.random(day, "conversations")
+    for day, sizes in _report_sizes(plan, tried=tried):
+        rng = plan.random(day, "conversations", tried)
         weights = ELECTION_YEAR_WEIGHTS if is_election_year(day.year) else OTHER_YEAR_WEIGHTS
         arenas = rng.choices(ARENAS, weights, k=len(sizes))
-        branches = plan.draw_branches(rng, len(sizes))
+        branches = [plan.tried] * len(sizes) if tried else plan.draw_others(rng, len(sizes))
         for number, (size, arena, branch) in enumerate(zip(sizes, arenas, branches, strict=True)):
             at_workplace = arena == "workplace" and branch in with_workplaces
             body = {
-                "id": plan.id("conversation", day, number),
+                "id": plan.id("conversation", day, tried, number),
                 "unit": branch.code,
                 "arena": arena,
                 "held_on": day,
                 "count": size,
                 "logged_by": plan.id("volunteer", branch.code, rng.randrange(VOLUNTEERS)),
-                "topics": sorted(rng.sample(TOPICS, rng.choice((0, 1, 1, 2)))),
+                "topics": draw_topics(rng),
                 "workplace": rng.choice(_workplace_names(branch)) if at_workplace else None,
                 "campaign_id": campaign_of_report(plan, arena, day),
             }
@@ -76,17 +96,18 @@ def generate(plan: Plan) -> Iterator[Report]:
             yield Report(branch, day, arena, size, body, void_reason)
 
 
-def _report_sizes(plan: Plan) -> Iterator[tuple[date, list[int]]]:
+def _report_sizes(plan: Plan, *, tried: bool) -> Iterator[tuple[date, list[int]]]:
     """Yield (day, report sizes) for each day up to today.
 
     A report's size is its number of conversations. The sizes of a full year add up to the yearly
     total.
     """
     for year in plan.years:
-        rng = plan.random(year, "sizes")
+        rng = plan.random(year, "sizes", tried)
         mean = MEAN_REPORT_SIZE[is_election_year(year)]
         unreported, size = 0, _draw_size(rng, mean)
-        for day, count in spread(plan.conversations(year), year, conversation_weight).items():
+        total = plan.split(plan.conversations(year))[0 if tried else 1]
+        for day, count in spread(total, year, conversation_weight).items():
             unreported += count
             sizes = []
             while unreported >= size:

@@ -19,11 +19,18 @@ REASONS_COUNTED_AS_LEFT = ("own_request", "unpaid")
 MEAN_MEMBERSHIP_YEARS = 9
 MAX_MEMBERSHIP_YEARS = 40
 MAX_DRAWS = 20
+CORE_MEMBERS = 30
+FEE_DAYS = timedelta(days=45)
+PAID_EARLY_SHARE = 0.8
+UNPAID_SHARE = 0.12
 
 
 @dataclass(slots=True)
 class Member:
-    """A demo member, including any transfer or departure up to today."""
+    """A demo member, including any transfer or departure up to today.
+
+    The tried branch has `core` members, who hold its posts, come to its meetings and never leave.
+    """
 
     id: str
     person: Person
@@ -36,6 +43,7 @@ class Member:
     left_on: date | None = None
     reason: str = ""
     prospect_id: str | None = None
+    core: bool = False
 
     @property
     def imported(self) -> bool:
@@ -98,7 +106,7 @@ def generate(plan: Plan) -> list[Member]:
     members = list(_imported(plan))
     active = list(members)
     for year in plan.years:
-        joins = spread(plan.scaled(JOINS), year, joining_weight)
+        tried, others = (spread(n, year, joining_weight) for n in plan.split(plan.scaled(JOINS)))
         leaves = spread(plan.scaled(LEAVES), year)
         transfers = spread(plan.scaled(TRANSFERS), year)
         for day in plan.days(year):
@@ -106,43 +114,56 @@ def generate(plan: Plan) -> list[Member]:
             _move(plan, rng, active, day, transfers[day])
             _leave(rng, active, day, leaves[day])
             # Add new members last, so that no member leaves on the day they join.
-            joined = list(_join(plan, rng, day, joins[day]))
+            units = [*plan.draw_in_tried(rng, tried[day]), *plan.draw_others(rng, others[day])]
+            joined = list(_join(plan, rng, day, units))
             active.extend(joined)
             members.extend(joined)
     return members
 
 
 def _imported(plan: Plan) -> Iterator[Member]:
-    population = {branch.code: branch.population for branch in plan.branches}
-    counts = apportion(plan.scaled(MEMBERS), population)
-    for branch in plan.branches:
+    tried, others = plan.split(plan.scaled(MEMBERS))
+    core = max(4, round(CORE_MEMBERS * plan.tried_size))
+    rng = plan.random("imported", plan.tried.code)
+    for number, unit in enumerate(plan.draw_in_tried(rng, tried)):
+        member = _old_member(plan, rng, unit, number)
+        member.core = number < core
+        yield member
+    counts = apportion(others, {branch.code: branch.population for branch in plan.others})
+    for branch in plan.others:
         rng = plan.random("imported", branch.code)
-        for number in range(counts[branch.code]):
-            years = min(MAX_MEMBERSHIP_YEARS, rng.expovariate(1 / MEAN_MEMBERSHIP_YEARS))
-            joined_on = date(plan.first_year, 1, 1) - timedelta(days=1 + int(years * 365))
-            member_id = plan.id("imported", branch.code, number)
-            person, paid_until = people.draw(rng, joined_on), _paid_until(plan, joined_on)
-            yield Member(member_id, person, branch, joined_on, "import", paid_until)
+        yield from (_old_member(plan, rng, branch, number) for number in range(counts[branch.code]))
 
 
-def _join(plan: Plan, rng: random.Random, day: date, count: int) -> Iterator[Member]:
-    sources = rng.choices(list(SOURCE_WEIGHTS), list(SOURCE_WEIGHTS.values()), k=count)
-    branches = plan.draw_branches(rng, count)
-    for number, (branch, source) in enumerate(zip(branches, sources, strict=True)):
+def _old_member(plan: Plan, rng: random.Random, unit: Branch, number: int) -> Member:
+    years = min(MAX_MEMBERSHIP_YEARS, rng.expovariate(1 / MEAN_MEMBERSHIP_YEARS))
+    joined_on = date(plan.first_year, 1, 1) - timedelta(days=1 + int(years * 365))
+    person, paid_until = people.draw(rng, joined_on), _paid_until(plan, rng, joined_on)
+    member_id = plan.id("imported", unit.code, number)
+    return Member(member_id, person, unit, joined_on, "import", paid_until)
+
+
+def _join(plan: Plan, rng: random.Random, day: date, units: list[Branch]) -> Iterator[Member]:
+    sources = rng.choices(list(SOURCE_WEIGHTS), list(SOURCE_WEIGHTS.values()), k=len(units))
+    for number, (unit, source) in enumerate(zip(units, sources, strict=True)):
         member_id = plan.id("joined", day, number)
-        person, paid_until = people.draw(rng, day, new=True), _paid_until(plan, day)
-        yield Member(member_id, person, branch, day, source, paid_until)
+        person, paid_until = people.draw(rng, day, new=True), _paid_until(plan, rng, day)
+        yield Member(member_id, person, unit, day, source, paid_until)
 
 
-def _paid_until(plan: Plan, joined_on: date) -> date:
-    """Return the date on which the member's paid period ends.
+def _paid_until(plan: Plan, rng: random.Random, joined_on: date) -> date:
+    """Return the date on which the member's paid period ends, as seen from the first demo run.
 
-    This is the member's next anniversary of joining, as seen from the first demo run. The dates are
-    spread over a year, so some fees are always about to expire.
+    The fee is due on each anniversary of joining. Most members pay some weeks before, and a few are
+    some weeks late.
     """
-    years = max(1, plan.imported_on.year - joined_on.year)
-    paid_until = add_months(joined_on, 12 * years)
-    return paid_until if paid_until > plan.imported_on else add_months(paid_until, 12)
+    chance, horizon = rng.random(), plan.imported_on
+    if chance < UNPAID_SHARE:
+        horizon -= FEE_DAYS
+    elif chance > 1 - PAID_EARLY_SHARE:
+        horizon += FEE_DAYS
+    paid_until = add_months(joined_on, 12 * max(1, horizon.year - joined_on.year))
+    return paid_until if paid_until > horizon else add_months(paid_until, 12)
 
 
 def _move(plan: Plan, rng: random.Random, active: list[Member], day: date, count: int) -> None:
@@ -152,7 +173,7 @@ def _move(plan: Plan, rng: random.Random, active: list[Member], day: date, count
     """
     for _ in range(count):
         index = _pick(rng, active, lambda member: member.moved_on is None)
-        (branch,) = plan.draw_branches(rng, 1)
+        (branch,) = plan.draw_others(rng, 1)
         if index is not None and branch != active[index].branch:
             active[index].moved_on, active[index].moved_to = day, branch
 
@@ -176,6 +197,6 @@ def _pick(
 ) -> int | None:
     for _ in range(MAX_DRAWS if active else 0):
         index = rng.randrange(len(active))
-        if matches(active[index]):
+        if not active[index].core and matches(active[index]):
             return index
     return None

@@ -20,7 +20,9 @@ LATE_SHARE = 0.08
 MAX_DAYS_LATE = 60
 LEADERS_OFFERED_SHARE = 0.85
 LEADERS_OFFERED_WITHIN_DAYS = 600
-COMPLETED_SHARE = 0.1
+COMPLETED_SHARES = {True: 0.45, False: 0.1}
+"""The share of offers that end in a completed course, in the tried branch and elsewhere."""
+
 SESSION_DAY = 15
 
 
@@ -115,7 +117,8 @@ def sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:
             continue
         member = obligation.member
         day = add_months(obligation.offered_on.replace(day=SESSION_DAY), 1)
-        completes = plan.random(member.id, "completes").random() < COMPLETED_SHARE
+        share = COMPLETED_SHARES[member.branch.is_tried]
+        completes = plan.random(member.id, "completes").random() < share
         if completes and day <= plan.today and (member.left_on is None or member.left_on > day):
             participants[day].append(member.id)
     for day in sorted(participants):

@@ -6,13 +6,17 @@ from random import Random
 from typing import Any
 
 FIRST_NAMES = (
-    "Ali", "Anna", "Astrid", "Aylin", "Björn", "Elif", "Elsa", "Erik", "Fatima", "Göran",
-    "Hassan", "Ingrid", "Johan", "Karin", "Lars", "Leyla", "Maja", "Nils", "Olof", "Sara",
+    "Ali", "Amina", "Anders", "Anna", "Astrid", "Aylin", "Bengt", "Birgitta", "Björn", "Cecilia",
+    "David", "Ebba", "Elif", "Elsa", "Emil", "Erik", "Eva", "Fatima", "Filip", "Gunilla", "Göran",
+    "Hanna", "Hassan", "Ida", "Ingrid", "Ivan", "Jasmin", "Johan", "Karin", "Kerstin", "Lars",
+    "Leyla", "Linnea", "Maja", "Marta", "Mats", "Mikael", "Nils", "Noor", "Olof", "Omar", "Per",
+    "Rut", "Samir", "Sara", "Sofia", "Sven", "Tove", "Ulla", "Viktor", "Yusuf", "Åsa",
 )  # fmt: skip
-LAST_NAMES = (
-    "Ahmed", "Andersson", "Berg", "Demir", "Eriksson", "Holm", "Johansson", "Karlsson",
-    "Lindberg", "Lund", "Nilsson", "Nyström", "Öberg", "Persson", "Sjögren", "Svensson",
-)  # fmt: skip
+STEMS = ("Prov", "Test", "Exempel", "Demo", "Fiktiv", "Påhitt", "Skiss", "Attrapp")
+ENDINGS = ("berg", "dahl", "gren", "holm", "kvist", "lund", "mark", "näs", "vall", "vik")
+LAST_NAMES = tuple(stem + ending for stem in STEMS for ending in ENDINGS)
+"""Every surname is evidently invented, so no name can be that of a real person."""
+
 UNIONS = ("Byggnads", "Handels", "IF Metall", "Kommunal", "Lärarna", "Seko", "Unionen", "Vision")
 INTERESTS = ("bostad", "facket", "klimat", "kultur", "skola", "trygghet", "unga", "vård", "äldre")
 COMPETENCES = ("ekonomi", "it", "kampanj", "ledarskap", "matlagning", "språk", "talarvana")
@@ -38,11 +42,22 @@ def give_numbers(people: Iterable[Person], numbers: Iterable[str]) -> None:
         person["phone"] = number
 
 
+def give_addresses(people: Iterable[Person]) -> None:
+    """Assign each person a unique e-mail address in a domain that is reserved for examples."""
+    for number, person in enumerate(people, start=1):
+        name = person["name"].lower().translate(str.maketrans("åäö ", "aao."))
+        person["email"] = f"{name}{number}@example.org"
+
+
+def draw_name(rng: Random) -> str:
+    return f"{rng.choice(FIRST_NAMES)} {rng.choice(LAST_NAMES)}"
+
+
 def draw(rng: Random, joined_on: date, *, new: bool = False) -> Person:
     age = rng.uniform(18, 29) if new and rng.random() < YOUNG_SHARE else rng.uniform(30, 62)
     union = rng.choice(UNIONS) if rng.random() < UNION_SHARE else None
     return {
-        "name": f"{rng.choice(FIRST_NAMES)} {rng.choice(LAST_NAMES)}",
+        "name": draw_name(rng),
         "birth_date": joined_on - timedelta(days=int(age * 365.25)),
         "union": union
         and {

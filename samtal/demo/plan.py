@@ -7,7 +7,9 @@ from itertools import accumulate
 from random import Random
 from uuid import UUID, uuid5
 
+from infra.organisation.apportion import apportion
 from samtal.demo.calendar import days_of
+from services.access.demo_roles.schemas import TRIED_BRANCH
 from services.metrics.programme.goals import is_election_year
 
 NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")
@@ -26,10 +28,21 @@ TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations
 BASELINES = {"members_recruited": 9_237, "members_total": 95_000, "members_left": 3_300}
 """Baselines from the party's reform programme. The `members_left` figure is invented."""
 
+TRIED_MEMBERS = 470
+"""The tried branch's real share of MEMBERS, by population."""
+
+ASSOCIATIONS = {
+    "tyringe": ("Tyringe förening", 16),
+    "vinslov": ("Vinslövs förening", 13),
+    "bjarnum": ("Bjärnums förening", 9),
+    "sosdala": ("Sösdala förening", 5),
+}
+"""The tried branch's associations: their names, and their percentages of its members."""
+
 
 @dataclass(frozen=True)
 class Branch:
-    """A branch in the demo. `path` holds the codes of the branch and its ancestors."""
+    """A branch or an association. `path` holds the codes of the unit and its ancestors."""
 
     code: str
     name: str
@@ -38,7 +51,12 @@ class Branch:
 
     @property
     def district(self) -> str:
-        return self.path[1]
+        return self.path[-2]
+
+    @property
+    def is_tried(self) -> bool:
+        """Whether this is the tried branch or one of its associations."""
+        return TRIED_BRANCH in self.path
 
 
 @dataclass(frozen=True)
@@ -50,6 +68,9 @@ class Plan:
 
     `imported_on` is the day of the first demo run. Data that cannot be backdated, such as survey
     answers, gets this date.
+
+    Visitors sign in to the tried branch. It has its real size from the default scale upwards, and
+    the other branches share what is left of the party's figures.
     """
 
     scale: float
@@ -107,17 +128,58 @@ class Plan:
         """The fraction of units that get demo data at this scale."""
         return min(1.0, self.scale / ALL_UNITS_SCALE)
 
-    def largest(self, count: int) -> list[Branch]:
-        """Return the most populous branches. Small demos get fewer than `count` branches."""
-        return self._by_population[: max(1, round(count * self.unit_share))]
+    @cached_property
+    def tried(self) -> Branch:
+        return next(branch for branch in self.branches if branch.code == TRIED_BRANCH)
 
-    def draw_branches(self, rng: Random, count: int) -> list[Branch]:
-        return rng.choices(self.branches, cum_weights=self._cumulative_population, k=count)
+    @cached_property
+    def others(self) -> list[Branch]:
+        return [branch for branch in self.branches if branch != self.tried]
+
+    @cached_property
+    def associations(self) -> list[Branch]:
+        """The tried branch's associations. Their `population` is a percentage."""
+        return [
+            Branch(code := f"{TRIED_BRANCH}-{word}", name, (code, *self.tried.path), percentage)
+            for word, (name, percentage) in ASSOCIATIONS.items()
+        ]
+
+    @property
+    def tried_size(self) -> float:
+        """The tried branch's fraction of its real size."""
+        return min(1.0, self.scale / DEFAULT_SCALE)
+
+    def split(self, total: int) -> tuple[int, int]:
+        """Divide one of the party's scaled figures between the tried branch and the others."""
+        tried = round(total * self.tried_size * TRIED_MEMBERS / MEMBERS / self.scale)
+        return tried, total - tried
+
+    def by_district(self, tried: int, others: int) -> dict[str, int]:
+        """Divide `others` among the districts by population, and add the tried branch's part."""
+        population = dict.fromkeys(self.districts, 0)
+        for branch in self.others:
+            population[branch.district] += branch.population
+        parts = apportion(others, population)
+        return {**parts, self.tried.district: parts[self.tried.district] + tried}
+
+    def largest(self, count: int) -> list[Branch]:
+        """Return the tried branch, then the most populous ones. Small demos get fewer."""
+        return [self.tried, *self._by_population][: max(1, round(count * self.unit_share))]
+
+    def draw_others(self, rng: Random, count: int) -> list[Branch]:
+        return rng.choices(self.others, cum_weights=self._cumulative_population, k=count)
+
+    def draw_in_tried(self, rng: Random, count: int) -> list[Branch]:
+        """Draw the units of members of the tried branch: an association, or the branch itself."""
+        weights = [each.population for each in self.associations]
+        return rng.choices(
+            [*self.associations, self.tried], [*weights, 100 - sum(weights)], k=count
+        )
 
     @cached_property
     def _by_population(self) -> list[Branch]:
-        return sorted(self.branches, key=lambda branch: (-branch.population, branch.code))
+        return sorted(self.others, key=lambda branch: (-branch.population, branch.code))
 
     @cached_property
     def _cumulative_population(self) -> list[int]:
-        return list(accumulate(branch.population for branch in self.branches))
+        return list(accumulate(branch.population for branch in self.others))

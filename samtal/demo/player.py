@@ -9,7 +9,7 @@ import click
 from rich.progress import Progress
 
 from samtal.client import BATCH_SIZE, Client, describe_errors
-from samtal.demo import campaigns, consultations, conversations, panel, targets, wheel
+from samtal.demo import campaigns, consultations, conversations, organisation, panel, targets, wheel
 from samtal.demo.facts import Fact
 from samtal.demo.pacing import PARALLEL_BATCHES, run_all, wait_for_events
 from samtal.demo.plan import Plan
@@ -35,8 +35,7 @@ class Player:
         return story
 
     def _prepare(self, plan: Plan) -> None:
-        requests = targets.set_for_party(self._client, plan)
-        run_all(self._bars, "Targets", requests, lambda request: request(self._client))
+        organisation.name_party(self._client)
         sources = (
             wheel.generate,
             consultations.generate,
@@ -54,6 +53,9 @@ class Player:
         self._send_batches("Conversations", "campaign", "/conversations/batch", reports)
         if self._is_new(story.plan.imported_on):
             self._play_panel(story)
+        self._wait_for("metrics")
+        requests = targets.set_for_party(self._client, story.plan)
+        run_all(self._bars, "Targets", requests, lambda request: request(self._client))
         # Campaign rejects the attendance and answers of members that it does not know yet.
         self._wait_for("campaign")
         self._play_facts("Officers, activities, doors", story.activities)

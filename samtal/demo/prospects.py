@@ -14,11 +14,14 @@ from samtal.demo.people import Person
 from samtal.demo.plan import Branch, Plan
 
 SOURCES = ("conversation", "activity")
-FORMER_PROSPECT_SHARE = 0.2
+FORMER_PROSPECT_SHARES = {True: 0.9, False: 0.2}
+"""The share of recruits from SOURCES who were prospects, in the tried branch and elsewhere."""
+
 WAITING_SINCE_DAYS = 90
 """The maximum age, in days, of a waiting prospect's record at the first demo run."""
 
 WAITING_PER_DAY = 6.0
+WAITING_PER_DAY_IN_TRIED = 0.15
 ASKED_SHARE = 0.6
 ANSWERS = ("later", "declined", None)
 
@@ -80,7 +83,8 @@ def generate(plan: Plan, members: Iterable[Member]) -> list[Prospect]:
 def _joined(plan: Plan, members: Iterable[Member]) -> Iterator[Prospect]:
     for member in members:
         rng = plan.random(member.id, "prospect")
-        if member.source in SOURCES and rng.random() < FORMER_PROSPECT_SHARE:
+        share = FORMER_PROSPECT_SHARES[member.branch.is_tried]
+        if member.source in SOURCES and rng.random() < share:
             member.prospect_id = plan.id("prospect", member.id)
             asked_on = member.joined_on - timedelta(days=rng.randint(1, 20))
             registered_on = asked_on - timedelta(days=rng.randint(2, 30))
@@ -95,7 +99,9 @@ def _waiting(plan: Plan) -> Iterator[Prospect]:
         rng = plan.random(day, "prospects")
         mean = WAITING_PER_DAY * plan.scale
         count = int(mean) + (rng.random() < mean % 1)
-        for index, branch in enumerate(plan.draw_branches(rng, count)):
+        rate = WAITING_PER_DAY_IN_TRIED * plan.tried_size
+        in_tried = [plan.tried] * (int((number + 1) * rate) - int(number * rate))
+        for index, branch in enumerate([*in_tried, *plan.draw_others(rng, count)]):
             asked_on = day + timedelta(days=rng.randint(3, 40))
             answer = rng.choice(ANSWERS)
             is_asked = rng.random() < ASKED_SHARE and asked_on <= plan.today

@@ -49,7 +49,10 @@ def _print_boards(client: Client, plan: Plan) -> None:
     for year in plan.years:
         goals = client.get("metrics", "/goals", unit=ROOT, year=year)
         console.print(board(goals, console.width))
-    console.print(f"The demo plays the programme's real figures at {plan.scale * 100:g} % scale.")
+    console.print(
+        f"The demo plays the programme's real figures at {plan.scale * 100:g} % scale, and "
+        f"{plan.tried.name} at {plan.tried_size * 100:g} %."
+    )
 
 
 def _print_differences(differences: list[Difference], where: str) -> None:

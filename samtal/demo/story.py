@@ -11,6 +11,9 @@ from samtal.demo import (
     commitments,
     consultations,
     conversations,
+    fees,
+    follow_ups,
+    meetings,
     members,
     obligations,
     panel,
@@ -26,12 +29,11 @@ from samtal.demo.people import Person
 from samtal.demo.plan import Plan
 from samtal.demo.prospects import Prospect
 
-TRIED_BRANCH = "1280"
-"""The unit code of Malmö, the branch that demo visitors can sign in to."""
+NUMBERS_OF_RECRUITS = 200
 
 
-def _persons(people_of_party: Iterable[Member | Prospect]) -> Iterator[Person]:
-    return (each.person for each in people_of_party if each.branch.code == TRIED_BRANCH)
+def _tried(people_of_party: Iterable[Member | Prospect]) -> Iterator[Person]:
+    return (each.person for each in people_of_party if each.branch.is_tried)
 
 
 class Story:
@@ -41,7 +43,7 @@ class Story:
         self.plan = plan
         self.members = members.generate(plan)
         self.prospects = prospects.generate(plan, self.members)
-        self._give_numbers()
+        self._give_contacts()
         self.reports = list(conversations.generate(plan))
         self.assignments = assignments.generate(plan, self.members)
         self.obligations = list(obligations.generate(plan, self.members, self.assignments))
@@ -55,7 +57,9 @@ class Story:
             *areas.generate(plan),
             *activities.conferences(plan),
             *activities.generate(plan, self.members),
-            *activities.meetings_to_try(plan, TRIED_BRANCH),
+            *meetings.generate(plan, self.members),
+            *follow_ups.generate(plan),
+            *fees.calls(plan, self.members),
             *policy_inputs.generate(plan),
             *(report.void() for report in self.reports if report.void_reason),
             *consultations.answers(plan, self.members),
@@ -67,15 +71,20 @@ class Story:
             *(member.departure() for member in self.members if member.moved_on or member.left_on),
         ]
 
-    def _give_numbers(self) -> None:
-        """Assign phone numbers to the members and prospects of TRIED_BRANCH.
+    def _give_contacts(self) -> None:
+        """Give members e-mail addresses, and the people of the tried branch phone numbers.
 
-        Visitors who sign in as the welcome officer see these numbers. Each person keeps the same
-        number in later runs.
+        There are too few numbers for all, so those whom an officer calls come first. Each person
+        keeps the same details in later runs.
         """
+        people.give_addresses(each.person for each in self.members)
         waiting = [each for each in self.prospects if each.joined_on is None]
-        people.give_numbers(_persons(waiting), people.MOBILE_NUMBERS)
-        people.give_numbers(_persons(self.members), people.FIXED_NUMBERS)
+        people.give_numbers(_tried(waiting), people.MOBILE_NUMBERS[meetings.GUESTS :])
+        recruits = [each for each in self.members if not each.imported]
+        people.give_numbers(_tried(recruits), people.FIXED_NUMBERS[:NUMBERS_OF_RECRUITS])
+        old = [each for each in self.members if each.imported]
+        old.sort(key=lambda each: (not each.core, each.paid_until))
+        people.give_numbers(_tried(old), people.FIXED_NUMBERS[NUMBERS_OF_RECRUITS:])
 
     @cached_property
     def expected(self) -> Expected:

@@ -1,10 +1,10 @@
 """Sets the demo's goal targets and baselines for the party, districts and branches."""
 
-from infra.organisation.apportion import apportion
 from infra.organisation.tree import ROOT
 from samtal.client import Client
 from samtal.demo.facts import Request
 from samtal.demo.plan import BASELINES, Plan
+from services.metrics.programme.goals import is_election_year
 
 ACTIVITIES_BEFORE = 1_600
 """The number of local activities in the year before the demo period.
@@ -12,11 +12,15 @@ ACTIVITIES_BEFORE = 1_600
 The demo uses this number as the first year's activity target.
 """
 
+TRIED_ACTIVITIES_BEFORE = 30
+TRIED_ELECTION_TARGET = 7_000
+"""The tried branch's conversation target in election years, when the party has none."""
+
 
 def set_for_party(client: Client, plan: Plan) -> list[Request]:
     """Set the party's baselines and targets, and divide the targets among the districts.
 
-    Targets that are already divided are not divided again.
+    Targets that are already divided are not divided again. The board must have counted the members.
 
     Returns unsent requests for the branch targets and the first year's activity targets. The caller
     must send them.
@@ -30,13 +34,19 @@ def set_for_party(client: Client, plan: Plan) -> list[Request]:
             client.put("metrics", f"/targets/{key}/{year}/{ROOT}", {"target": target})
         for goal in client.get("metrics", "/targets", unit=ROOT, year=year)["items"]:
             if goal["target"] and goal["broken_down"] == 0:
-                _break_down(goal["key"], year, ROOT)(client)
-                requests += [_break_down(goal["key"], year, unit) for unit in plan.districts]
+                _break_down(plan, goal["key"], year, ROOT)(client)
+                requests += [_break_down(plan, goal["key"], year, unit) for unit in plan.districts]
+        if is_election_year(year):
+            body = {"target": round(TRIED_ELECTION_TARGET * plan.tried_size)}
+            path = f"/targets/conversations/{year}/{plan.tried.code}"
+            requests.append(Request("metrics", path, body, "PUT"))
     return requests
 
 
-def _break_down(key: str, year: int, unit: str) -> Request:
-    return Request("metrics", f"/targets/{key}/{year}/{unit}/break-down", {"by": "population"})
+def _break_down(plan: Plan, key: str, year: int, unit: str) -> Request:
+    # The tried branch has far more members than its population gives it at the demo's scale.
+    by = "members" if unit in plan.tried.path else "population"
+    return Request("metrics", f"/targets/{key}/{year}/{unit}/break-down", {"by": by})
 
 
 def _activity_targets(plan: Plan) -> list[Request]:
@@ -45,13 +55,11 @@ def _activity_targets(plan: Plan) -> list[Request]:
     An activity target is normally computed from the previous year's data. The demo's first year has
     no such data.
     """
-    population = {
-        district: sum(branch.population for branch in branches)
-        for district, branches in plan.districts.items()
-    }
-    total = plan.scaled(ACTIVITIES_BEFORE)
+    tried = round(TRIED_ACTIVITIES_BEFORE * plan.tried_size)
+    others = plan.scaled(ACTIVITIES_BEFORE)
+    targets = {ROOT: tried + others, **plan.by_district(tried, others), plan.tried.code: tried}
     path = f"/targets/local_activities/{plan.first_year}"
     return [
         Request("metrics", f"{path}/{unit}", {"target": target}, "PUT")
-        for unit, target in {ROOT: total, **apportion(total, population)}.items()
+        for unit, target in targets.items()
     ]

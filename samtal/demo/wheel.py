@@ -3,7 +3,7 @@
 The data includes templates, plan entries and feedback from branches.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date
 from typing import NamedTuple
 
@@ -36,36 +36,42 @@ class Entry(NamedTuple):
 
 
 def entries(plan: Plan) -> Iterator[Entry]:
-    for year in plan.years[: len(PHASES)]:
+    """Yield the entries up to the end of next year."""
+    for year in range(plan.first_year, plan.today.year + 2)[: len(PHASES)]:
         for season, (first, last) in SEASONS.items():
             for kind in TEMPLATES:
                 entry_id = plan.id("entry", year, season, kind)
                 yield Entry(entry_id, kind, season, date(year, *first), date(year, *last))
 
 
+def find_entry(entries: Iterable[Entry], kind: str, day: date) -> str | None:
+    matching = (each.id for each in entries if each.kind == kind and each.first <= day <= each.last)
+    return next(matching, None)
+
+
 def generate(plan: Plan) -> Iterator[Fact]:
     """Yield the demo events that create the yearly plan, with templates and entries.
 
     Most of the plan is created on the day of the first demo run. Entries for each later year are
-    created on 1 January of that year.
+    created on 1 January of the year before.
     """
     steps = [step for kind in TEMPLATES for step in _create_template(plan, kind)]
     steps.append(_create_wheel(plan))
     later: dict[int, list[Request]] = {}
     for entry in entries(plan):
-        if entry.first.year <= plan.imported_on.year:
+        if entry.first.year <= plan.imported_on.year + 1:
             steps.append(_create_entry(plan, entry))
         else:
             later.setdefault(entry.first.year, []).append(_create_entry(plan, entry))
     steps.append(Request("campaign", f"/wheels/{plan.id('wheel')}/publish", {}))
     yield Fact(plan.imported_on, steps)
     for year, requests in later.items():
-        yield Fact(date(year, 1, 1), requests)
+        yield Fact(date(year - 1, 1, 1), requests)
 
 
 def responses(plan: Plan) -> Iterator[Fact]:
     """Yield the branches' changes to yearly plan entries, and their template reviews."""
-    adapted = [entry for entry in entries(plan) if entry.first.year == plan.first_year]
+    adapted = [entry for entry in entries(plan) if entry.first.year == plan.imported_on.year]
     for number, branch in enumerate(plan.largest(BRANCHES_ADAPTING)):
         entry = adapted[number % len(adapted)]
         path = f"/wheels/{plan.id('wheel')}/entries/{entry.id}/adaptations/{branch.code}"

@@ -1041,7 +1041,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     },
     "access POST /consultation-links": _consultation_links,
     "access POST /consultation-links/token": lambda given: {"key": given.key_to_answer()},
-    "access POST /trials/begin": lambda _: {"role": "volunteer", "unit": "1280"},
+    "access POST /trials/begin": lambda _: {"role": "volunteer", "unit": "1293"},
     "access POST /sessions/{session_id}/revoke": lambda _: {},
     "membership POST /interest": _interest,
     "membership POST /prospects/{prospect_id}/discard": lambda _: {},

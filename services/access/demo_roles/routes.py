@@ -7,6 +7,7 @@ from infra.http import route
 from infra.service import Service
 from services.access.demo_roles import schemas
 from services.access.links.use_cases import create_link, new_request
+from services.access.posts.use_cases import find_held_post
 
 DURATION = timedelta(hours=12)
 
@@ -29,13 +30,17 @@ class TrialRoutes(Service):
     def begin_trial(
         self, headers: schemas.HostHeader, body: schemas.TrialRequest
     ) -> schemas.TrialResponse:
-        """Create an access link for trying a demo role, and return its key."""
+        """Create an access link for trying a demo role, and return its key.
+
+        An officer's link belongs to the member who holds that post, and ends with the post.
+        """
         if not self._can_try(headers):
             raise NotFound("Roles can be tried on the computer that plays the demo only.")
         if (body.role, body.unit) not in schemas.TRIALS:
             raise invalid("role", "Use a role and a unit of GET /trials.")
-        link = new_request(body.role, body.unit, clock.now() + DURATION)
         with self.database.transaction() as session:
+            post = find_held_post(session, body.role, body.unit)
+            link = new_request(body.role, body.unit, clock.now() + DURATION, post)
             _, key = create_link(session, self.units.tree(session), link, needs_post=False)
         return schemas.TrialResponse(key=str(key))
 

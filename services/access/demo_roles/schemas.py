@@ -8,14 +8,18 @@ from infra.validation.fields import Text, Word
 from services.access.roles import ROLES
 
 LOOPBACK = ("127.0.0.1", "localhost")
+TRIED_BRANCH = "1293"
+"""The unit code of Hässleholm, which the demo plays at its real size."""
+
 TRIALS = (
-    ("volunteer", "1280"),
-    ("welcome_officer", "1280"),
-    ("programme_officer", "1280"),
+    ("volunteer", TRIED_BRANCH),
+    ("welcome_officer", TRIED_BRANCH),
+    ("programme_officer", TRIED_BRANCH),
+    ("leader", TRIED_BRANCH),
     ("leader", "skane"),
     ("leader", "SE"),
 )
-"""The (role, unit) pairs that the demo offers. Unit `1280` is the Malmö branch."""
+"""The (role, unit) pairs that the demo offers."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -32,6 +32,12 @@ def follow_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> N
             posts[key].member_id = data.member_id
 
 
+def find_held_post(session: Session, role: str, unit: str) -> UUID | None:
+    """Return the id of an assignment by which somebody holds this post now, if there is one."""
+    query = select(Post).where(Post.role == role, Post.unit == unit).order_by(Post.assignment_id)
+    return next((post.assignment_id for post in session.scalars(query) if post.is_held), None)
+
+
 def reassign_posts(session: Session, member_id: UUID, into_id: UUID) -> None:
     """Move a merged member's officer posts to the surviving member, `into_id`."""
     of_member = update(Post).where(Post.member_id == member_id)

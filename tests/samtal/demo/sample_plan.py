@@ -18,6 +18,7 @@ UNITS = [
     unit("norrbotten", "district", "SE", 40_000),
     unit("1280", "branch", "skane", 50_000),
     unit("1281", "branch", "skane", 10_000),
+    unit("1293", "branch", "skane", 5_000),
     unit("2584", "branch", "norrbotten", 40_000),
     {**unit("2585", "branch", "norrbotten", 90_000), "open": False},
     unit("1280-rosengard", "association", "1280", None),

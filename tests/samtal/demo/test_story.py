@@ -80,14 +80,14 @@ def test_totals_are_proportional_to_programme_figures(story: Story) -> None:
     assert all(1 <= report.count <= 150 for report in story.reports)
 
 
-def test_members_are_distributed_by_population(story: Story) -> None:
-    by_branch = Counter(m.branch.code for m in story.members if m.imported)
-    assert by_branch == {"1280": 475, "1281": 95, "2584": 380}
+def test_other_members_are_distributed_by_population(story: Story) -> None:
+    by_branch = Counter(m.branch.path[-3] for m in story.members if m.imported)
+    assert by_branch == {"1293": 235, "1280": 358, "1281": 71, "2584": 286}
 
 
 def test_closed_branches_get_no_demo_data(story: Story) -> None:
-    units = {m.branch.code for m in story.members} | {r.branch.code for r in story.reports}
-    assert units == {"1280", "1281", "2584"}
+    units = {m.branch.path[-3] for m in story.members} | {r.branch.code for r in story.reports}
+    assert units == {"1280", "1281", "1293", "2584"}
 
 
 @pytest.mark.parametrize("year", [2025, 2026])
@@ -103,7 +103,7 @@ def test_expected_totals_add_up_across_unit_levels(story: Story, year: int) -> N
             result.update({k: int(v) for k, v in values.items() if v and k not in own | {*SHARES}})
         return result
 
-    assert goals("SE") == goals("skane", "norrbotten") == goals("1280", "1281", "2584")
+    assert goals("SE") == goals("skane", "norrbotten") == goals("1280", "1281", "1293", "2584")
     board = story.expected.board("SE", year)
     arenas = [
         int(value or 0) for name, value in board.items() if name.startswith("conversations, ")

@@ -14,6 +14,7 @@ COPY pyproject.toml ./
 COPY infra ./infra
 COPY services ./services
 COPY samtal ./samtal
+COPY web ./web
 RUN /tools/bin/uv pip install --quiet --python /venv --offline --no-deps --no-build-isolation --target /app . \
     && /venv/bin/python -m compileall -q -j 0 /app
 

@@ -1,6 +1,7 @@
 """A service's WSGI application: routes requests, and records metrics and logs."""
 
 import time
+from collections.abc import Callable
 from typing import Any
 from wsgiref.types import StartResponse, WSGIEnvironment
 
@@ -11,10 +12,11 @@ from werkzeug.routing import Map
 from werkzeug.wrappers import Request, Response
 
 from infra import context
-from infra.api.results import as_problem
+from infra.api.results import Raw, as_problem
 from infra.context import Context, working_on
-from infra.errors import Malformed, NotAllowed, NotFound
-from infra.http.responses import problem_response
+from infra.errors import Malformed, NotAllowed, NotFound, Problem
+from infra.http import not_found
+from infra.http.responses import problem_response, response_to
 from infra.observability import telemetry, tracing
 
 log = structlog.get_logger("infra.http")
@@ -23,25 +25,37 @@ NO_ROUTE = "No route has this path. See /docs."
 
 
 class UnmatchedRoute:
-    """Answers requests that no route matches."""
+    """Answers requests that no route matches.
 
-    url = "unknown"
+    They get the address's page if it has one. Otherwise browsers get a page with status 404, and
+    other clients get the error.
+    """
+
     anonymous = polled = False
 
-    def __init__(self, error: Exception) -> None:
+    def __init__(self, error: Problem, page: Raw | None) -> None:
         self._error = error
+        self._page = page
+        self.url = "page" if page and page.status == 200 else "unknown"
 
-    def handle_request(self, _request: Request) -> Response:
+    def handle_request(self, request: Request) -> Response:
+        is_browser = "text/html" in request.headers.get("Accept", "")
+        if self._page and (self._page.status == 200 or is_browser):
+            return response_to(request, self._page, None)
         raise self._error
 
 
 class Application:
     """Dispatches requests to the endpoints in `url_map`.
 
-    Each endpoint must have `handle_request`, `url`, `anonymous` and `polled`.
+    Each endpoint must have `handle_request`, `url`, `anonymous` and `polled`. `find_page` returns
+    the web page for a path that no endpoint has.
     """
 
-    def __init__(self, url_map: Map, service: str) -> None:
+    def __init__(
+        self, url_map: Map, service: str, find_page: Callable[[str], Raw] = lambda _: not_found.PAGE
+    ) -> None:
+        self._find_page = find_page
         self._url_map = url_map
         self._service = service
 
@@ -93,28 +107,37 @@ class Application:
 
     def _match(self, environ: WSGIEnvironment) -> tuple[Any, Any]:
         """Return the endpoint that matches the request, and the path parameters."""
+        try:
+            return self._match_route(environ)
+        except Problem as error:
+            is_read = environ["REQUEST_METHOD"] in ("GET", "HEAD")
+            page = self._find_page(environ["PATH_INFO"]) if is_read else None
+            return UnmatchedRoute(error, page), {}
+
+    def _match_route(self, environ: WSGIEnvironment) -> tuple[Any, Any]:
+        """As `_match`, but raise a Problem if no route matches."""
         # Stored text never contains NUL, so such a path cannot match anything.
         if "\0" in environ["PATH_INFO"]:
-            return UnmatchedRoute(NotFound(NO_ROUTE)), {}
+            raise NotFound(NO_ROUTE)
         try:
             # werkzeug would fail later on a query that is not UTF-8.
             environ.get("QUERY_STRING", "").encode("latin-1").decode()
         except UnicodeError:
-            return UnmatchedRoute(Malformed("The query is not UTF-8. Percent-encode it.")), {}
+            raise Malformed("The query is not UTF-8. Percent-encode it.") from None
         try:
             urls = self._url_map.bind_to_environ(environ)
             return urls.match()
         except BadHost:
-            return UnmatchedRoute(Malformed("The header Host is not the name of a host.")), {}
+            raise Malformed("The header Host is not the name of a host.") from None
         except MethodNotAllowed as error:
             # werkzeug also raises this when a value in the path is malformed.
             if environ["REQUEST_METHOD"] not in urls.allowed_methods():
                 methods = ", ".join(sorted(error.valid_methods or ()))
-                return UnmatchedRoute(NotAllowed(f"This path accepts {methods}.")), {}
+                raise NotAllowed(f"This path accepts {methods}.") from None
         except (HTTPException, ValueError):
             # The path matches no route, or only after a redirect, or has an overlong number.
             pass
-        return UnmatchedRoute(NotFound(NO_ROUTE)), {}
+        raise NotFound(NO_ROUTE)
 
     def _record(self, method: str, endpoint: Any, status: int, seconds: float) -> None:
         telemetry.REQUESTS.labels(self._service, endpoint.url, str(status)).observe(seconds)

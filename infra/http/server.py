@@ -70,7 +70,8 @@ class HttpServer(WebServer):
         super().start()
 
     def get_wsgi_app(self) -> WSGIApplication:
-        application = Application(self.make_url_map(), self.container.service_name)
+        find_page = partial(self.container.service_cls.find_page, settings=self.resources.settings)
+        application = Application(self.make_url_map(), self.container.service_name, find_page)
         if not self.resources.settings.embedded:
             return application
         embedded_gateway.applications[self.container.service_name] = application

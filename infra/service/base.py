@@ -12,7 +12,7 @@ from infra.errors import Forbidden, Unavailable
 from infra.events import feed, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
-from infra.http import Raw, openapi, route
+from infra.http import Raw, not_found, openapi, route
 from infra.organisation.tree import ROOT
 from infra.service import gauges
 from infra.service.conflicts import check_overrides, check_routes
@@ -34,6 +34,7 @@ from infra.validation.fields import QueryCount, QueryNames
 OVERRIDABLE = (
     "batch_size",
     "check_settings",
+    "find_page",
     "hosts_others",
     "invalidate_caches",
     "prepare",
@@ -91,6 +92,11 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
         """Raise Unavailable if the settings are incompatible with the stored data."""
+
+    @classmethod
+    def find_page(cls, path: str, settings: Config) -> Raw:
+        """Return the web page for a path that no route has."""
+        return not_found.PAGE
 
     @route("GET", "/health/live", None, polled=True)
     def check_live(self) -> Liveness:

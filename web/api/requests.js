@@ -1,53 +1,82 @@
-/** Requests to the services. No answer, and one that is not theirs, count as no coverage. */
+/** Requests to the services, untyped. Screens use `client.js`; only `/ute` and `/start` use this directly. */
 
 const TIMEOUT_MS = 15_000;
 const PAGE_SIZE = 500;
 const TOKEN_LIFE_MS = 8 * 60_000;
-
-/** A service refused the request at `path`. `more` has what else its answer says. */
-export class Refusal extends Error {
-  constructor(path, { status, title, detail, errors = {}, ...more }, requestId) {
-    super(detail ?? title);
-    Object.assign(this, { path, status, errors, more, requestId });
-  }
-}
-
-/** Nobody answered, or the service is busy. `seconds` is the time that it asks to wait. */
-export class NoCoverage extends Error {
-  constructor(seconds = 0, isOften = false) {
-    super("no coverage");
-    Object.assign(this, { seconds, isOften });
-  }
-}
-
 const TOKEN_PATH = "/access/token";
 
-let token = null;
-let renewAt = 0;
-
-/** The answer to a GET, or with a body to a POST or another method; raises Refusal or NoCoverage. */
-export async function send(path, body, headers = {}, method = body ? "POST" : "GET") {
-  let response, answer;
-  try {
-    response = await fetch(path, {
-      method,
-      headers: { "Content-Type": "application/json", ...headers },
-      body: body && JSON.stringify(body),
-      signal: AbortSignal.timeout(TIMEOUT_MS),
-      redirect: "error",
-    });
-    answer = await response.json();
-  } catch {
-    throw new NoCoverage();
+/** A service refused the request at `path`. `errors` has its messages by field, and `more` its other members. */
+export class ApiError extends Error {
+  /**
+   * @param {string} path
+   * @param {{status: number, title?: string, detail?: string, errors?: Record<string, string[]>}} problem
+   * @param {string | null} requestId
+   */
+  constructor(path, { status, title, detail, errors = {}, ...more }, requestId) {
+    super(detail ?? title);
+    this.path = path;
+    this.status = status;
+    this.errors = errors;
+    /** @type {Record<string, unknown>} */
+    this.more = more;
+    this.requestId = requestId;
   }
-  if (response.ok) return answer;
-  const isBusy = response.status >= 500 || response.status === 429;
-  // Not a problem document, so not from the services: the Wi-Fi wants a sign-in.
-  if (isBusy || answer?.status !== response.status) throw new NoCoverage(Number(response.headers.get("Retry-After")), response.status === 429);
-  throw new Refusal(path, answer, response.headers.get("X-Request-Id"));
 }
 
-/** A list with the `items` of all its pages. `read` is `send`, or another function that gets a path. */
+/** The service did not respond, or is busy. It asks for a wait of `seconds`; `isOften` means a rate limit. */
+export class Unreachable extends Error {
+  constructor(seconds = 0, isOften = false) {
+    super("unreachable");
+    this.seconds = seconds;
+    this.isOften = isOften;
+  }
+}
+
+/** @type {Promise<Access["TokenResponse"]> | null} */
+let renewal = null;
+let token = "";
+let renewAt = 0;
+
+/**
+ * Returns the successful response, or raises ApiError or Unreachable.
+ * @param {string} path
+ * @param {unknown} [body]
+ * @param {Record<string, string>} [headers]
+ */
+export async function request(path, body, headers = {}, method = body ? "POST" : "GET") {
+  const response = await fetch(path, {
+    method,
+    headers: { "Content-Type": "application/json", ...headers },
+    body: body ? JSON.stringify(body) : null,
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+    redirect: "error",
+  }).catch(unreachable);
+  if (response.ok) return response;
+  const problem = await response.json().catch(unreachable);
+  const isBusy = response.status >= 500 || response.status === 429;
+  // Without a problem document, the response is from something else, such as a Wi-Fi's sign-in page.
+  if (isBusy || problem?.status !== response.status) {
+    throw new Unreachable(Number(response.headers.get("Retry-After")), response.status === 429);
+  }
+  throw new ApiError(path, problem, response.headers.get("X-Request-Id"));
+}
+
+/** @returns {never} */
+export function unreachable() {
+  throw new Unreachable();
+}
+
+/**
+ * As `request`, but returns the parsed body.
+ * @param {Parameters<typeof request>} parts
+ */
+export const send = async (...parts) => (await request(...parts)).json().catch(unreachable);
+
+/**
+ * Returns a list with the `items` of all its pages.
+ * @param {string} path
+ * @param {(path: string) => Promise<any>} read
+ */
 export async function readAll(path, read = send) {
   const first = `${path}${path.includes("?") ? "&" : "?"}limit=${PAGE_SIZE}`;
   const list = await read(first);
@@ -59,35 +88,66 @@ export async function readAll(path, read = send) {
   return list;
 }
 
-/** The session of this device, with a new token. It stays in memory. */
-export async function renewToken() {
+/** Returns the session of this device, with a new token. Parallel requests share one renewal. */
+export function renewToken() {
+  renewal ??= fetchToken().finally(() => {
+    renewal = null;
+  });
+  return renewal;
+}
+
+async function fetchToken() {
   const session = await send(TOKEN_PATH, {});
-  if (!session.token) throw new NoCoverage();
-  token = session.token;
-  renewAt = Date.now() + TOKEN_LIFE_MS;
+  if (!session.token) throw new Unreachable();
+  useToken(session.token, TOKEN_LIFE_MS);
   return session;
 }
 
-/** Whether the error means that this device has no session (401), or lost its access (403). */
-export const isAboutSession = (error, status) => error.path === TOKEN_PATH && error.status === status;
+/**
+ * Signs requests with this token, until it is renewed after `lifeMs`.
+ * @param {string} value
+ * @param {number} lifeMs
+ */
+export function useToken(value, lifeMs) {
+  token = value;
+  renewAt = Date.now() + lifeMs;
+}
 
-/** As `send`, with a token. `onSession` gets the session whenever the token is renewed. */
-export async function sendSigned(onSession, path, body, headers = {}, method = undefined) {
+/**
+ * Whether the error means that this device has no session (401), or has lost its access (403).
+ * @param {unknown} error
+ * @param {401 | 403} status
+ */
+export const isAboutSession = (error, status) =>
+  error instanceof ApiError && error.path === TOKEN_PATH && error.status === status;
+
+/**
+ * As `request`, with a token. `onSession` gets the session whenever the token is renewed.
+ * @param {(session: Access["TokenResponse"]) => unknown} onSession
+ * @param {Parameters<typeof request>} parts
+ */
+export async function requestSigned(onSession, ...[path, body, headers, method]) {
   if (Date.now() >= renewAt) await onSession(await renewToken());
   try {
-    return await send(path, body, { Authorization: `Bearer ${token}`, ...headers }, method);
+    return await request(path, body, { Authorization: `Bearer ${token}`, ...headers }, method);
   } catch (error) {
-    // The phone's clock may have been set since.
-    if (error.status === 401) renewAt = 0;
+    // The device's clock may have been set since the renewal.
+    if (error instanceof ApiError && error.status === 401) renewAt = 0;
     throw error;
   }
 }
 
-/** A random UUID, also where `crypto.randomUUID` is missing: on pages without TLS. */
+/**
+ * As `requestSigned`, but returns the parsed body.
+ * @param {Parameters<typeof requestSigned>} parts
+ */
+export const sendSigned = async (...parts) => (await requestSigned(...parts)).json().catch(unreachable);
+
+/** Returns a random UUID. Pages without TLS lack `crypto.randomUUID`. */
 export function newId() {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
-  bytes[6] = (bytes[6] & 15) | 64;
-  bytes[8] = (bytes[8] & 63) | 128;
+  bytes[6] = ((bytes[6] ?? 0) & 15) | 64;
+  bytes[8] = ((bytes[8] ?? 0) & 63) | 128;
   const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
   return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }

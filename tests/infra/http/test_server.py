@@ -18,6 +18,7 @@ from infra.api.admission import HEAVY_BODY, MAX_HEAVY
 from infra.errors import Conflict
 from infra.http import route
 from infra.http.batch import Batch, load_items
+from infra.service import Service
 from tests.servers import free_ports
 
 
@@ -29,6 +30,7 @@ class Parcel:
 class Porter:
     name = "campaign"
     hosts_others = False
+    find_page = Service.find_page
     entered: Any
     may_answer: Any
     batches: list[weakref.ref[Batch]]

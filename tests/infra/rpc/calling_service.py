@@ -12,6 +12,7 @@ from typing import Annotated, Any
 
 from infra import config
 from infra.errors import Problem
+from infra.service import Service
 from infra.http import route
 from infra.rpc.client import RpcClient
 from infra.service.dependencies import CallerProvider
@@ -32,6 +33,7 @@ class Call:
 class Calling:
     name = "access"
     hosts_others = False
+    find_page = Service.find_page
     caller = CallerProvider()
     membership = RpcClient("membership", TIMEOUT_SECONDS)
     training = RpcClient("training", TIMEOUT_SECONDS)

@@ -8,9 +8,9 @@ from playwright.sync_api import Browser, Page, Route, expect
 from infra import clock
 from infra.clock import today
 from tests.access.consultation_links.asked_member import Asked
-from tests.access.pages.conftest import check
 from tests.conftest import System
 from tests.process import eventually
+from tests.web.conftest import check
 
 STORED = """async () => [document.cookie, ...Object.values({...localStorage, ...sessionStorage}),
     ...(await indexedDB.databases()).map((each) => each.name), ...(await caches.keys())].join("")"""

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.access.pages.conftest import check
 from tests.access.party_accounts.provider import Site, running_site
+from tests.web.conftest import check
 
 SIGN_IN = "Logga in med partikonto"
 

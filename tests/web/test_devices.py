@@ -8,9 +8,9 @@ from playwright.sync_api import Page, expect
 
 from infra.clock import today
 from tests.access.conftest import Device
-from tests.access.pages.conftest import check
-from tests.access.pages.test_officers import sign_in
 from tests.conftest import System
+from tests.web.conftest import check
+from tests.web.test_officers import sign_in
 
 UNIT = "2421"
 """Storuman, a branch that no other test uses."""

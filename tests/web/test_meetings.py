@@ -9,9 +9,9 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from infra.clock import today
-from tests.access.pages.conftest import check, just_ended
-from tests.access.pages.test_officers import sign_in
 from tests.conftest import System
+from tests.web.conftest import check, just_ended
+from tests.web.test_officers import sign_in
 
 NewLink = Callable[..., dict[str, Any]]
 UNIT = "1291"

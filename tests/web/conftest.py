@@ -1,20 +1,24 @@
-"""A volunteer's phone: a real browser whose network can fail, and the goal that its taps move."""
+"""Browsers for the web application, and ways to sign in."""
 
 import json
 import os
+import re
 import signal
 import subprocess
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 import pytest
+import requests
 from axe_playwright_python.sync_playwright import Axe  # type: ignore[import-untyped]
 from playwright.sync_api import Browser, Page, Playwright, expect, sync_playwright
 
 from infra.clock import now, rfc3339, today
+from tests.access.conftest import device, new_link  # noqa: F401
 from tests.browser import OPTIONS, installed
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
@@ -24,6 +28,7 @@ UNIT = "1282"
 """A branch, Landskrona, that no other test reports from."""
 
 ALL_SENT = "Allt är skickat"
+POLICY_VIOLATION = re.compile(".*Content Security Policy.*")
 WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 
 
@@ -121,7 +126,7 @@ def playwright() -> Iterator[Playwright]:
 def phone(
     playwright: Playwright,
     embedded: System,
-    new_link: Callable[..., dict[str, Any]],
+    new_link: Callable[..., dict[str, Any]],  # noqa: F811
     tmp_path: Path,
 ) -> Iterator[Phone]:
     """A phone that reports from UNIT."""
@@ -143,17 +148,48 @@ def browser(playwright: Playwright) -> Iterator[Browser]:
     browser.close()
 
 
-@pytest.fixture
-def page(browser: Browser) -> Iterator[Page]:
-    """A new phone, whose scripts must not fail."""
-    context = browser.new_context(locale="sv-SE", viewport={"width": 320, "height": 568})
+@contextmanager
+def new_page(browser: Browser, system: System, **options: Any) -> Iterator[Page]:
+    """Open a small phone in another time zone. Its scripts must not fail or break the policy."""
+    phone = {"locale": "sv-SE", "viewport": {"width": 320, "height": 568}}
+    options = {**phone, "timezone_id": "America/Los_Angeles", **options}
+    context = browser.new_context(base_url=system.url("access"), **options)
     page = context.new_page()
     page.set_default_timeout(60_000)
     errors: list[str] = []
     page.on("pageerror", lambda error: errors.append(str(error)))
+    page.on("console", lambda line: errors.extend(POLICY_VIOLATION.findall(line.text)))
     yield page
     context.close()
     assert errors == []
+
+
+@pytest.fixture
+def page(browser: Browser, embedded: System) -> Iterator[Page]:
+    with new_page(browser, embedded) as page:
+        yield page
+
+
+def sign_in(
+    page: Page, system: System, role: str = "leader", unit: str = "1280", **more: Any
+) -> None:
+    """Give the browser a session without the start page. Officers need an `assignment_id`."""
+    body = {"role": role, "unit": unit, "until": rfc3339(now() + timedelta(hours=5)), **more}
+    link = system.call("POST", "access", "/links", body)
+    assert link.status_code == 201, link.text
+    session = {"key": link.json()["key"], "id": str(uuid4())}
+    response = requests.post(f"{system.url('access')}/sessions", json=session, timeout=90)
+    assert response.ok, response.text
+    # The browser is not on the tests' clock, so it gets the cookie without its expiry.
+    [(name, value)] = response.cookies.items()
+    page.context.add_cookies(
+        [{"name": name, "value": value, "domain": "127.0.0.1", "path": "/access"}]
+    )
+
+
+def wait_until_loaded(page: Page) -> None:
+    expect(page.locator("h1")).to_be_visible()
+    expect(page.locator(".loading")).to_have_count(0)
 
 
 def just_ended() -> dict[str, str]:

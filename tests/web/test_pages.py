@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
-from tests.access.pages.conftest import check
 from tests.conftest import System
 from tests.process import eventually
+from tests.web.conftest import check
 
 NewLink = Callable[..., dict[str, Any]]
 

@@ -9,11 +9,11 @@ import requests
 from playwright.sync_api import Locator, Page, expect
 
 from tests import fork_server
-from tests.access.pages.conftest import check
-from tests.access.pages.test_officers import sign_in
-from tests.access.pages.tiles import tile_server
 from tests.campaign.factories.areas import square
 from tests.conftest import System
+from tests.web.conftest import check
+from tests.web.test_officers import sign_in
+from tests.web.tiles import tile_server
 
 NewLink = Callable[..., dict[str, Any]]
 CORNERS = ".map .marker-icon:not(.marker-icon-middle, .cursor-marker)"

@@ -9,9 +9,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from infra import clock
-from tests.access.pages.conftest import ALL_SENT, UNIT, Phone, check
 from tests.chaos.proxy import Proxy
 from tests.process import eventually
+from tests.web.conftest import ALL_SENT, UNIT, Phone, check
 
 FAULTS: dict[str, Callable[[Proxy], None]] = {
     "cut": Proxy.cut,

@@ -10,11 +10,11 @@ import pytest
 from playwright.sync_api import Browser, Page, Playwright, Route, expect
 
 from infra.clock import today
-from tests.access.pages.conftest import check, just_ended
 from tests.attacks.marks import Person, Search, word
 from tests.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.conftest import System
 from tests.process import eventually
+from tests.web.conftest import check, just_ended
 
 NewLink = Callable[..., dict[str, Any]]
 UNIT = "1290"

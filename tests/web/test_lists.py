@@ -9,9 +9,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import now, rfc3339
-from tests.access.pages.conftest import check
-from tests.access.pages.test_meetings import NewLink, open_page, plan_meeting, row_of
 from tests.conftest import System
+from tests.web.conftest import check
+from tests.web.test_meetings import NewLink, open_page, plan_meeting, row_of
 
 
 def send_form(system: System, unit: str, **changes: Any) -> None:

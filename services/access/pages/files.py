@@ -1,0 +1,123 @@
+"""The files of the web application, and the page that each address gets."""
+
+import hashlib
+import re
+from collections.abc import Iterable
+from dataclasses import replace
+from functools import cache
+from html import escape
+from pathlib import Path
+from typing import cast
+
+from infra.api.results import Raw
+from infra.config import MapTiles
+from infra.errors import NotFound
+
+POLICY = (
+    "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; "
+    "img-src 'self' data:; connect-src 'self'; worker-src 'self'; manifest-src 'self'; "
+    "form-action 'self'; base-uri 'none'; frame-ancestors 'none'; "
+    "require-trusted-types-for 'script'; trusted-types lit-html samtal"
+)
+HEADERS = {
+    "Content-Security-Policy": POLICY,
+    "Referrer-Policy": "no-referrer",
+    # Always revalidate, so that a page never mixes files from two releases.
+    "Cache-Control": "no-cache",
+}
+CONTENT_TYPES = {
+    ".css": "text/css; charset=utf-8",
+    ".html": "text/html; charset=utf-8",
+    ".js": "text/javascript; charset=utf-8",
+    ".json": "application/json",
+    ".mjs": "text/javascript; charset=utf-8",
+    ".png": "image/png",
+    ".svg": "image/svg+xml",
+    ".txt": "text/plain; charset=utf-8",
+    ".webmanifest": "application/manifest+json",
+    ".woff2": "font/woff2",
+}
+FOLDER = Path(__file__).resolve().parents[3] / "web"
+WORKER = "ute/worker.js"
+PRELOADED = re.compile(r"(api|frame|parts|lib/lit-html|lib/lucide)/.*\.js|routes\.js")
+"""The modules that every screen needs. Browsers would otherwise find them level by level."""
+
+
+@cache
+def read_files() -> dict[str, Raw]:
+    """Return the application's files as responses, by their path in `web/`."""
+    files = {
+        path.relative_to(FOLDER).as_posix(): Raw.tagged(
+            path.read_bytes(), CONTENT_TYPES[path.suffix], HEADERS, compress=True
+        )
+        for path in sorted(FOLDER.rglob("*"))
+        if path.suffix in CONTENT_TYPES and path.is_file()
+    }
+    return files | {WORKER: _build_worker(files)}
+
+
+def find_file(name: str) -> Raw:
+    """Return a file. Raises NotFound if there is none.
+
+    The name may start with `@<version>/`. Browsers cache the current version's files for good.
+    """
+    version, _, rest = name.partition("/")
+    file = read_files().get(rest if version.startswith("@") else name)
+    if file is None:
+        raise NotFound("The application has no such file.")
+    if version != f"@{_current_version()}":
+        return file
+    return replace(file, headers={**HEADERS, "Cache-Control": "max-age=31536000, immutable"})
+
+
+def find_page(path: str, tiles: MapTiles | None) -> Raw:
+    """Return the page for an address. Its first part names a folder in `web/`.
+
+    Any other address gets the frame with status 404. The frame then shows a way home.
+    """
+    folder = path.removeprefix("/").partition("/")[0]
+    if path in ("/ute", "/start"):
+        return read_files()[f"{folder}/page.html"]
+    if path == "/" or f"{folder}/page.js" in read_files():
+        return _build_frame(tiles if folder.lower() == "doors" else None)
+    return replace(_build_frame(None), status=404, tag=None)
+
+
+def text_of(file: Raw) -> str:
+    return cast(bytes, file.body).decode()
+
+
+def _version_of(files: Iterable[Raw]) -> str:
+    return hashlib.sha256(" ".join(str(file.tag) for file in files).encode()).hexdigest()[:16]
+
+
+@cache
+def _current_version() -> str:
+    return _version_of(read_files().values())
+
+
+def _build_worker(files: dict[str, Raw]) -> Raw:
+    """Build the service worker of `/ute`. Its version changes with the files that it caches."""
+    source = text_of(files[WORKER])
+    names = {WORKER, "ute/page.html", *re.findall(r'"/web/([^"]+)"', source)}
+    version = _version_of(files[name] for name in sorted(names))
+    headers = {**HEADERS, "Service-Worker-Allowed": "/ute"}
+    return Raw.tagged(source.replace("{version}", version).encode(), CONTENT_TYPES[".js"], headers)
+
+
+@cache
+def _build_frame(tiles: MapTiles | None) -> Raw:
+    """Build the page that loads a screen. Map tiles are the only external content it can allow."""
+    names = filter(PRELOADED.fullmatch, read_files())
+    head = [f'<link rel="modulepreload" href="/web/{name}">' for name in names]
+    policy = POLICY
+    if tiles:
+        head.append(f'<meta name="map-tiles" content="{escape(tiles.address)}">')
+        head.append(f'<meta name="map-attribution" content="{escape(tiles.attribution)}">')
+        # Leaflet writes HTML, which Trusted Types would refuse.
+        policy = policy.partition("; require-trusted-types-for")[0]
+        policy = policy.replace("img-src 'self'", f"img-src 'self' {tiles.origin}")
+    page = text_of(read_files()["frame/page.html"]).replace("</head>", "\n".join(head) + "</head>")
+    page = page.replace('"/web/', f'"/web/@{_current_version()}/')
+    headers = {**HEADERS, "Content-Security-Policy": policy}
+    return Raw.tagged(page.encode(), CONTENT_TYPES[".html"], headers, compress=True)

@@ -1,0 +1,80 @@
+/**
+ * The typed API client. Every function raises ApiError if the service refuses, and Unreachable if it is down.
+ *
+ *     const area = await get("/campaign/areas/{area_id}", { path: { area_id: id } });
+ */
+
+/** @import { Call, Extras, Item, Options, Path } from "./types.js" */
+import { readAll, request, requestSigned, unreachable } from "./requests.js";
+
+/** @typedef {Extras & { path?: object, query?: object, body?: unknown }} AnyOptions */
+
+/**
+ * Returns the address of an operation. Empty query values are left out.
+ * @param {string} template
+ * @param {AnyOptions} options
+ */
+function addressOf(template, { path = {}, query = {} }) {
+  const values = new Map(Object.entries(path));
+  const address = template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(values.get(name)));
+  const pairs = Object.entries(query).filter(([, value]) => (value ?? "") !== "");
+  return pairs.length ? `${address}?${new URLSearchParams(pairs)}` : address;
+}
+
+/**
+ * @param {string} method
+ * @param {string} address
+ * @param {AnyOptions} options
+ */
+function fetchResponse(method, address, { body, purpose, token }) {
+  /** @type {Record<string, string>} */
+  const headers = {};
+  if (purpose) headers["X-Purpose"] = purpose;
+  if (token) headers.Authorization = `Bearer ${token}`;
+  if (token !== undefined) return request(address, body, headers, method);
+  return requestSigned(() => {}, address, body, headers, method);
+}
+
+/** @param {Parameters<typeof fetchResponse>} parts */
+const fetchJson = async (...parts) => (await fetchResponse(...parts)).json().catch(unreachable);
+
+/** @type {(method: string) => (template: string, options: any) => Promise<any>} */
+const call = (method) => (template, options) => fetchJson(method, addressOf(template, options), options);
+
+/** @type {Call<"get">} */
+export const get = call("GET");
+/** @type {Call<"post">} */
+export const post = call("POST");
+/** @type {Call<"put">} */
+export const put = call("PUT");
+/** @type {Call<"patch">} */
+export const patch = call("PATCH");
+/** @type {Call<"delete">} */
+export const remove = call("DELETE");
+
+/**
+ * Returns the items of all pages of a list. For a list that can have thousands, use `loadPages`.
+ * @template {Path<"get">} P
+ * @param {P} template
+ * @param {Options<"get", P>} options
+ * @returns {Promise<Item<P>[]>}
+ */
+export async function getAll(template, options) {
+  const list = await readAll(addressOf(template, options), (address) => fetchJson("GET", address, options));
+  return list.items;
+}
+
+/**
+ * Saves a response as a file. A plain link could not send the token.
+ * @template {Path<"get">} P
+ * @param {P} template
+ * @param {Options<"get", P>} options
+ * @param {string} fileName
+ */
+export async function download(template, options, fileName) {
+  const response = await fetchResponse("GET", addressOf(template, options), options);
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(await response.blob().catch(unreachable));
+  link.download = fileName;
+  link.click();
+}

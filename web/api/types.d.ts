@@ -1,0 +1,49 @@
+/** The API's types. `scripts/check-web` generates the imported files from the OpenAPI documents. */
+
+import type * as access from "../../build/api/access.js";
+import type * as campaign from "../../build/api/campaign.js";
+import type * as membership from "../../build/api/membership.js";
+import type * as metrics from "../../build/api/metrics.js";
+import type * as training from "../../build/api/training.js";
+
+declare global {
+  /** A service's schemas by name, such as `Campaign["AreaResponse"]`. */
+  type Access = access.components["schemas"];
+  type Campaign = campaign.components["schemas"];
+  type Membership = membership.components["schemas"];
+  type Metrics = metrics.components["schemas"];
+  type Training = training.components["schemas"];
+}
+
+type Under<Service extends string, Own> = { [P in keyof Own & string as `/${Service}${P}`]: Own[P] };
+type Paths = Under<"access", access.paths> &
+  Under<"campaign", campaign.paths> &
+  Under<"membership", membership.paths> &
+  Under<"metrics", metrics.paths> &
+  Under<"training", training.paths>;
+
+type Method = "get" | "post" | "put" | "patch" | "delete";
+type Operation<M extends Method, P extends keyof Paths> = NonNullable<Paths[P][M]>;
+type Json<Part> = Part extends { content: { "application/json": infer Body } } ? Body : never;
+type Success<Responses> = Json<Responses[keyof Responses & (200 | 201 | 202)]>;
+type Body<O> = O extends { requestBody: infer Part } ? { body: Json<Part> } : { body?: never };
+type Values<O> = O extends { parameters: infer All } ? Pick<All, keyof All & ("path" | "query")> : never;
+
+/** The paths that have the method. */
+export type Path<M extends Method> = { [P in keyof Paths]: Paths[P][M] extends object ? P : never }[keyof Paths];
+
+export interface Extras {
+  /** Why personal data is read. With a purpose, the service shows it, and logs the reading. */
+  purpose?: string;
+  /** A token to use instead of the session's. Null sends none. */
+  token?: string | null;
+}
+
+export type Options<M extends Method, P extends keyof Paths> = Values<Operation<M, P>> & Body<Operation<M, P>> & Extras;
+
+export type Result<M extends Method, P extends keyof Paths> =
+  Operation<M, P> extends { responses: infer Responses } ? Success<Responses> : never;
+
+export type Call<M extends Method> = <P extends Path<M>>(path: P, options: Options<M, P>) => Promise<Result<M, P>>;
+
+export type Item<P extends keyof Paths> = Result<"get", P> extends { items: (infer One)[] } ? One : never;

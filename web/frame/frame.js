@@ -1,0 +1,140 @@
+/** What surrounds a screen: the menu for officers, or a plain header for everybody else. */
+
+/** @import { Content, OfficerRoute, Session, Unit } from "./types.js" */
+import { dialogs, openDialog } from "../parts/dialog.js";
+import { html, nothing } from "../parts/html.js";
+import { icon } from "../parts/icon.js";
+import { load } from "../parts/loading.js";
+import { act, notice } from "../parts/notice.js";
+import { pickUnit } from "../parts/pickers.js";
+import { ROUTES } from "../routes.js";
+import { formatNumber } from "../texts/formats.js";
+import { language, switchLanguage } from "../texts/language.js";
+import { t } from "../texts/text.js";
+import { addressOf } from "./address.js";
+import { mark, organisation } from "./organisation.js";
+import { canOpen, signOut } from "./session.js";
+
+const GROUPS = /** @type {const} */ ([undefined, "people", "activity", "organisation"]);
+
+const languageButton = () => html`
+  <button class="entry" lang=${language === "sv" ? "en" : "sv"} @click=${switchLanguage}>
+    ${icon("languages")}${t("frame.language")}
+  </button>`;
+
+/** @param {() => Content} view */
+export const publicFrame = (view) => () =>
+  html`
+  <div class="public">
+    <header>
+      <span class="brand">${mark()}${organisation.name ?? "Samtal"}</span>
+      ${languageButton()}
+    </header>
+    <main>${view()}</main>
+    ${notice()}
+  </div>
+  ${dialogs()}`;
+
+/**
+ * Returns the session's menu entries. Their counts start to load.
+ * @param {Session} session
+ * @param {Unit} unit
+ * @param {OfficerRoute} current
+ */
+function menuEntries(session, unit, current) {
+  return ROUTES.flatMap((route) => {
+    if (route.scope === null || !route.menu || !canOpen(session, route)) return [];
+    const { count, ...menu } = route.menu;
+    const isCurrent = current.path === route.path || current.path.startsWith(`${route.path}/`);
+    return [{ ...menu, path: route.path, title: t(route.title), isCurrent, count: count && load(() => count(unit)) }];
+  });
+}
+
+/** @typedef {ReturnType<typeof menuEntries>[number]} Entry */
+
+/** @param {Entry} entry */
+const link = (entry) => html`
+  <a class="entry" href=${addressOf(entry.path)} aria-current=${entry.isCurrent ? "page" : nothing}>
+    ${icon(entry.icon)}<span>${entry.title}</span>
+    ${entry.count?.value ? html`<span class="count">${formatNumber(entry.count.value)}</span>` : nothing}
+  </a>`;
+
+/** @param {Entry[]} entries */
+const groups = (entries) =>
+  GROUPS.map((group) => {
+    const members = entries.filter((entry) => entry.group === group);
+    return html`${group && members.length ? html`<p>${t(`frame.group.${group}`)}</p>` : nothing}${members.map(link)}`;
+  });
+
+/** @param {Session} session */
+const account = (session) => html`
+  <div class="account">
+    ${languageButton()}
+    <button class="entry" @click=${() => act(signOut)}>${icon("log-out")}${t("frame.sign_out")}</button>
+    <p>${icon("circle-user")}<span><b>${t(`role.${session.role}`)}</b><small>${session.unit.name}</small></span></p>
+  </div>`;
+
+/**
+ * @param {Session} session
+ * @param {Unit} unit
+ * @param {Entry[]} entries
+ */
+function unitSwitch(session, unit, entries) {
+  const choose = async () => {
+    const chosen = await pickUnit(t("frame.switch_unit"), session.unit);
+    if (!chosen) return;
+    const path = entries.find((entry) => entry.isCurrent)?.path ?? "/";
+    location.assign(addressOf(path, { unit: chosen.code === session.unit.code ? null : chosen.code }));
+  };
+  return html`
+    <button class="unit-switch" @click=${choose}>
+      <span><b>${unit.name}</b><small>${t(`unit.${unit.kind}`)}</small></span>
+      <span class="ds-sr-only">${t("frame.switch_unit")}</span>${icon("chevrons-up-down")}
+    </button>`;
+}
+
+/**
+ * The bar at the bottom of a phone.
+ * @param {Session} session
+ * @param {Entry[]} entries
+ */
+function shortcuts(session, entries) {
+  const preferred = [...entries].sort((a, b) => Number(!a.isShortcut) - Number(!b.isShortcut)).slice(0, 3);
+  const all = () => html`<div class="menu">${groups(entries)}</div>${account(session)}`;
+  return html`
+    <nav class="shortcuts" aria-label=${t("frame.shortcuts")}>
+      ${entries.filter((entry) => preferred.includes(entry)).map(link)}
+      <button class="entry" @click=${() => openDialog(t("frame.menu"), all)}>${icon("menu")}${t("frame.more")}</button>
+    </nav>`;
+}
+
+/** A link to `#content` would add a step to the history. */
+const skipToContent = (/** @type {Event} */ event) => {
+  event.preventDefault();
+  document.querySelector("main")?.focus();
+};
+
+/**
+ * @param {Session} session
+ * @param {Unit} unit
+ * @param {OfficerRoute} route
+ */
+export function officerFrame(session, unit, route) {
+  const entries = menuEntries(session, unit, route);
+  return (/** @type {() => Content} */ view) => () =>
+    html`
+    <div class="office">
+      <header class="side">
+        <a class="ds-skip-link" href="#content" @click=${skipToContent}>${t("frame.skip")}</a>
+        <a class="brand" href=${addressOf("/")}>${mark()}<span>Samtal</span></a>
+        ${unitSwitch(session, unit, entries)}
+        <nav class="menu" aria-label=${t("frame.menu")}>${groups(entries)}</nav>
+        ${account(session)}
+      </header>
+      <div class="column">
+        <main id="content" tabindex="-1">${view()}</main>
+        <div class="bottom">${notice()}${shortcuts(session, entries)}</div>
+      </div>
+    </div>
+    ${dialogs()}`;
+}

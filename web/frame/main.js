@@ -1,0 +1,92 @@
+/** Starts the application: finds the address's screen, opens the session, and draws the frame. */
+
+/** @import { OfficerRoute, PublicContext, PublicRoute, Session } from "./types.js" */
+import { ApiError, isAboutSession } from "../api/requests.js";
+import { describeError } from "../parts/errors.js";
+import { html } from "../parts/html.js";
+import { button, deadEnd } from "../parts/layout.js";
+import { ROUTES } from "../routes.js";
+import { t } from "../texts/text.js";
+import { findRoute, keepUnit } from "./address.js";
+import { show } from "./drawing.js";
+import { officerFrame, publicFrame } from "./frame.js";
+import { loadOrganisation } from "./organisation.js";
+import { canOpen, getUnit, goToStart, openSession } from "./session.js";
+
+const RETRY_MS = 10_000;
+
+const notFound = () => deadEnd(t("frame.not_found"), t("frame.not_found_about"));
+
+/**
+ * @param {PublicRoute} route
+ * @param {PublicContext} context
+ */
+async function openPublic(route, context) {
+  const [screen] = await Promise.all([route.screen(), loadOrganisation()]);
+  show(publicFrame(screen.default(context)));
+}
+
+/**
+ * Returns the unit that the address names, or null if there is no such unit.
+ * @param {Session} session
+ * @param {string | null} code
+ */
+async function chooseUnit(session, code) {
+  if (!code || code === session.unit.code) return session.unit;
+  try {
+    const unit = await getUnit(code);
+    // The goals of every unit can be read, but the other screens need a unit within reach.
+    if (unit.ancestors.includes(session.unit.code)) keepUnit(unit.code);
+    return unit;
+  } catch (error) {
+    if (error instanceof ApiError) return null;
+    throw error;
+  }
+}
+
+/**
+ * @param {OfficerRoute} route
+ * @param {PublicContext} context
+ */
+async function openForOfficer(route, context) {
+  const [session, screen] = await Promise.all([openSession(), route.screen(), loadOrganisation()]);
+  if (!session) return goToStart();
+  if (session.role === "volunteer" && route.path === "/") return location.replace("/ute");
+  const unit = await chooseUnit(session, context.query.get("unit"));
+  const frame = officerFrame(session, unit ?? session.unit, route);
+  if (!unit) show(frame(notFound));
+  else if (!canOpen(session, route)) show(frame(() => deadEnd(t("frame.no_access"))));
+  else show(frame(screen.default({ ...context, session, unit })));
+}
+
+/** @param {unknown} error */
+function showFailure(error) {
+  if (isAboutSession(error, 403)) {
+    const start = button(t("frame.home"), "/start", { variant: "primary" });
+    return show(publicFrame(() => deadEnd(t("frame.no_access"), t("error.withdrawn"), start)));
+  }
+  const retry = button(t("action.retry"), () => location.reload(), { variant: "primary" });
+  show(publicFrame(() => deadEnd("Samtal", html`<span role="alert">${describeError(error)}</span>`, retry)));
+  if (!(error instanceof ApiError)) setTimeout(start, RETRY_MS);
+}
+
+async function start() {
+  const match = findRoute(ROUTES, location.pathname);
+  if (!match) {
+    await loadOrganisation();
+    return show(publicFrame(notFound));
+  }
+  const { route, path } = match;
+  const context = { path, query: new URLSearchParams(location.search) };
+  document.title = `${t(route.title)} – Samtal`;
+  await (route.scope === null ? openPublic(route, context) : openForOfficer(route, context)).catch(showFailure);
+}
+
+document.body.replaceChildren();
+// After signing out, "Back" must not show names.
+addEventListener("pageshow", (event) => event.persisted && location.reload());
+// Some programs encode the # of a link, which makes its key a part of the path.
+const [path, key] = location.pathname.split(/%23/);
+if (key !== undefined) location.replace(`${location.origin}${path}#${key.replace(/%3D/gi, "=").replace(/%26/g, "&")}`);
+else if (path === "/" && /^#(k=|posts|problem)/.test(location.hash)) goToStart();
+else await start();

@@ -1,0 +1,98 @@
+/** Dialogs. An open dialog is a step in the history, so "Back" closes it and stays on the page. */
+
+/** @import { Content } from "../frame/types.js" */
+import { redraw } from "../frame/drawing.js";
+import { t } from "../texts/text.js";
+import { html, repeat } from "./html.js";
+import { button } from "./layout.js";
+
+/** @typedef {{title: string, view: () => Content, isWide: boolean, onClosed: () => void, isClosing?: boolean}} Dialog */
+
+/** The open dialogs, the topmost last. @type {Dialog[]} */
+const stack = [];
+
+/** @param {number} index */
+const elementAt = (index) => document.querySelectorAll("dialog")[index];
+
+// A reload closes the dialogs, but leaves their steps behind.
+if (history.state?.dialogs) history.go(-history.state.dialogs);
+
+addEventListener("popstate", () => {
+  while (stack.length > (history.state?.dialogs ?? 0)) {
+    // Closing the element returns the focus to the button that opened it.
+    elementAt(stack.length - 1)?.close();
+    const dialog = stack.pop();
+    redraw();
+    dialog?.onClosed();
+  }
+});
+
+/** @param {Dialog} dialog */
+function close(dialog) {
+  if (stack.at(-1) !== dialog || dialog.isClosing) return;
+  dialog.isClosing = true;
+  history.back();
+}
+
+/**
+ * Opens a dialog. When it has closed, returns what its view passed to `close`, or undefined.
+ * @template T
+ * @param {string} title
+ * @param {(close: (result?: T) => Promise<unknown>) => Content} view
+ * @returns {Promise<T | undefined>}
+ */
+export function openDialog(title, view, { isWide = false } = {}) {
+  /** @type {T | undefined} */
+  let result;
+  /** @type {Promise<T | undefined>} */
+  const closed = new Promise((resolve) => {
+    /** @param {T} [value] */
+    const closeWith = (value) => {
+      result = value;
+      close(dialog);
+      return Promise.resolve().then(() => closed);
+    };
+    /** @type {Dialog} */
+    const dialog = { title, view: () => view(closeWith), isWide, onClosed: () => resolve(result) };
+    stack.push(dialog);
+  });
+  history.pushState({ dialogs: stack.length }, "");
+  redraw();
+  const element = elementAt(stack.length - 1);
+  element?.showModal();
+  /** @type {HTMLElement | null | undefined} */ (
+    element?.querySelector("input:not([readonly]), select, textarea")
+  )?.focus();
+  return closed;
+}
+
+/**
+ * Asks before something that cannot be undone. Returns whether the user agreed.
+ * @param {{title: string, consequence: Content, action: string, isDestructive?: boolean}} question
+ */
+export async function confirm({ title, consequence, action, isDestructive = true }) {
+  const answer = await openDialog(
+    title,
+    (close) => html`
+      <p>${consequence}</p>
+      <div class="buttons">
+        ${button(action, () => close(true), { variant: "primary", isDestructive })}
+        ${button(t("action.cancel"), () => close(false))}
+      </div>`,
+  );
+  return answer === true;
+}
+
+export const dialogs = () =>
+  repeat(
+    stack,
+    (dialog) => dialog,
+    (dialog, index) => html`
+      <dialog class="ds-dialog ${dialog.isWide ? "wide" : ""}" aria-labelledby="dialog-${index}" @close=${() => close(dialog)}>
+        <div class="heading">
+          <h2 id="dialog-${index}">${dialog.title}</h2>
+          ${button(t("action.close"), () => close(dialog), { icon: "x", variant: "tertiary", isIconOnly: true })}
+        </div>
+        <div class="stack">${dialog.view()}</div>
+      </dialog>`,
+  );

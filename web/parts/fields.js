@@ -1,0 +1,210 @@
+/** A form's fields, their values and their errors. */
+
+/** @import { Content } from "../frame/types.js" */
+import { formatDay } from "../texts/formats.js";
+import { t } from "../texts/text.js";
+import { Invalid } from "./errors.js";
+import { html, nothing } from "./html.js";
+
+/**
+ * @typedef {object} FieldOptions
+ * @property {boolean} [isOptional] A field is required unless this is set.
+ * @property {Content} [hint]
+ * @property {string} [invalid] The sentence to show when the API rejects the field. It gives the remedy.
+ * @property {string[]} [apiNames] The API's names for the field, where they are not the field's own.
+ */
+/** @typedef {{value: string, label: Content, hint?: Content}} Choice */
+/** @typedef {{value?: string | number | null | undefined, onChange?: (value: string) => void}} Valued */
+
+let formCount = 0;
+
+/** @param {Valued["onChange"]} onChange */
+const listener = (onChange) => (/** @type {Event & {target: HTMLInputElement}} */ event) =>
+  onChange?.(event.target.value);
+
+/** Each method draws a field. Name a field as the API does, and its errors find it. */
+export class Fields {
+  #prefix = `form-${++formCount}`;
+  /** @type {Map<string, FieldOptions & {label: Content}>} */
+  declared = new Map();
+  /** @type {Map<string, Content>} */
+  errors = new Map();
+
+  /** @param {string} name */
+  idOf = (name) => `${this.#prefix}-${name}`;
+
+  /**
+   * Returns whether every error belongs to a field.
+   * @param {Record<string, string>} sentences
+   */
+  setErrors(sentences) {
+    const known = Object.entries(sentences).filter(([name]) => this.declared.has(name));
+    for (const [name, sentence] of known) this.errors.set(name, sentence);
+    return known.length === Object.keys(sentences).length;
+  }
+
+  /**
+   * Returns whether there are errors, and each belongs to a field.
+   * @param {Record<string, string[]>} errors
+   */
+  setApiErrors(errors) {
+    const placed = Object.entries(errors).map(([path, messages]) => {
+      const isNamed = (/** @type {string} */ name) => path === name || path.startsWith(`${name}.`);
+      const [name, field] =
+        [...this.declared].find(([own, { apiNames = [] }]) => [own, ...apiNames].some(isNamed)) ?? [];
+      const fallback = html`${t("form.invalid")} <span lang="en">${messages.join(" ")}</span>`;
+      return name && this.errors.set(name, field?.invalid ?? fallback);
+    });
+    return placed.length > 0 && placed.every(Boolean);
+  }
+
+  /**
+   * Declares a field, and returns the pieces that surround its control. For fields that a screen draws itself.
+   * @param {string} name
+   * @param {Content} label
+   * @param {FieldOptions} options
+   */
+  declare(name, label, options) {
+    this.declared.set(name, { ...options, label });
+    const id = this.idOf(name);
+    const error = this.errors.get(name);
+    return {
+      id,
+      label: html`${label}${options.isOptional ? html` <span class="soft">${t("form.optional")}</span>` : nothing}`,
+      hint: options.hint ? html`<p class="soft" id="${id}-hint">${options.hint}</p>` : nothing,
+      error: error ? html`<p class="ds-validation-message" id="${id}-error">${error}</p>` : nothing,
+      describedBy: [options.hint && `${id}-hint`, error && `${id}-error`].filter(Boolean).join(" ") || nothing,
+      isInvalid: Boolean(error),
+    };
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} label
+   * @param {FieldOptions & Valued & {type?: string, min?: string | number, max?: string | number, maxLength?: number, autocomplete?: string, accept?: string}} options
+   */
+  input(name, label, options = {}) {
+    const { type = "text", value, min, max, maxLength, autocomplete = "off", accept } = options;
+    const field = this.declare(name, label, options);
+    return html`<div class="ds-field">
+      <label class="ds-label" for=${field.id}>${field.label}</label>${field.hint}
+      <input class="ds-input" id=${field.id} name=${name} type=${type} value=${value ?? nothing} min=${min ?? nothing}
+        max=${max ?? nothing} maxlength=${maxLength ?? nothing} autocomplete=${autocomplete} accept=${accept ?? nothing}
+        ?required=${!options.isOptional} aria-invalid=${field.isInvalid} aria-describedby=${field.describedBy}
+        @input=${listener(options.onChange)}>
+      ${field.error}</div>`;
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} label
+   * @param {FieldOptions & Valued & {maxLength?: number, rows?: number}} options
+   */
+  textarea(name, label, options = {}) {
+    const field = this.declare(name, label, options);
+    return html`<div class="ds-field">
+      <label class="ds-label" for=${field.id}>${field.label}</label>${field.hint}
+      <textarea class="ds-input" id=${field.id} name=${name} rows=${options.rows ?? 3} .defaultValue=${options.value ?? ""}
+        maxlength=${options.maxLength ?? nothing} ?required=${!options.isOptional} aria-invalid=${field.isInvalid}
+        aria-describedby=${field.describedBy} @input=${listener(options.onChange)}></textarea>
+      ${field.error}</div>`;
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} label
+   * @param {Choice[]} choices
+   * @param {FieldOptions & Valued} options
+   */
+  select(name, label, choices, options = {}) {
+    const field = this.declare(name, label, options);
+    return html`<div class="ds-field">
+      <label class="ds-label" for=${field.id}>${field.label}</label>${field.hint}
+      <select class="ds-input" id=${field.id} name=${name} ?required=${!options.isOptional} aria-invalid=${field.isInvalid}
+        aria-describedby=${field.describedBy} @change=${listener(options.onChange)}>
+        ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${value === options.value}>${label}</option>`)}
+      </select>
+      ${field.error}</div>`;
+  }
+
+  /**
+   * Radio buttons, or tick boxes if `values` lists those that are ticked at first.
+   * @param {string} name
+   * @param {string} label
+   * @param {Choice[]} choices
+   * @param {FieldOptions & Valued & {values?: string[]}} options
+   */
+  choices(name, label, choices, options = {}) {
+    const field = this.declare(name, label, options);
+    const ticked = options.values ?? [options.value];
+    const inputs = choices.map(({ value, label, hint }, index) => {
+      const id = index ? `${field.id}-${index}` : field.id;
+      return html`<div class="ds-field">
+        <input class="ds-input" id=${id} name=${name} type=${options.values ? "checkbox" : "radio"} value=${value}
+          ?checked=${ticked.includes(value)} ?required=${!options.values && !options.isOptional}
+          @change=${listener(options.onChange)}>
+        <label class="ds-label" for=${id}>${label}${hint ? html`<small class="detail">${hint}</small>` : nothing}</label></div>`;
+    });
+    return html`<fieldset class="choices" aria-describedby=${field.describedBy}>
+      <legend class="ds-label">${field.label}</legend>${field.hint}${inputs}${field.error}</fieldset>`;
+  }
+
+  /**
+   * @param {string} name
+   * @param {Content} label
+   * @param {FieldOptions & {value?: boolean | undefined, isRequired?: boolean, onChange?: (isTicked: boolean) => void}} options
+   */
+  checkbox(name, label, options = {}) {
+    const field = this.declare(name, label, options);
+    const onChange = (/** @type {Event & {target: HTMLInputElement}} */ event) =>
+      options.onChange?.(event.target.checked);
+    return html`<div class="ds-field">
+      <input class="ds-input" id=${field.id} name=${name} type="checkbox" ?checked=${options.value} @change=${onChange}
+        ?required=${options.isRequired} aria-invalid=${field.isInvalid} aria-describedby=${field.describedBy}>
+      <label class="ds-label" for=${field.id}>${label}</label>${field.hint}${field.error}</div>`;
+  }
+}
+
+/** What a form holds when it is sent. Texts are trimmed. */
+export class Values {
+  /** @param {HTMLFormElement} form */
+  constructor(form) {
+    this.data = new FormData(form);
+  }
+
+  /** @param {string} name */
+  text = (name) => String(this.data.get(name) ?? "").trim();
+  /** Null for an empty field. @param {string} name */
+  optional = (name) => this.text(name) || null;
+  /** 0 for an empty field. @param {string} name */
+  number = (name) => Number(this.text(name));
+  /** @param {string} name */
+  isTicked = (name) => this.data.has(name);
+  /** @param {string} name */
+  all = (name) => this.data.getAll(name).map(String);
+}
+
+/** Returns what is wrong with a control's value, in the page's language and not the browser's. @param {HTMLInputElement} input */
+function describeValidity({ validity, type, value, required, min, max, maxLength }) {
+  const isChoice = ["radio", "select-one"].includes(type);
+  if (validity.badInput) return t("form.invalid");
+  if (validity.valueMissing || (required && !value.trim())) return t(isChoice ? "form.choose" : "form.required");
+  if (validity.typeMismatch && type === "email") return t("form.email");
+  if (validity.tooLong) return t("form.too_long", { limit: maxLength });
+  const isDay = type === "date";
+  if (validity.rangeUnderflow)
+    return isDay ? t("form.min_day", { limit: formatDay(min) }) : t("form.min", { limit: min });
+  if (validity.rangeOverflow)
+    return isDay ? t("form.max_day", { limit: formatDay(max) }) : t("form.max", { limit: max });
+  return validity.valid ? null : t("form.invalid");
+}
+
+/**
+ * Raises Invalid for the fields that the browser can tell are wrong.
+ * @param {HTMLFormElement} form
+ */
+export function checkFields(form) {
+  const inputs = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[name]:enabled"));
+  const errors = [...inputs].map((input) => [input.name, describeValidity(input)]).filter(([, error]) => error);
+  if (errors.length) throw new Invalid(Object.fromEntries(errors));
+}

@@ -1,0 +1,110 @@
+/** The form. It shows the browser's and the API's errors at their fields, and keeps its input when it is rejected. */
+
+/** @import { Content } from "../frame/types.js" */
+/** @import { Explain } from "./errors.js" */
+/** @import { Outcome } from "./notice.js" */
+import { ApiError } from "../api/requests.js";
+import { redraw } from "../frame/drawing.js";
+import { t } from "../texts/text.js";
+import { openDialog } from "./dialog.js";
+import { describeFailedChange, Invalid } from "./errors.js";
+import { checkFields, Fields, Values } from "./fields.js";
+import { html, nothing } from "./html.js";
+import { button } from "./layout.js";
+import { report } from "./notice.js";
+
+/**
+ * @typedef {object} FormOptions
+ * @property {(fields: Fields) => Content} fields
+ * @property {(values: Values) => Promise<Outcome | void>} save Can raise Invalid, as well as the API's errors.
+ * @property {string} [submit] The button's text.
+ * @property {Explain} [explain]
+ */
+
+/** Create a form once for a screen, and call `view` each time that the screen is drawn. */
+export class Form {
+  #fields = new Fields();
+  /** An error that belongs to no field. @type {Content} */
+  #problem = null;
+  #isBusy = false;
+
+  /** @param {FormOptions} options */
+  constructor(options) {
+    this.options = options;
+  }
+
+  /** @param {() => Promise<unknown>} [close] Closes the dialog that holds the form. */
+  view(close) {
+    const fields = this.options.fields(this.#fields);
+    return html`
+      <form class="stack" novalidate @submit=${(/** @type {SubmitEvent} */ event) => this.#submit(event, close)}>
+        ${this.#summary()} ${fields}
+        <div class="buttons">
+          <button class="ds-button" aria-busy=${this.#isBusy}>${this.options.submit ?? t("action.save")}</button>
+          ${close ? button(t("action.cancel"), () => close()) : nothing}
+        </div>
+      </form>`;
+  }
+
+  #summary() {
+    const { errors, declared } = this.#fields;
+    if (!errors.size && !this.#problem) return nothing;
+    const entries = [...errors].map(([name, error]) => {
+      const id = this.#fields.idOf(name);
+      const focus = (/** @type {Event} */ event) => {
+        event.preventDefault();
+        document.getElementById(id)?.focus();
+      };
+      return html`<li><a href="#${id}" @click=${focus}>${declared.get(name)?.label}: ${error}</a></li>`;
+    });
+    return html`<div class="ds-error-summary" role="alert" tabindex="-1">
+      <p><b>${this.#problem ?? t("form.check")}</b></p>${entries.length ? html`<ul>${entries}</ul>` : nothing}</div>`;
+  }
+
+  /**
+   * @param {SubmitEvent} event
+   * @param {() => Promise<unknown>} [close]
+   */
+  async #submit(event, close) {
+    event.preventDefault();
+    if (this.#isBusy) return;
+    const form = /** @type {HTMLFormElement} */ (event.target);
+    this.#isBusy = true;
+    try {
+      checkFields(form);
+      this.#showError(null);
+      const outcome = await this.options.save(new Values(form));
+      await close?.();
+      await report(outcome);
+    } catch (error) {
+      this.#showError(error);
+      /** @type {HTMLElement | null} */ (form.querySelector(".ds-error-summary"))?.focus();
+      // The user may have closed the dialog while it was saving.
+      if (!form.isConnected) await report({ done: t("error.refused") });
+    }
+    this.#isBusy = false;
+    redraw();
+  }
+
+  /** @param {unknown} error */
+  #showError(error) {
+    const { errors } = this.#fields;
+    errors.clear();
+    const explained = error instanceof ApiError ? this.options.explain?.(error) : undefined;
+    let isAtFields = error === null;
+    if (error instanceof Invalid) isAtFields = this.#fields.setErrors(error.fields);
+    else if (error instanceof ApiError && !explained) isAtFields = this.#fields.setApiErrors(error.errors);
+    const own = error instanceof Invalid ? Object.values(error.fields).join(" ") : explained;
+    this.#problem = isAtFields ? null : (own ?? describeFailedChange(error));
+    redraw();
+  }
+}
+
+/**
+ * Opens a form in a dialog, which closes when the form has been saved.
+ * @param {FormOptions & {title: string, isWide?: boolean}} options
+ */
+export function openForm({ title, isWide = false, ...options }) {
+  const form = new Form(options);
+  return openDialog(title, (close) => form.view(close), { isWide });
+}

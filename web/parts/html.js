@@ -1,0 +1,5 @@
+/** Templates. Values in them are always text, never markup. */
+
+export { keyed } from "../lib/lit-html/directives/keyed.js";
+export { repeat } from "../lib/lit-html/directives/repeat.js";
+export { html, nothing, render, svg } from "../lib/lit-html/lit-html.js";

@@ -1,0 +1,135 @@
+/** The small pieces that screens are made of. */
+
+/** @import { Content, IconName } from "../frame/types.js" */
+import { formatDate, formatNumber } from "../texts/formats.js";
+import { t } from "../texts/text.js";
+import { html, nothing } from "./html.js";
+import { icon } from "./icon.js";
+
+/**
+ * A screen. Its title is also the browser tab's, unless `tabTitle` is given: the history must not hold names.
+ * @param {{title: string, tabTitle?: string, subtitle?: Content, back?: {label: string, address: string}, actions?: Content}} heading
+ * @param {Content} content
+ */
+export function page({ title, tabTitle = title, subtitle, back, actions }, content) {
+  document.title = `${tabTitle} – Samtal`;
+  return html`
+    ${back ? html`<a class="back" href=${back.address}>${icon("chevron-left")}${back.label}</a>` : nothing}
+    <div class="heading">
+      <div><h1>${title}</h1>${subtitle ? html`<p class="soft">${subtitle}</p>` : nothing}</div>
+      ${actions ? html`<div class="buttons">${actions}</div>` : nothing}
+    </div>
+    ${content}`;
+}
+
+/**
+ * A screen with nothing on it but a way on.
+ * @param {string} title
+ * @param {Content} [about]
+ * @param {Content} way
+ */
+export const deadEnd = (title, about, way = button(t("frame.home"), "/", { variant: "primary" })) =>
+  page({ title, subtitle: about }, html`<div class="buttons">${way}</div>`);
+
+/**
+ * A white box. Tabs and tables in it reach its edges.
+ * @param {{title?: Content, actions?: Content}} heading
+ * @param {Content} content
+ */
+export const card = ({ title, actions }, content) => html`
+  <section class="card">
+    ${title ? html`<div class="heading"><h2>${title}</h2>${actions ? html`<div class="buttons">${actions}</div>` : nothing}</div>` : nothing}
+    ${content}
+  </section>`;
+
+/**
+ * A button, or a link that looks like one if `action` is an address. A screen has one primary button.
+ * `about` tells a screen reader which row's button it is.
+ * @param {string} label
+ * @param {string | ((event: MouseEvent) => unknown)} action
+ * @param {{variant?: "primary" | "secondary" | "tertiary", icon?: IconName, isIconOnly?: boolean, isDestructive?: boolean, about?: string}} look
+ */
+export function button(label, action, { variant = "secondary", icon: name, isIconOnly, isDestructive, about } = {}) {
+  const content = html`${name ? icon(name) : nothing}${isIconOnly ? nothing : label}`;
+  const fullLabel = about ? `${label}: ${about}` : isIconOnly ? label : nothing;
+  const colour = isDestructive ? "danger" : "accent";
+  if (typeof action === "string") {
+    return html`<a class="ds-button" href=${action} data-variant=${variant} data-color=${colour} ?data-icon=${isIconOnly}
+      aria-label=${fullLabel}>${content}</a>`;
+  }
+  return html`<button class="ds-button" type="button" data-variant=${variant} data-color=${colour} ?data-icon=${isIconOnly}
+    aria-label=${fullLabel} @click=${action}>${content}</button>`;
+}
+
+/**
+ * @param {Content} text
+ * @param {"neutral" | "info" | "success" | "warning" | "danger"} colour
+ */
+export const tag = (text, colour = "neutral") => html`<span class="ds-tag" data-color=${colour}>${text}</span>`;
+
+/**
+ * Links to the lists of one screen.
+ * @param {string} label
+ * @param {{label: string, address: string, isCurrent: boolean, count?: number | undefined}[]} entries
+ */
+export const tabs = (label, entries) => html`
+  <nav class="tabs" aria-label=${label}>
+    ${entries.map(
+      (entry) => html`<a href=${entry.address} aria-current=${entry.isCurrent ? "page" : nothing}>${entry.label}
+        ${entry.count === undefined ? nothing : html`<small>${formatNumber(entry.count)}</small>`}</a>`,
+    )}
+  </nav>`;
+
+/**
+ * Labels with their values. Empty values are left out.
+ * @param {[string, Content][]} pairs
+ */
+export const facts = (pairs) => html`
+  <dl class="facts">
+    ${pairs.filter(([, value]) => (value ?? "") !== "").map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}
+  </dl>`;
+
+/**
+ * A short list, such as what is coming. `lead` is an `icon` or a `dateBadge`.
+ * @param {{lead?: Content, title: Content, about?: Content, end?: Content}[]} entries
+ */
+export const rows = (entries) => html`
+  <ul class="rows">
+    ${entries.map(
+      ({ lead, title, about, end }) => html`<li>
+        ${lead ? html`<span class="lead">${lead}</span>` : nothing}
+        <div class="what"><b>${title}</b>${about ? html`<span class="soft">${about}</span>` : nothing}</div>
+        ${end ? html`<div class="buttons">${end}</div>` : nothing}
+      </li>`,
+    )}
+  </ul>`;
+
+/** @param {string} when */
+export const dateBadge = (when) => html`<time class="date" datetime=${when}>
+  <b>${formatDate(when, { day: "numeric" })}</b> ${formatDate(when, { month: "short" }).replace(".", "")}</time>`;
+
+/**
+ * Says that a list is empty, and how to get its first entry.
+ * @param {Content} text
+ * @param {Content} [action]
+ */
+export const empty = (text, action) => html`<div class="empty"><p>${text}</p>${action}</div>`;
+
+/**
+ * A bar that repeats a number in the text beside it. `mark` is a line on the bar. Both are shares of 1.
+ * @param {number} share
+ * @param {{mark?: number | undefined, isBehind?: boolean}} options
+ */
+export const bar = (share, { mark, isBehind } = {}) => html`
+  <span class="bar ${isBehind ? "behind" : ""}">
+    <span .style=${`width: ${Math.max(0, Math.min(share, 1)) * 100}%`}></span>
+    ${mark === undefined ? nothing : html`<i .style=${`left: ${Math.min(mark, 1) * 100}%`}></i>`}
+  </span>`;
+
+/** Encoded, since strangers write these: an e-mail address can hold `?bcc=`. @param {string} address */
+export const mailLink = (address) =>
+  html`<a href="mailto:${encodeURIComponent(address).replace(/%40(?!.*%40)/, "@")}">${address}</a>`;
+
+/** @param {string} number */
+export const phoneLink = (number, text = number) =>
+  html`<a class="nowrap" href="tel:${encodeURIComponent(number).replace("%2B", "+")}">${text}</a>`;

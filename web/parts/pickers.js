@@ -1,0 +1,98 @@
+/** Dialogs that find a unit or a person. Each returns the choice, or undefined if it is closed. */
+
+/** @import { Content, Unit } from "../frame/types.js" */
+import { get, post } from "../api/client.js";
+import { redraw } from "../frame/drawing.js";
+import { t } from "../texts/text.js";
+import { openDialog } from "./dialog.js";
+import { describeError } from "./errors.js";
+import { html, nothing } from "./html.js";
+
+const TYPING_PAUSE_MS = 200;
+const MAX_HITS = 40;
+
+/**
+ * `search` is first called with an empty text. It can return null, if it needs more letters.
+ * @template T
+ * @param {{title: string, label: string, search: (text: string) => Promise<T[] | null>, name: (hit: T) => Content, about?: (hit: T) => Content}} options
+ * @returns {Promise<T | undefined>}
+ */
+export function pick({ title, label, search, name, about }) {
+  /** @type {{hits?: T[] | null, error?: unknown}} */
+  let result = {};
+  let latest = "";
+  let timer = 0;
+  const find = async (/** @type {string} */ text) => {
+    const outcome = await search(text).then(
+      (hits) => ({ hits }),
+      (error) => ({ error }),
+    );
+    if (text === latest) result = outcome;
+    redraw();
+  };
+  const onInput = (/** @type {Event & {target: HTMLInputElement}} */ event) => {
+    latest = event.target.value.trim();
+    clearTimeout(timer);
+    timer = setTimeout(find, TYPING_PAUSE_MS, latest);
+  };
+  find("");
+  return openDialog(title, (close) => {
+    const hits = result.hits?.slice(0, MAX_HITS).map(
+      (hit) => html`<li><button type="button" @click=${() => close(hit)}>
+        <b>${name(hit)}</b> <span class="soft">${about?.(hit)}</span></button></li>`,
+    );
+    return html`
+      <label class="ds-field"><span class="ds-label">${label}</span>
+        <input class="ds-input" type="search" autocomplete="off" maxlength="100" @input=${onInput}></label>
+      <p class="soft" role="status">${result.error ? describeError(result.error) : describeCount(result.hits)}</p>
+      <ul class="hits">${hits}</ul>`;
+  });
+}
+
+/** @param {unknown[] | null | undefined} hits */
+function describeCount(hits) {
+  if (!hits) return nothing;
+  return hits.length > MAX_HITS ? t("picker.more") : t("picker.hits", { count: hits.length });
+}
+
+/**
+ * @param {string} title
+ * @param {Unit} top The picker offers this unit and those below it.
+ */
+export const pickUnit = (title, top) =>
+  pick({
+    title,
+    label: t("picker.unit"),
+    search: async (search) => (await get("/access/unit-tree", { query: { below: top.code, search } })).items,
+    name: (unit) => unit.name,
+    about: (unit) => [t(`unit.${unit.kind}`), unit.parent_name].filter(Boolean).join(", "),
+  });
+
+/**
+ * Returns what a search text is, as the register's search wants to know it. Null means too few characters.
+ * @param {string} text
+ */
+export function personQuery(text) {
+  if (text.includes("@")) return /^\S+@\S+\.\S\S+$/.test(text) ? { email: text } : null;
+  if (/^[\d\s()+-]+$/.test(text)) return text.replace(/\D/g, "").length >= 9 ? { phone: text } : null;
+  return text.length >= 2 ? { name: text } : null;
+}
+
+/**
+ * Picks one of a unit's current members. The access log records each hit, with the purpose.
+ * @param {string} title
+ * @param {{unit: string, purpose: string}} options
+ */
+export const pickMember = (title, { unit, purpose }) =>
+  pick({
+    title,
+    label: t("picker.person"),
+    search: async (text) => {
+      const query = personQuery(text);
+      if (!query) return null;
+      const { members } = await post("/membership/members/search", { body: { ...query, unit }, purpose });
+      return members.filter((member) => !member.left_on);
+    },
+    name: ({ contact }) => contact.name,
+    about: ({ contact }) => contact.phone ?? contact.email,
+  });

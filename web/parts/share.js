@@ -1,0 +1,45 @@
+/** A link to give to somebody: as a code for their camera, and as text to copy. */
+
+import { redraw } from "../frame/drawing.js";
+import { generate } from "../lib/lean-qr/nano.mjs";
+import { t } from "../texts/text.js";
+import { html, nothing } from "./html.js";
+import { button } from "./layout.js";
+
+const isLocal = ["localhost", "127.0.0.1"].includes(location.hostname);
+
+/** @type {Map<string, string>} */
+const pictures = new Map();
+let copied = "";
+
+/** @param {string} address */
+function pictureOf(address) {
+  if (!pictures.has(address)) {
+    const canvas = document.createElement("canvas");
+    generate(address).toCanvas(canvas, { on: [0, 0, 0], off: [255, 255, 255, 255] });
+    pictures.set(address, canvas.toDataURL());
+  }
+  return pictures.get(address);
+}
+
+/** @param {string} address */
+async function copy(address) {
+  await navigator.clipboard.writeText(address);
+  copied = address;
+  redraw();
+}
+
+/** @param {string} address */
+export function copyableLink(address) {
+  const select = (/** @type {Event & {target: HTMLInputElement}} */ event) => event.target.select();
+  const label = t(copied === address ? "action.copied" : "action.copy");
+  return html`<div class="copy">
+    <input class="ds-input" readonly aria-label=${t("share.link")} .value=${address} @focus=${select}>
+    ${navigator.clipboard ? button(label, () => copy(address), { icon: "copy" }) : nothing}</div>`;
+}
+
+/** @param {string} address */
+export const sharedLink = (address) => html`
+  <img class="code" src=${pictureOf(address)} alt=${t("share.code")}>
+  ${copyableLink(address)}
+  ${isLocal ? html`<p class="soft">${t("share.local")}</p>` : nothing}`;

@@ -1,0 +1,152 @@
+/** The table. It pages, sorts and selects, and becomes cards on a phone. */
+
+/** @import { Content } from "../frame/types.js" */
+import { redraw } from "../frame/drawing.js";
+import { compareTexts, formatNumber } from "../texts/formats.js";
+import { t } from "../texts/text.js";
+import { html, nothing, repeat } from "./html.js";
+import { button } from "./layout.js";
+
+const PAGE_ROWS = 50;
+
+/**
+ * The first column names the row. A column without a label holds the row's buttons.
+ * @template Row
+ * @typedef {object} Column
+ * @property {string} [label]
+ * @property {(row: Row) => Content} cell
+ * @property {(row: Row) => string | number | null | undefined} [sortBy] Rows without a value come last.
+ * @property {boolean} [isNumber]
+ */
+
+/**
+ * Create a table once for a screen, and call `view` each time that the screen is drawn.
+ * @template Row
+ */
+export class Table {
+  /** The keys of the selected rows. @type {Set<string>} */
+  selected = new Set();
+  #length = PAGE_ROWS;
+  /** @type {Column<Row> | undefined} */
+  #sorted;
+  #direction = 1;
+
+  /**
+   * With `selectAs`, rows can be selected. It gives a row's name for its tick box.
+   * @param {{label: string, key: (row: Row) => string, columns: Column<Row>[], empty: Content, selectAs?: (row: Row) => string}} options
+   */
+  constructor(options) {
+    this.options = options;
+  }
+
+  /**
+   * `more` loads further rows from the server, which has `total` in all. Only a complete list can be sorted.
+   * @param {Row[]} rows
+   * @param {{total?: number | undefined, more?: (() => unknown) | null}} server
+   */
+  view(rows, { total, more } = {}) {
+    const { label, key, columns, empty, selectAs } = this.options;
+    if (!rows.length && !more) return empty;
+    const shown = more ? rows : this.#sort(rows).slice(0, this.#length);
+    if (more) this.#length = rows.length + PAGE_ROWS * 4;
+    const sortable = more ? [] : columns.filter((column) => column.sortBy);
+    return html`
+      ${sortable.length && rows.length > 5 ? this.#sortMenu(sortable) : nothing}
+      <div class="table">
+        <table class="ds-table" data-color="neutral" aria-label=${label}>
+          <thead><tr>
+            ${selectAs ? html`<td class="tick">${this.#tickBox(t("table.select_all"), shown)}</td>` : nothing}
+            ${columns.map((column) => this.#header(column, sortable.includes(column)))}
+          </tr></thead>
+          <tbody>${repeat(shown, key, (row) => this.#row(row))}</tbody>
+        </table>
+      </div>
+      ${this.#footer(shown.length, more ? total : rows.length, more)}`;
+  }
+
+  /** @param {Row[]} rows */
+  #sort(rows) {
+    const sortBy = this.#sorted?.sortBy;
+    if (!sortBy) return rows;
+    return [...rows].sort((first, second) => {
+      const [a, b] = [sortBy(first) ?? null, sortBy(second) ?? null];
+      if (a === null || b === null) return Number(a === null) - Number(b === null);
+      return this.#direction * (typeof a === "number" ? a - Number(b) : compareTexts(a, String(b)));
+    });
+  }
+
+  /** @param {Column<Row> | undefined} column */
+  #sortOn(column) {
+    this.#direction = column === this.#sorted ? -this.#direction : 1;
+    this.#sorted = column;
+    redraw();
+  }
+
+  /** Cards have no headers to tap. @param {Column<Row>[]} columns */
+  #sortMenu(columns) {
+    const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
+      this.#sortOn(columns[event.target.selectedIndex - 1]);
+    return html`<label class="sort-menu">${t("table.sort")}
+      <select class="ds-input" @change=${choose}>
+        <option>–</option>${columns.map((column) => html`<option .selected=${column === this.#sorted}>${column.label}</option>`)}
+      </select></label>`;
+  }
+
+  /**
+   * @param {Column<Row>} column
+   * @param {boolean} isSortable
+   */
+  #header(column, isSortable) {
+    const order = column !== this.#sorted ? "none" : this.#direction > 0 ? "ascending" : "descending";
+    const label = column.label ?? html`<span class="ds-sr-only">${t("table.actions")}</span>`;
+    return html`<th scope="col" class=${column.isNumber ? "number" : nothing} aria-sort=${isSortable ? order : nothing}>
+      ${isSortable ? html`<button type="button" @click=${() => this.#sortOn(column)}>${label}</button>` : label}</th>`;
+  }
+
+  /** @param {Row} row */
+  #row(row) {
+    const { columns, selectAs } = this.options;
+    const cells = columns.map(({ label, cell, isNumber }, index) => {
+      const content = cell(row) ?? nothing;
+      if (index === 0) return html`<th scope="row">${content}</th>`;
+      if (!label) return html`<td class="actions"><div class="buttons">${content}</div></td>`;
+      const isBlank = content === nothing || content === "";
+      return html`<td class=${isBlank ? "blank" : isNumber ? "number" : nothing} data-label=${label}><div>${content}</div></td>`;
+    });
+    const tick = selectAs && this.#tickBox(t("table.select", { name: selectAs(row) }), [row]);
+    return html`<tr>${tick ? html`<td class="tick">${tick}</td>` : nothing}${cells}</tr>`;
+  }
+
+  /**
+   * @param {string} label
+   * @param {Row[]} rows
+   */
+  #tickBox(label, rows) {
+    const keys = rows.map(this.options.key);
+    const isTicked = keys.every((key) => this.selected.has(key));
+    const toggle = () => {
+      for (const key of keys) this.selected[isTicked ? "delete" : "add"](key);
+      redraw();
+    };
+    return html`<input class="ds-input" data-color="accent" type="checkbox" aria-label=${label} .checked=${isTicked} @change=${toggle}>`;
+  }
+
+  /**
+   * @param {number} shown
+   * @param {number | undefined} total
+   * @param {(() => unknown) | null} [more]
+   */
+  #footer(shown, total, more) {
+    const showMore = () => {
+      this.#length += PAGE_ROWS;
+      redraw();
+    };
+    if (!more && shown === total)
+      return html`<div class="table-foot"><p>${t("table.total", { count: shown })}</p></div>`;
+    const text =
+      total === undefined
+        ? t("table.shown_first", { count: shown })
+        : t("table.shown", { shown: formatNumber(shown), count: total });
+    return html`<div class="table-foot"><p>${text}</p>${button(t("table.more"), more ?? showMore, { variant: "tertiary" })}</div>`;
+  }
+}

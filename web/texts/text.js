@@ -1,0 +1,10 @@
+/** `t` gives a text of the application in the reader's language. */
+
+import { language, translator } from "./language.js";
+
+/** @typedef {keyof typeof import("./sv.js").default} TextKey */
+
+/** @type {Record<TextKey, string | {one: string, other: string}>} */
+const catalogue = (await (language === "sv" ? import("./sv.js") : import("./en.js"))).default;
+
+export const t = translator(catalogue);

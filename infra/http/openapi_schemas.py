@@ -10,7 +10,7 @@ from apispec.ext.marshmallow.openapi import OpenAPIConverter
 from marshmallow import fields
 
 from infra.http.batch import BatchItems
-from infra.validation.fields import Day, Id
+from infra.validation.fields import Day, Id, IdOrNew
 from infra.validation.schema import UNSET, schema_of
 
 JsonSchema = dict[str, Any]
@@ -64,6 +64,8 @@ class Schemas(OpenAPIConverter):
         if isinstance(field, fields.Boolean) and "enum" in schema:
             # openapi-python-client cannot read an enum of booleans.
             schema["description"] = f"Can only be `{json.dumps(schema.pop('enum')[0])}`."
+        if isinstance(field, IdOrNew) and self.in_responses:
+            schema["type"] = "string"
         if isinstance(field, BatchItems):
             choices = [self.reference(cls) for cls in field.classes]
             schema["items"] = choices[0] if len(choices) == 1 else {"anyOf": choices}

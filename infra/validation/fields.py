@@ -98,14 +98,14 @@ class Id(fields.Field[UUID]):
         return UUID(value)
 
 
-class _IdOrNew(Id):
+class IdOrNew(Id):
     def deserialize(
         self, value: Any, attr: str | None = None, data: Any = None, **kwargs: Any
     ) -> Any:
         return new_id() if value is None else super().deserialize(value, attr, data, **kwargs)
 
 
-NewId = Annotated[UUID, _IdOrNew(metadata={"type": ["string", "null"]})]
+NewId = Annotated[UUID, IdOrNew(metadata={"type": ["string", "null"]})]
 """A client-chosen id for a new record. Its default is `new_id`, and null counts as left out."""
 
 

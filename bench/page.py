@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page
 
 from bench.results import Results, Row, limit_row
 from infra.config import SERVICES
-from services.access.pages.routes import FILES
+from services.access.pages.files import WORKER, read_files, text_of
 from tests import browser, process
 from tests.process import Running
 
@@ -54,8 +54,9 @@ def measure(home: Path) -> Results:
             taps = tap(chromium, running)
     finally:
         running.close()
-    names = re.findall(r'"/web/([^"]+)"', str(FILES["doors/worker.js"].body))
-    bodies = [body for name in names if isinstance(body := FILES[name].body, bytes)]
+    files = read_files()
+    names = re.findall(r'"/web/([^"]+)"', text_of(files[WORKER]))
+    bodies = [body for name in names if isinstance(body := files[name].body, bytes)]
     return {
         "first_ms": round(max(first for first, _ in visits)),
         "later_ms": round(max(later for _, later in visits)),
@@ -106,7 +107,7 @@ def create_link(running: Running) -> str:
     until = datetime.now(UTC) + timedelta(hours=5)
     body = {"role": "volunteer", "unit": "1280", "until": until.isoformat()}
     key = running.call("POST", "access", "/links", body).json()["key"]
-    return f"{running.url('access')}/#k={key}"
+    return f"{running.url('access')}/start#k={key}"
 
 
 def time_usable(page: Page, open_next: Callable[[], object]) -> float:

@@ -44,4 +44,4 @@ def command(
     link = client.post("access", "/links", body)
     click.echo(f"To withdraw it: samtal invite --revoke {link['id']}", err=True)
     address = address or settings.public_address or settings.url("access")
-    click.echo(f"{address.rstrip('/')}/#k={link['key']}")
+    click.echo(f"{address.rstrip('/')}/start#k={link['key']}")

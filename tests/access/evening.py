@@ -87,7 +87,7 @@ def _phones(browser: Browser, system: System, unit: str, number: int) -> Iterato
         context = browser.new_context(locale="sv-SE", viewport={"width": 360, "height": 640})
         page = context.new_page()
         page.set_default_timeout(300_000)
-        page.goto(f"http://127.0.0.1:{proxy.port}/#k={key}")
+        page.goto(f"http://127.0.0.1:{proxy.port}/start#k={key}")
         page.get_by_role("button", name="Börja").click()
         expect(page.locator(".area")).to_contain_text(f"0 av {DOORS}")
         phones.append(Phone(page, proxy))

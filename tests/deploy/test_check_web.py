@@ -32,7 +32,8 @@ PAGE = """import sv from "../texts/sv.js";
 const t = (key) => sv[key];
 
 /** @param {"doors"} goal */
-export const texts = (goal) => [t("a.count"), t(`a.goal.${goal}`), t("a.hello"), t("a.swedish"), t("a.missing")];
+export const texts = (goal) => [t("a.count"), t(`a.goal.${goal}`), t("a.hello"), t("a.swedish")];
+export const missing = t("a.missing");
 
 /** @param {import("../../build/api/membership").components["schemas"]["UnitResponse"]} unit */
 export const names = (unit) => [unit.name.length, unit.former_name];

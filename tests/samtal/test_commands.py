@@ -40,7 +40,7 @@ def samtal(
 
 def test_invitation_works_until_revoked(running: Running) -> None:
     result = samtal(running, "invite", "--unit", "1280", "--address", "https://samtal.example/")
-    address, key = result.stdout.strip().split("/#k=")
+    address, key = result.stdout.strip().split("/start#k=")
 
     device_id = str(uuid4())
 

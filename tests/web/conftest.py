@@ -76,7 +76,7 @@ class Phone:
     def begin(self, link: dict[str, Any]) -> None:
         """Open a link, and wait until the page also works without coverage."""
         self.link = link
-        self.page.goto(f"{self.address}/#k={link['key']}")
+        self.page.goto(f"{self.address}/start#k={link['key']}")
         # With a token, the page can send although no answer comes back.
         with self.page.expect_response(lambda r: r.url.endswith("/access/token") and r.ok):
             self.page.get_by_role("button", name="Börja").click()

@@ -1,18 +1,20 @@
-"""The pages as they are sent: small, whole, and closed to anything from outside."""
+"""The files of `/ute` and `/start` as they are sent: small, whole, and closed to the outside."""
 
 import gzip
+import posixpath
 import re
 
 import requests
 
-from services.access.pages.routes import FILES
+from services.access.pages.files import WORKER, read_files
 from tests.conftest import System
 
-DOORS = "doors/page.html"
+UTE = "ute/page.html"
+IMPORT = re.compile(r'(?:^import [^;]*?|await import\(|^ *import\()"(\.[^"]+)"', re.MULTILINE)
 
 
 def content(name: str) -> bytes:
-    body = FILES[name].body
+    body = read_files()[name].body
     assert isinstance(body, bytes)
     return body
 
@@ -29,14 +31,14 @@ def files_of(page: str) -> set[str]:
         found: set[str] = set()
         for name in new:
             found |= set(re.findall(r'"/web/([^"]+)"', text(name)))
-            for up, path in re.findall(r'(?:from |import |import\()"(\.\.?)/([^"]+)"', text(name)):
-                found.add(path if up == ".." else f"{name.partition('/')[0]}/{path}")
+            for path in IMPORT.findall(text(name)):
+                found.add(posixpath.normpath(f"{name}/../{path}"))
         new = found - names
     return names
 
 
 def test_pages_let_nothing_in_from_outside(embedded: System) -> None:
-    for path in ("/", "/ute"):
+    for path in ("/", "/start", "/ute"):
         page = requests.get(embedded.url("access") + path, timeout=90)
         assert page.headers["Content-Type"] == "text/html; charset=utf-8"
         policy = page.headers["Content-Security-Policy"]
@@ -45,18 +47,18 @@ def test_pages_let_nothing_in_from_outside(embedded: System) -> None:
         assert "<script>" not in page.text
 
 
-def test_the_phone_keeps_every_file_that_the_page_loads() -> None:
-    cached = set(re.findall(r'"/web/([^"]+)"', text("doors/worker.js")))
-    assert cached == files_of(DOORS) - {DOORS, "doors/worker.js"}
+def test_worker_caches_every_file_that_the_page_loads() -> None:
+    cached = set(re.findall(r'"/web/([^"]+)"', text(WORKER)))
+    assert cached == files_of(UTE) - {UTE, WORKER}
 
 
 def test_the_page_for_volunteers_has_at_most_60_kb() -> None:
-    size = sum(len(gzip.compress(content(name))) for name in files_of(DOORS))
+    size = sum(len(gzip.compress(content(name))) for name in files_of(UTE))
     assert size < 60_000
 
 
-def test_the_worker_changes_with_every_file_and_controls_one_page(embedded: System) -> None:
-    worker = requests.get(f"{embedded.url('access')}/web/doors/worker.js", timeout=90)
+def test_worker_has_a_version_and_controls_one_page(embedded: System) -> None:
+    worker = requests.get(f"{embedded.url('access')}/web/ute/worker.js", timeout=90)
     assert worker.headers["Service-Worker-Allowed"] == "/ute"
     assert re.search(r'VERSION = "[0-9a-f]{16}"', worker.text)
 
@@ -66,5 +68,4 @@ def test_all_services_answer_at_one_address(embedded: System) -> None:
     for service in ("membership", "campaign", "training", "metrics", "access"):
         document = requests.get(f"{address}/{service}/openapi.json", timeout=90).json()
         assert document["info"]["title"] == f"Samtal {service}"
-    assert "web/board.js" in requests.get(f"{address}/metrics/", timeout=90).text
     assert requests.get(f"{address}/nowhere/", timeout=90).status_code == 404

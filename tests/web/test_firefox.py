@@ -19,7 +19,10 @@ pytestmark = pytest.mark.long
 UNIT = "1291"
 """Simrishamn, a branch that no other test reports from."""
 
-PAGES = ("/folk", "/plan", "/omraden", "/behorighet", f"/mot-oss/{UNIT}", "/svara#p=token")
+PAGES = (
+    *("/", "/goals", "/calls", "/meetings", "/doors", "/plan", "/units", "/behorighet"),
+    *(f"/mot-oss/{UNIT}", "/svara#p=token"),
+)
 IGNORED = (ElementNotInteractableException, StaleElementException)
 
 
@@ -73,7 +76,7 @@ def test_reports_survive_a_time_without_coverage(
     firefox: Marionette, proxy: Proxy, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:
     address = f"http://127.0.0.1:{proxy.port}"
-    firefox.navigate(f"{address}/#k={new_link(unit=UNIT)['key']}")
+    firefox.navigate(f"{address}/start#k={new_link(unit=UNIT)['key']}")
     click(firefox, "Börja")
     click(firefox, "Spara 1 samtal")
     expect_text(firefox, "1 samtal i dag")
@@ -94,9 +97,9 @@ def test_every_page_opens(
     firefox: Marionette, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:
     address = embedded.url("access")
-    firefox.navigate(f"{address}/#k={new_link(role='leader', unit=UNIT)['key']}")
+    firefox.navigate(f"{address}/start#k={new_link(role='leader', unit=UNIT)['key']}")
     click(firefox, "Börja")
-    wait(firefox, lambda: firefox.find_elements(By.CSS_SELECTOR, "nav.pages"))
+    wait(firefox, lambda: firefox.find_elements(By.TAG_NAME, "nav"))
     for path in PAGES:
         firefox.navigate("about:blank")
         firefox.navigate(f"{address}{path}")

@@ -32,7 +32,8 @@ def visited(page: Page) -> str:
 
 @pytest.mark.long
 def test_officer_signs_in_and_chooses_a_post(page: Page, site: Site) -> None:
-    page.goto(site.url("access"))
+    home = site.url("access")
+    page.goto(f"{home}/calls")
     expect(page.get_by_role("button", name=SIGN_IN)).to_be_visible()
     check(page)
     page.get_by_role("button", name=SIGN_IN).click()
@@ -40,8 +41,9 @@ def test_officer_signs_in_and_chooses_a_post(page: Page, site: Site) -> None:
     expect(page.locator("h1")).to_have_text("Vilket av dina uppdrag gäller det nu?")
     check(page)
     page.get_by_role("button", name="Medlemsansvarig i Malmö").click()
-    page.wait_for_url("**/folk")
-    page.get_by_role("button", name="Logga ut").click()
+    page.wait_for_url(f"{home}/calls")
+    page.context.clear_cookies(path="/access")
+    page.goto(f"{home}/start")
 
     page.get_by_role("button", name=SIGN_IN).click()
     page.get_by_role("button", name="Deny").click()
@@ -50,14 +52,14 @@ def test_officer_signs_in_and_chooses_a_post(page: Page, site: Site) -> None:
     page.get_by_role("button", name=SIGN_IN).click()
     authorize(page, "anna")
     page.get_by_role("button", name="Verksamhetsansvarig i Malmö").click()
-    page.wait_for_url("**/plan")
+    page.wait_for_url(f"{home}/")
     assert "code=" not in visited(page)
     assert "problem" not in visited(page)
 
 
 @pytest.mark.long
 def test_back_from_the_provider_the_buttons_work(page: Page, site: Site) -> None:
-    page.goto(site.url("access"))
+    page.goto(f"{site.url('access')}/start")
     page.get_by_role("button", name=SIGN_IN).click()
     page.wait_for_url(f"{site.provider.url}/**")
     page.go_back()
@@ -65,22 +67,20 @@ def test_back_from_the_provider_the_buttons_work(page: Page, site: Site) -> None
 
 
 @pytest.mark.long
-def test_another_name_of_the_address_leads_to_the_public_one(page: Page, site: Site) -> None:
+def test_other_host_name_leads_to_the_public_address(page: Page, site: Site) -> None:
     address = site.url("access")
     page.goto(address.replace("127.0.0.1", "localhost"))
     page.get_by_role("button", name=SIGN_IN).click()
-    page.wait_for_url(f"{address}/")
+    page.wait_for_url(f"{address}/start")
     page.get_by_role("button", name=SIGN_IN).click()
     page.wait_for_url(f"{site.provider.url}/**")
 
 
-def test_without_a_provider_the_start_page_does_not_mention_it(
-    browser: Browser, site: Site
-) -> None:
+def test_party_account_is_not_offered_without_a_provider(browser: Browser, site: Site) -> None:
     page = browser.new_page(locale="sv-SE")
     answer = {"address": None, "posts": []}
     page.route("**/access/sign-in", lambda route: route.fulfill(json=answer))
-    page.goto(site.url("access"))
+    page.goto(f"{site.url('access')}/start")
     expect(page.get_by_role("button", name="Öppna")).to_be_visible()
     expect(page.get_by_role("button", name=SIGN_IN)).to_have_count(0)
     page.context.close()

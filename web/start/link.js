@@ -1,21 +1,28 @@
 /** The link with which this page was opened. The services are asked about it while the rest of the page loads. */
 
-import { newId, renewToken, send } from "../api/requests.js";
+import { ApiError, newId, renewToken, send } from "../api/requests.js";
 import { readState } from "../ute/queue.js";
 
-export const hash = new URLSearchParams(location.hash.slice(1));
-export const key = hash.get("k");
+// Chat apps and mail programs escape `=`, and take punctuation after a link as a part of it.
+export const key = location.hash.match(/^#k(?:=|%3D)([\w-]*)/i)?.[1];
 
 /** By this id, the server knows the device again after its cookie was lost. */
 export const id = (await readState("device")) ?? newId();
 
-/** What the link gives, if there is one, and the session of this device. */
-export const readLink = () => Promise.all([key && send("/access/links/preview", { key, id }), renewToken().catch(noSession)]);
+/**
+ * What the link gives, if there is one, and the session of this device.
+ * @returns {Promise<[Access["LinkPreview"] | null, Access["SessionResponse"] | null]>}
+ */
+export const readLink = () =>
+  Promise.all([key === undefined ? null : send("/access/links/preview", { key, id }), renewToken().catch(noSession)]);
 
-/** None, if the server says so. Without an answer, the device may still have one. */
+/**
+ * None, if the server says so. Without an answer, the device may still have one.
+ * @param {unknown} error
+ */
 function noSession(error) {
-  if (error.status === undefined) throw error;
-  return null;
+  if (error instanceof ApiError) return null;
+  throw error;
 }
 
 export const firstAnswer = readLink();

@@ -1,215 +1,172 @@
-/** The start page: opens a link, or the page of a device that is signed in. */
+/** The sign-in page: opens a link, a code or a party account, or leads on a device that is signed in. */
 
+import { ApiError, send, Unreachable } from "../api/requests.js";
+import { render } from "../lib/lit-html/lit-html.js";
+import { refreshMark } from "../ute/mark.js";
 import { readQueue, readState, saveState } from "../ute/queue.js";
-import { html, nothing, render } from "../lib/lit-html/lit-html.js";
-import { send } from "../api/requests.js";
-import { currentLanguage, formatEnd, switchLanguage, textsOf } from "../ute/words.js";
-import { firstAnswer, hash, id, key, readLink } from "./link.js";
-import { accountText, isAboutAccount, leaveForProvider, readOutcome } from "./party_account.js";
+import { firstAnswer, id, key, readLink } from "./link.js";
+import { isAboutAccount, leaveForProvider, readOutcome } from "./party_account.js";
+import { t } from "./texts/index.js";
+import { page } from "./views.js";
 
-const text = textsOf({
-  title: ["Samtal", "Samtal"],
-  about: ["Rapportera samtal med väljare och följ partiets mål.", "Report conversations with voters, and follow the party's goals."],
-  language: ["English", "Svenska"],
-  volunteer: ["Du får rapportera samtal i {unit} till {end}.", "You can report conversations in {unit} until {end}."],
-  welcome_officer: ["Du tar hand om nya och intresserade i {unit}.", "You look after new and curious people in {unit}."],
-  programme_officer: ["Du planerar verksamheten i {unit}.", "You plan the activities of {unit}."],
-  leader: ["Du leder arbetet i {unit}.", "You lead the work in {unit}."],
-  begin: ["Börja", "Start"],
-  replaces: ["Du är inloggad i {unit}. Börja byter till {next}.", "You are signed in in {unit}. Start changes to {next}."],
-  send_first: [
-    "{count} rapporter från {unit} är inte skickade än. Vänta tills de är det, och börja sedan.",
-    "{count} reports from {unit} are not sent yet. Wait until they are, then start.",
-  ],
-  used: ["Länken är redan använd på en annan telefon. Be om en ny.", "The link was used on another phone. Ask for a new one."],
-  ended: ["Länken har slutat gälla. Be om en ny.", "The link has ended. Ask for a new one."],
-  revoked: ["Länken är avstängd. Be om en ny.", "The link was withdrawn. Ask for a new one."],
-  incomplete: ["Länken är ofullständig. Kopiera hela länken och öppna den igen.", "The link is incomplete. Copy all of it, and open it again."],
-  offline: ["Ingen täckning just nu.", "No coverage right now."],
-  again: ["Försök igen", "Try again"],
-  no_link: [
-    "Har du fått en länk? Öppna den på den här telefonen. Annars får du en av den som leder kvällen eller din arbetarekommun.",
-    "Did you get a link? Open it on this phone. Otherwise, ask whoever leads the evening or your branch for one.",
-  ],
-  have_code: ["Jag har en kod", "I have a code"],
-  open: ["Öppna", "Open"],
-  wrong_code: ["Koden är fel, använd eller äldre än tio minuter. Hämta en ny.", "The code is wrong, used, or older than ten minutes. Get a new one."],
-  trials: ["Prova som", "Try as"],
-  try_volunteer: ["Volontär i {unit}", "Volunteer in {unit}"],
-  try_welcome_officer: ["Medlemsansvarig i {unit}", "Welcome officer in {unit}"],
-  try_programme_officer: ["Verksamhetsansvarig i {unit}", "Programme officer in {unit}"],
-  try_leader: ["Ledare i {unit}", "Leader in {unit}"],
-  party: ["hela partiet", "the whole party"],
-  curious: ["Jag är nyfiken på partiet", "I am curious about the party"],
-});
+/**
+ * @import { Actions, Problem, Shown } from "./views.js"
+ */
 
 /** What came of signing in with a party account, until it was shown. */
-let outcome = readOutcome(hash);
-/**
- * What the page shows: the link's preview, this device's session, roles to try, and a problem.
- * `account` says where people sign in with their party account, and the posts of who has done so.
- */
-const shown = { link: null, session: null, trials: [], account: null, problem: null, isBusy: false };
-const POST_PATH = "/access/sign-in/session";
+let outcome = readOutcome();
+/** @type {Shown} */
+const shown = { link: null, session: null, trials: [], account: null, problem: null, unsent: 0, isBusy: false };
+let isDrawn = false;
+
+/** @type {Actions} */
+const actions = {
+  load,
+  useLink: () => useKey(key ?? ""),
+  useCode: (code) => useKey(code.replace(/[^a-z0-9]/gi, "").toUpperCase()),
+  useTrial,
+  usePost,
+  useAccount,
+};
+
+/** @param {Partial<Shown>} changes */
+function show(changes) {
+  isDrawn = true;
+  render(page(Object.assign(shown, changes), actions), document.body);
+}
+
+/** @param {Problem} problem */
+const hinder = (problem) => show({ problem, isBusy: false });
 
 async function load(answer = readLink()) {
   const cameBack = outcome;
-  Object.assign(shown, { problem: isAboutAccount(outcome) ? outcome : null, isBusy: false });
+  shown.problem = isAboutAccount(outcome) ? outcome : null;
   outcome = null;
   shown.session = (await readState("session")) ?? null;
   try {
     [shown.link, shown.session] = await answer;
-    if (!key) shown.trials = (await send("/access/trials")).items;
-    if (cameBack || (!key && !shown.session)) shown.account = await send("/access/sign-in");
   } catch (error) {
-    shown.problem = error.status === undefined ? "offline" : "incomplete";
+    shown.problem = error instanceof ApiError ? "incomplete" : "offline";
   }
+  const goesOn = shown.session && !cameBack && !offersMore(shown);
+  if (shown.session && goesOn && shown.problem !== "incomplete") return openFirstPage(shown.session);
+  if (!shown.link && shown.problem !== "offline") await readOtherWays();
   const posts = shown.account?.posts ?? [];
   // The browser may have come back twice.
   if (posts.length) shown.problem = null;
-  if (posts.length === 1) await beginPost(posts[0]);
-  else if (shown.session && !cameBack && !offersMore(shown)) await openFirstPage(shown.session).catch(hinder);
-  else redraw();
+  if (posts.length === 1) await usePost(posts[0]);
+  else show({ isBusy: false });
 }
 
-/** Officers need the list of their pages, volunteers do not. */
-async function openFirstPage(session) {
-  if (session.role === "volunteer") return location.replace("/ute");
-  const { firstPage } = await import("../office/office.js");
-  location.replace(firstPage(session));
-}
-
-/** Whether the link gives this device something that it does not have. */
-const offersMore = ({ link, session }) => link?.state === "open" && ["role", "unit", "until"].some((name) => link[name] !== session[name]);
-
-const begin = (linkKey) => openSession("/access/sessions", { key: linkKey });
-const beginPost = ({ assignment_id }) => openSession(POST_PATH, { assignment_id });
-
-/** The party is no place, so "i Partiet" would not be Swedish. */
-const placeOf = ({ unit, unit_name: name }) => (unit === "SE" ? text("party") : name);
-
-/** Opens a session on this device, and then its first page. */
-async function openSession(path, body) {
-  Object.assign(shown, { problem: null, isBusy: true });
-  redraw();
+async function readOtherWays() {
   try {
-    if (shown.session) await sendFirst();
-    await saveState("device", id);
-    const { unit } = (await readState("session")) ?? {};
-    const session = await send(path, { ...body, id });
-    // Only volunteers work without coverage, so the phone remembers nobody else.
-    await saveState("session", session.role === "volunteer" ? { ...session, difference: 0 } : null);
-    // It may name an area of the last unit.
-    if (unit !== session.unit) await saveState("today", null);
-    await openFirstPage(session);
+    /** @type {[Access["TrialPage"], Access["SignInResponse"]]} */
+    const [{ items: trials }, account] = await Promise.all([send("/access/trials"), send("/access/sign-in")]);
+    Object.assign(shown, { trials, account });
+  } catch {
+    shown.problem = "offline";
+  }
+}
+
+/**
+ * Volunteers have one page. Others go where they were heading, if that is on this site.
+ * @param {Access["SessionResponse"]} session
+ */
+function openFirstPage({ role }) {
+  const next = new URLSearchParams(location.search).get("next");
+  // After the origin, a path cannot name another site, whatever it contains.
+  const path = next && /^\/(?![/\\])/.test(next) ? next : "/";
+  location.replace(location.origin + (role === "volunteer" ? "/ute" : path));
+}
+
+/**
+ * Whether the link gives this device something that it does not have.
+ * @param {Shown} shown
+ */
+const offersMore = ({ link, session }) =>
+  link?.state === "open" && (link.role !== session?.role || link.unit !== session.unit || link.until !== session.until);
+
+/** @param {string} key a link's key, or a code */
+async function useKey(key) {
+  try {
+    await openSession("/access/sessions", { key, id });
   } catch (error) {
-    if (path === POST_PATH && error.status) error.problem = "expired";
-    else if (error.status === 409) return load();
-    if (error.status === 404) error.problem ??= "wrong_code";
-    hinder(error);
+    const status = error instanceof ApiError ? error.status : 0;
+    if (status === 409) await load();
+    else hinder(status === 404 || status === 422 ? "wrong_code" : "offline");
   }
 }
 
-function hinder({ problem: name = "offline", count }) {
-  if (name === "expired") shown.account.posts = [];
-  Object.assign(shown, { problem: name, count, isBusy: false });
-  redraw();
+/** @param {Access["PostResponse"]} post */
+async function usePost({ assignment_id }) {
+  try {
+    await openSession("/access/sign-in/session", { assignment_id, id });
+  } catch (error) {
+    if (error instanceof ApiError && shown.account) shown.account.posts = [];
+    hinder(error instanceof ApiError ? "expired" : "offline");
+  }
 }
 
-/** Signs in with a party account. */
-async function signIn() {
-  const { address } = shown.account;
+/** @param {Access["Trial"]} trial */
+async function useTrial({ role, unit }) {
+  show({ problem: null, isBusy: true });
+  try {
+    /** @type {Access["TrialResponse"]} */
+    const link = await send("/access/trials/begin", { role, unit });
+    await useKey(link.key);
+  } catch {
+    hinder("offline");
+  }
+}
+
+async function useAccount() {
+  const address = shown.account?.address;
   // The provider sends the browser back there, so that is where to begin.
-  if (location.origin !== address) location.assign(`${address}/`);
-  else {
-    Object.assign(shown, { problem: null, isBusy: true });
-    redraw();
-    await leaveForProvider().catch(hinder);
+  if (location.origin !== address) return location.assign(`${address}/start${location.search}`);
+  show({ problem: null, isBusy: true });
+  try {
+    await leaveForProvider();
+  } catch (error) {
+    // With a time to wait, the service has answered, but not the provider.
+    hinder(error instanceof Unreachable && error.seconds ? "unavailable" : "offline");
   }
 }
 
-/** Sends the reports of the last session, which need its token. */
+/**
+ * Opens a session on this device, and then its first page.
+ * @param {string} path
+ * @param {Access["SessionRequest"] | Access["PostRequest"]} body
+ */
+async function openSession(path, body) {
+  show({ problem: null, isBusy: true });
+  shown.unsent = shown.session ? await sendFirst() : 0;
+  if (shown.unsent) return hinder("send_first");
+  await saveState("device", id);
+  const before = await readState("session");
+  /** @type {Access["SessionResponse"]} */
+  const session = await send(path, body);
+  // Only volunteers work offline, so the device remembers nobody else.
+  await saveState("session", session.role === "volunteer" ? { ...session, difference: 0 } : null);
+  // It may name an area of the last unit.
+  if (before?.unit !== session.unit) await saveState("today", null);
+  openFirstPage(session);
+}
+
+/** Sends the reports of the last session, which need its token. Returns how many are left. */
 async function sendFirst() {
   const { sendQueue } = await import("../ute/deliveries.js");
   await sendQueue(() => {});
-  const count = (await readQueue()).filter((entry) => !entry.problem).length;
-  if (count) throw Object.assign(new Error(), { problem: "send_first", count });
+  return (await readQueue()).filter((entry) => !entry.problem).length;
 }
 
-async function beginTrial({ role, unit }) {
-  try {
-    await begin((await send("/access/trials/begin", { role, unit })).key);
-  } catch {
-    shown.problem = "offline";
-    redraw();
-  }
-}
-
-function useCode(event) {
-  event.preventDefault();
-  begin(event.target.elements.code.value.replace(/[^a-z0-9]/gi, "").toUpperCase());
-}
-
-function redraw() {
-  render(page(), document.body);
-}
-
-const page = () => html`
-  <header><strong>${text("title")}</strong>
-    <button class="quiet" lang=${currentLanguage() === "sv" ? "en" : "sv"} @click=${changeLanguage}>${text("language")}</button></header>
-  <main>
-    ${shown.problem ? problem(shown) : nothing}
-    ${shown.account?.posts.length ? choice(shown) : shown.link ? invitation(shown) : welcome()}
-  </main>`;
-
-function invitation({ link, session, isBusy }) {
-  if (link.state !== "open") return html`<h1 role="alert">${text(link.state)}</h1>`;
-  return html`
-    <h1>${text(link.role, { unit: placeOf(link), end: formatEnd(link.until) })}</h1>
-    ${session ? html`<p>${text("replaces", { unit: placeOf(session), next: placeOf(link) })}</p>` : nothing}
-    <button class="primary" ?disabled=${isBusy} @click=${() => begin(key)}>${text("begin")}</button>`;
-}
-
-const accountButton = () => html`<button ?disabled=${shown.isBusy} @click=${signIn}>${accountText("sign_in")}</button>`;
-
-const choice = ({ account, isBusy }) => html`
-  <h1>${accountText("choose")}</h1>
-  ${account.posts.map((post) => html`
-    <button class="primary" ?disabled=${isBusy} @click=${() => beginPost(post)}>${text(`try_${post.role}`, { unit: placeOf(post) })}</button>`)}
-  <p>${accountText("change")}</p>`;
-
-const welcome = () => html`
-  <h1>${text("about")}</h1>
-  ${key ? nothing : html`<p>${text("no_link")}</p>`}
-  ${shown.trials.length ? html`<h2>${text("trials")}</h2>` : nothing}
-  ${shown.trials.map((trial, index) => html`
-    <button class=${index ? "" : "primary"} ?disabled=${shown.isBusy} @click=${() => beginTrial(trial)}>${text(`try_${trial.role}`, { unit: placeOf(trial) })}</button>`)}
-  <form class="row" @submit=${useCode}>
-    <label class="whole" for="code">${text("have_code")}</label>
-    <input id="code" name="code" size="9" required minlength="8" maxlength="12" autocapitalize="characters" autocomplete="off" spellcheck="false">
-    <button ?disabled=${shown.isBusy}>${text("open")}</button>
-  </form>
-  ${shown.account?.address ? accountButton() : nothing}
-  <p><a href="/mot-oss">${text("curious")}</a></p>`;
-
-const problem = ({ problem: name, count, session }) => html`
-  <p class="notice bad" role="alert">${isAboutAccount(name) ? accountText(name) : text(name, { count, unit: session?.unit_name })}</p>
-  ${hasRemedy(name, session) ? html`<button @click=${() => load()}>${isAboutAccount(name) ? accountText("go_on") : text("again")}</button>` : nothing}`;
-
-/** Whether loading the page again helps. Who is signed in can go on without a party account. */
-const hasRemedy = (name, session) => (isAboutAccount(name) ? session : !["incomplete", "wrong_code"].includes(name));
-
-function changeLanguage() {
-  switchLanguage();
-  redraw();
-}
-
-// The link of `samtal goals --link`.
-if (location.hash.startsWith("#token=")) location.replace(`/metrics/${location.hash}`);
+document.title = `${t("start.title")} – Samtal`;
 document.body.replaceChildren();
 addEventListener("hashchange", () => location.reload());
 // Back from the provider's page, the buttons work again.
 addEventListener("pageshow", (event) => event.persisted && load());
 await load(firstAnswer);
-// The phone may lose its coverage right after the start.
-if (key) import("../ute/offline.js").then(({ installWorker }) => installWorker()).catch(() => {});
+if (shown.link?.role === "volunteer") {
+  // The phone may lose its coverage right after the start.
+  import("../ute/offline.js").then(({ installWorker }) => installWorker()).catch(() => {});
+}
+if (isDrawn) await refreshMark().then(() => show({}));

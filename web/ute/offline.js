@@ -1,8 +1,15 @@
-/** Installs the service worker of `/ute`. Only pages with TLS, and those of this computer, have one. */
+/** Prepares a phone for working offline. Only pages with TLS, and those of this computer, can. */
 
 const WORKER = "/web/ute/worker.js";
-const policy = globalThis.trustedTypes?.createPolicy("samtal", { createScriptURL: () => WORKER });
+
+/** @type {{createPolicy(name: string, rules: object): {createScriptURL(url: string): string}} | undefined} */
+const trustedTypes = Reflect.get(globalThis, "trustedTypes");
+const policy = trustedTypes?.createPolicy("samtal", { createScriptURL: () => WORKER });
 
 export async function installWorker() {
-  await navigator.serviceWorker?.register(policy?.createScriptURL("") ?? WORKER, { scope: "/ute", updateViaCache: "none" });
+  const address = policy?.createScriptURL("") ?? WORKER;
+  await navigator.serviceWorker?.register(address, { scope: "/ute", updateViaCache: "none" });
 }
+
+/** Asks the browser not to delete unsent reports when the phone runs out of room. */
+export const persistStorage = () => navigator.storage?.persist?.();

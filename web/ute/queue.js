@@ -3,8 +3,10 @@
  * changes. So the server counts it once, however often it arrives.
  */
 
-import { deleteDB, openDB } from "../lib/idb/index.js";
 import { newId } from "../api/requests.js";
+import { deleteDB, openDB } from "../lib/idb/index.js";
+
+/** @import { Entry, Last, Queued, Report, State, Today } from "./types.js" */
 
 const NAME = "samtal";
 
@@ -14,21 +16,21 @@ const database = openDB(NAME, 1, {
     db.createObjectStore("queue", { keyPath: "id" });
   },
   // Another tab deletes the database.
-  blocking: (_current, _next, event) => event.target.close(),
+  blocking: (_current, _next, event) => /** @type {IDBDatabase} */ (event.target).close(),
 });
 
-/** Entries that the phone had no room for. They last until the page is closed. */
+/**
+ * Entries that the phone had no room for. They last until the page is closed.
+ * @type {Map<string, Entry>}
+ */
 const unstored = new Map();
 export const isStorageFull = () => unstored.size > 0;
 
-/** `session`, as the server described it last, or `today`: what was reported today. */
-export async function readState(name) {
-  return (await database).get("state", name);
-}
+/** @type {<Name extends keyof State>(name: Name) => Promise<State[Name] | undefined>} */
+export const readState = async (name) => (await database).get("state", name);
 
-export async function saveState(name, value) {
-  await (await database).put("state", value, name);
-}
+/** @type {<Name extends keyof State>(name: Name, value: State[Name]) => Promise<unknown>} */
+export const saveState = async (name, value) => (await database).put("state", value, name);
 
 /** Deletes everything that this device stores. */
 export async function deleteAll() {
@@ -38,8 +40,9 @@ export async function deleteAll() {
 }
 
 /**
- * Changes the queue in one transaction. `decide` gets all entries, and returns those to write and the
- * ids to delete. Entries that the phone has no room for stay in memory.
+ * Changes the queue in one transaction. Entries that the phone has no room for stay in memory.
+ * @param {(waiting: Entry[]) => {entries?: Entry[], ids?: string[]}} decide returns what to write and to delete
+ * @param {Today} [today]
  */
 export async function changeQueue(decide, today) {
   const transaction = (await database).transaction(["queue", "state"], "readwrite", { durability: "strict" });
@@ -56,7 +59,10 @@ export async function changeQueue(decide, today) {
   for (const id of ids) unstored.delete(id);
 }
 
-/** Everything that waits, the oldest first. */
+/**
+ * Everything that waits, the oldest first.
+ * @param {Entry[]} stored
+ */
 function inOrder(stored) {
   const entries = [...stored.filter((entry) => !unstored.has(entry.id)), ...unstored.values()];
   return entries.sort((one, other) => one.made_at - other.made_at);
@@ -64,50 +70,53 @@ function inOrder(stored) {
 
 export const readQueue = async () => inOrder(await (await database).getAll("queue"));
 
-export const removeReports = (...ids) => changeQueue(() => ({ ids }));
-
 /**
- * Adds reports: of conversations, or with an `area_id` of doors there. Returns `today` with their `ids` in
- * its last one, when all is stored.
+ * Adds the reports of one tap. Returns `today` with that tap as its last one, when all is stored.
+ * @param {Report[]} reports
+ * @param {Today} today
+ * @param {Omit<Last, "ids">} last
  */
-export async function addReports(reports, today) {
+export async function addReports(reports, today, last) {
   const entries = reports.map((report) => {
     const id = newId();
-    return { ...report, id, made_at: Date.now(), body: { id, ...report.body } };
+    return withFields({ ...report, id, made_at: Date.now() }, { id });
   });
-  const changed = { ...today, last: { ...today.last, ids: entries.map((entry) => entry.id) } };
+  const changed = { ...today, last: { ...last, ids: entries.map((entry) => entry.id) } };
   await changeQueue(() => ({ entries }), changed);
   return changed;
 }
 
-/** Sets the topics of a report. Returns false if it was sent already: then it never changes. */
+/** @type {<Kind extends Queued<Report>>(entry: Kind, fields: Partial<Report["body"]>) => Kind} */
+const withFields = (entry, fields) => ({ ...entry, body: { ...entry.body, ...fields } });
+
+/**
+ * Sets the topics of a report. Returns false if it was sent already: then it never changes.
+ * @param {string} id
+ * @param {string[]} topics
+ */
 export async function setTopics(id, topics) {
   let isChanged = false;
   await changeQueue((waiting) => {
-    const entries = waiting.filter((entry) => entry.id === id && !entry.sent);
-    isChanged = entries.length > 0;
-    return { entries: entries.map((entry) => ({ ...entry, body: { ...entry.body, topics } })) };
+    const entry = waiting.find((each) => each.id === id && !each.sent);
+    if (!entry || "voids" in entry) return {};
+    isChanged = true;
+    return { entries: [withFields(entry, { topics })] };
   });
   return isChanged;
 }
 
-/** A day as the services write it: `2026-12-21`. */
-export function dayOf(milliseconds) {
-  return new Date(milliseconds).toLocaleDateString("sv-SE", { timeZone: "Europe/Stockholm" });
-}
-
-/** The day on the phone's own clock, for what it only shows. The first use of a time zone takes a slow phone long. */
-export function ownDay(milliseconds) {
-  const date = new Date(milliseconds);
-  return new Date(date - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
-}
-
-/** Deletes reports that were never sent. For each other one, a request to void it waits to be sent. */
+/**
+ * Deletes reports that were never sent. For each other one, a request to void it waits to be sent.
+ * @param {string[]} ids
+ * @param {Today} today
+ */
 export async function undoReports(ids, today) {
   await changeQueue((waiting) => {
-    const isUnsent = (id) => waiting.some((entry) => entry.id === id && !entry.sent);
-    const sent = ids.filter((id) => !isUnsent(id));
-    const requests = sent.map((id) => ({ id: `void ${id}`, made_at: Date.now(), voids: id }));
-    return { entries: requests, ids: ids.filter(isUnsent) };
+    const unsent = ids.filter((id) => waiting.some((entry) => entry.id === id && !entry.sent));
+    const sent = ids.filter((id) => !unsent.includes(id));
+    return { entries: sent.map((id) => ({ id: `void ${id}`, made_at: Date.now(), voids: id })), ids: unsent };
   }, today);
 }
+
+/** @type {(entry: Entry) => entry is Queued<import("./types.js").Conversation>} */
+export const isConversation = (entry) => "body" in entry && !("area_id" in entry);

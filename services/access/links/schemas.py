@@ -39,8 +39,8 @@ class LinkRequest:
 class LinkResponse(LinkRequest):
     """An access link. `opened` is the number of devices that have used it.
 
-    The `key` is returned only when the link is created. The link is the site's URL plus `#k=` and
-    the key.
+    The `key` is returned only when the link is created. The link is the site's URL plus `/start#k=`
+    and the key.
     """
 
     opened: int

@@ -118,7 +118,7 @@ class PartyAccountRoutes(Service):
 
 
 def _start_page(fragment: str) -> Raw:
-    return Raw(b"", "text/plain", 303, headers={"Location": f"/#{fragment}"})
+    return Raw(b"", "text/plain", 303, headers={"Location": f"/start#{fragment}"})
 
 
 def _log(error: SignInFailed) -> None:

@@ -54,7 +54,7 @@ def browser(site: Site) -> Device:
 
 
 def test_officer_sign_in_grants_access_for_twelve_hours(site: Site, browser: Device) -> None:
-    assert sign_in(browser, "anna") == "/#posts"
+    assert sign_in(browser, "anna") == "/start#posts"
     (post,) = list_posts(browser)
     assert (post["role"], post["unit_name"]) == ("welcome_officer", "Malmö")
     response = begin_post(browser, post)
@@ -70,7 +70,7 @@ def test_officer_sign_in_grants_access_for_twelve_hours(site: Site, browser: Dev
 
 def test_opening_officer_link_does_not_grant_roles_to_account(site: Site, browser: Device) -> None:
     assert browser.open(site.new_key("anna", "welcome_officer")).ok
-    assert sign_in(browser, "leader") == "/#problem=no_member"
+    assert sign_in(browser, "leader") == "/start#problem=no_member"
     assert list_posts(browser) == []
 
 
@@ -116,38 +116,38 @@ def test_officer_loses_access_after_stepping_down(site: Site, browser: Device) -
     path = f"/assignments/{post['assignment_id']}/end"
     assert site.call("POST", "membership", path, {"ended_on": str(today())}).ok
     eventually(lambda: browser.post("/access/token").status_code == 403, "the access ends")
-    assert sign_in(Device(site), "eva") == "/#problem=no_post"
+    assert sign_in(Device(site), "eva") == "/start#problem=no_post"
 
 
 def test_only_members_with_officer_role_can_sign_in(site: Site, browser: Device) -> None:
     site.provider.add("member", **{MEMBER_CLAIM: str(uuid4())})
     site.provider.add("staff", **{MEMBER_CLAIM: "4711"})
     for name, problem in (("member", "no_post"), ("staff", "no_member"), ("guest", "no_member")):
-        assert sign_in(browser, name) == f"/#problem={problem}"
+        assert sign_in(browser, name) == f"/start#problem={problem}"
         assert list_posts(browser) == []
 
 
 def test_cancelled_sign_in_redirects_to_start_page(browser: Device) -> None:
     address = authorize(browser, begin(browser), "anna", action="deny")
-    assert come_back(browser, address) == "/#problem=cancelled"
+    assert come_back(browser, address) == "/start#problem=cancelled"
 
 
 def test_authorisation_code_works_only_in_original_browser(site: Site, browser: Device) -> None:
     address, other = authorize(browser, begin(browser), "anna"), Device(site)
     # Guard against login CSRF: the other browser must not be signed in as anna.
-    assert come_back(other, address) == "/#problem=expired"
+    assert come_back(other, address) == "/start#problem=expired"
     begin(other)
-    assert come_back(other, address) == "/#problem=expired"
-    assert come_back(browser, address.partition("&state=")[0]) == "/#problem=expired"
-    assert come_back(browser, address) == "/#posts"
-    assert come_back(browser, address) == "/#problem=expired"
+    assert come_back(other, address) == "/start#problem=expired"
+    assert come_back(browser, address.partition("&state=")[0]) == "/start#problem=expired"
+    assert come_back(browser, address) == "/start#posts"
+    assert come_back(browser, address) == "/start#problem=expired"
 
 
 def test_unknown_authorisation_code_is_refused(browser: Device) -> None:
     address = authorize(browser, begin(browser), "anna")
     code = address.partition("code=")[2].partition("&")[0]
-    assert come_back(browser, address.replace(code, "guessed")) == "/#problem=refused"
-    assert come_back(browser, address) == "/#problem=expired"
+    assert come_back(browser, address.replace(code, "guessed")) == "/start#problem=refused"
+    assert come_back(browser, address) == "/start#problem=expired"
 
 
 @pytest.mark.parametrize(
@@ -169,7 +169,7 @@ def test_id_token_with_invalid_claims_is_refused(
     site: Site, browser: Device, claims: dict[str, Any]
 ) -> None:
     site.provider.claims = claims
-    assert sign_in(browser, "anna") == "/#problem=refused"
+    assert sign_in(browser, "anna") == "/start#problem=refused"
     assert list_posts(browser) == []
 
 
@@ -177,7 +177,7 @@ def test_sign_in_tolerates_small_clock_skew(site: Site, browser: Device) -> None
     for minutes in (-4, 4):
         now = int(time.time()) + minutes * 60
         site.provider.claims = {"iat": now, "exp": now + 60}
-        assert sign_in(browser, "anna") == "/#posts"
+        assert sign_in(browser, "anna") == "/start#posts"
 
 
 @pytest.mark.parametrize(
@@ -189,7 +189,7 @@ def test_id_token_signed_with_wrong_key_is_refused(
     site: Site, browser: Device, key: str | bytes
 ) -> None:
     site.provider.key = key
-    assert sign_in(browser, "anna") == "/#problem=refused"
+    assert sign_in(browser, "anna") == "/start#problem=refused"
 
 
 @pytest.mark.parametrize(
@@ -211,7 +211,7 @@ def test_broken_provider_is_reported_as_unavailable(
         site.provider.reset()
         address = authorize(browser, begin(browser), "anna")
         site.provider.answers[path] = lambda: answer
-        assert come_back(browser, address) == "/#problem=unavailable", path
+        assert come_back(browser, address) == "/start#problem=unavailable", path
     site.provider.answers[METADATA] = lambda: answer
     response = browser.post("/access/sign-in/begin")
     assert (response.status_code, response.headers["Retry-After"]) == (503, "1")
@@ -267,8 +267,8 @@ def test_merge_moves_officer_role_to_surviving_account(site: Site) -> None:
     site.add_officer("kimmo", "1285", "welcome_officer")
     path = f"/members/{site.members['kim']}/merge"
     assert site.call("POST", "membership", path, {"into": site.members["kimmo"]}).ok
-    problem = "/#problem=no_post"
+    problem = "/start#problem=no_post"
     eventually(lambda: sign_in(Device(site), "kim") == problem, "the merged id opens nothing")
     other = Device(site)
-    assert sign_in(other, "kimmo") == "/#posts"
+    assert sign_in(other, "kimmo") == "/start#posts"
     assert [post["unit"] for post in list_posts(other)] == ["1284", "1285"]

@@ -4,15 +4,21 @@ from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 from uuid import uuid4
+from zoneinfo import ZoneInfo
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page, Route, expect
 
 from infra import clock
 from tests.chaos.proxy import Proxy
+from tests.conftest import System
 from tests.process import eventually
-from tests.web.conftest import ALL_SENT, UNIT, Phone, check
+from tests.web.conftest import ALL_SENT, UNIT, Phone, check, sign_in
 
+HAS_ASKED = """async () => {
+  const { readState } = await import("/web/ute/queue.js");
+  return (await readState("today")).hasAsked;
+}"""
 FAULTS: dict[str, Callable[[Proxy], None]] = {
     "cut": Proxy.cut,
     "delayed": lambda proxy: proxy.delay(2),
@@ -76,7 +82,7 @@ def test_two_tabs_send_each_report_once(phone: Phone) -> None:
 
 
 @pytest.mark.long
-def test_a_full_phone_says_so_and_sends_from_memory(phone: Phone) -> None:
+def test_full_phone_says_so_and_sends_from_memory(phone: Phone) -> None:
     phone.proxy.cut()
     full = (
         "IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError') }"
@@ -90,7 +96,7 @@ def test_a_full_phone_says_so_and_sends_from_memory(phone: Phone) -> None:
 
 
 @pytest.mark.long
-def test_undo_takes_back_a_report_before_and_after_it_is_sent(phone: Phone) -> None:
+def test_undo_works_before_and_after_sending(phone: Phone) -> None:
     undo = phone.page.get_by_role("button", name="Ångra")
     phone.proxy.cut()
     phone.tap()
@@ -107,7 +113,7 @@ def test_undo_takes_back_a_report_before_and_after_it_is_sent(phone: Phone) -> N
 
 
 @pytest.mark.long
-def test_doors_of_an_area_count_and_conversations_outlive_it(phone: Phone) -> None:
+def test_area_counts_doors_and_conversations_outlive_it(phone: Phone) -> None:
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Centrum", "households": 40}
     assert phone.system.call("POST", "campaign", "/areas", area).ok
     phone.page.get_by_role("button", name="Hämta område").click()
@@ -203,7 +209,7 @@ def test_each_door_is_reported_where_the_area_says_so(phone: Phone) -> None:
 
 
 @pytest.mark.long
-def test_a_volunteer_sees_the_next_door_and_every_answer_of_the_page(phone: Phone) -> None:
+def test_next_door_code_and_hints_stay_in_view(phone: Phone) -> None:
     entrances = [{"label": "Höghuset", "floors": 12, "doors": 2}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Höjden", "entrances": entrances}
     assert phone.system.call("POST", "campaign", "/areas", {**area, "mode": "visits"}).ok
@@ -218,8 +224,17 @@ def test_a_volunteer_sees_the_next_door_and_every_answer_of_the_page(phone: Phon
     sent: list[str] = []
     page.on("request", lambda request: sent.append(request.post_data or ""))
     page.get_by_label("Ämne").select_option("bostad")
+    page.get_by_role("button", name="Vill veta mer").click()
+    expect(page.get_by_role("dialog").get_by_role("img")).to_be_visible()
+    check(page)
+    page.go_back()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    page.get_by_role("button", name="Vill veta mer").click()
+    page.get_by_role("button", name="Stäng").click()
+    expect(page.locator("dialog")).to_have_count(0)
     check_at_end(page)
 
+    page.get_by_role("button", name="Meny").click()
     page.get_by_role("button", name="Byt telefon eller webbläsare").click()
     expect(page.get_by_text("skriv koden")).to_be_in_viewport(ratio=1)
     page.once("dialog", lambda dialog: dialog.dismiss())
@@ -246,7 +261,7 @@ def test_volunteer_sees_addresses_also_offline(phone: Phone, mode: str) -> None:
 
 
 @pytest.mark.long
-def test_a_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
+def test_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
     entrances = [{"label": "Storgatan 5", "floors": 1, "doors": 2}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Kajen", "entrances": entrances}
     assert phone.system.call("POST", "campaign", "/areas", {**area, "mode": "visits"}).ok
@@ -265,7 +280,7 @@ def test_a_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
 
 
 @pytest.mark.long
-def test_a_conversation_that_was_undone_can_be_reported_again(phone: Phone) -> None:
+def test_undone_conversation_can_be_reported_again(phone: Phone) -> None:
     entrances = [{"label": "Storgatan 6", "floors": 1, "doors": 2}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Piren", "entrances": entrances}
     assert phone.system.call("POST", "campaign", "/areas", {**area, "mode": "visits"}).ok
@@ -282,7 +297,7 @@ def test_a_conversation_that_was_undone_can_be_reported_again(phone: Phone) -> N
 
 
 @pytest.mark.long
-def test_a_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
+def test_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
     entrances = [{"label": "Turning Torso", "floors": 21, "doors": 10}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Tornet", "entrances": entrances}
     body = {**area, "households": 211, "mode": "visits"}
@@ -294,7 +309,7 @@ def test_a_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
 
 
 @pytest.mark.long
-def test_a_conversation_outlives_its_door(phone: Phone) -> None:
+def test_conversation_outlives_its_door(phone: Phone) -> None:
     entrance = {"label": "Storgatan 7", "floors": 1, "doors": 2}
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Varvet", "entrances": [entrance]}
     assert phone.system.call("POST", "campaign", "/areas", {**area, "mode": "visits"}).ok
@@ -341,7 +356,7 @@ def test_reports_above_the_limit_are_shown_with_the_reason(
     expect(phone.page.locator(".area")).to_be_visible()
 
 
-def test_a_withdrawn_phone_forgets_everything(phone: Phone) -> None:
+def test_withdrawn_phone_forgets_everything(phone: Phone) -> None:
     phone.proxy.cut()
     phone.tap()
     phone.system.call("POST", "access", f"/links/{phone.link['id']}/revoke", {})
@@ -350,3 +365,45 @@ def test_a_withdrawn_phone_forgets_everything(phone: Phone) -> None:
     expect(phone.page.get_by_text("Åtkomsten är avstängd")).to_be_visible()
     stored = "indexedDB.databases().then(async (all) => [...all, ...(await caches.keys())].length)"
     assert phone.page.evaluate(stored) == 0
+
+
+@pytest.mark.long
+def test_report_from_before_the_first_area_can_be_undone(page: Page, embedded: System) -> None:
+    waiting: list[Route] = []
+    page.route("**/areas/hand-out", waiting.append)
+    sign_in(page, embedded, "volunteer")
+    with page.expect_request("**/areas/hand-out"):
+        page.goto("/ute")
+    page.locator("form .primary").click()
+    expect(page.locator("h1")).to_have_text("1 samtal i dag")
+    with page.expect_response("**/areas/hand-out"):
+        waiting[0].continue_()
+    eventually(lambda: page.evaluate(HAS_ASKED), "the page knows whether there is an area")
+    page.get_by_role("button", name="Ångra").click()
+    expect(page.locator("h1")).to_have_text("0 samtal i dag")
+
+
+def test_phone_without_session_or_coverage_says_so(page: Page) -> None:
+    page.route("**/access/token", lambda route: route.abort())
+    page.goto("/ute")
+    expect(page.get_by_role("alert")).to_have_text("Sidan får ingen kontakt med servern.")
+    check(page)
+    page.unroute("**/access/token")
+    page.get_by_role("button", name="Försök igen").click()
+    expect(page.get_by_label("Jag har en kod")).to_be_visible()
+
+
+def test_end_is_shown_in_stockholm_time_and_stops_reports(page: Page, embedded: System) -> None:
+    until = clock.now() + timedelta(hours=5)
+    sign_in(page, embedded, "volunteer", until=clock.rfc3339(until))
+    page.add_init_script("navigator.storage.persist = async () => console.log('persist')")
+    # Then the page knows the server's time, by the clock of before.
+    with page.expect_console_message(lambda message: message.text == "persist"):
+        page.goto("/ute")
+    local = until.astimezone(ZoneInfo("Europe/Stockholm"))
+    expect(page.get_by_role("banner")).to_contain_text(f"till {local:%H:%M}")
+    page.clock.install(time=until + timedelta(minutes=5))
+    page.route("**/access/token", lambda route: route.abort())
+    page.goto("/ute")
+    expect(page.get_by_text("Din tid är slut. Det du har sparat")).to_be_visible()
+    expect(page.locator("form")).to_have_count(0)

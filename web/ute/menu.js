@@ -1,0 +1,42 @@
+/** The page's header, with a menu for what a volunteer seldom needs. */
+
+import { send } from "../api/requests.js";
+import { html } from "../lib/lit-html/lit-html.js";
+import { language, switchLanguage } from "../texts/language.js";
+import { mark } from "./mark.js";
+import { deleteAll, readQueue } from "./queue.js";
+import { t } from "./texts/index.js";
+import { formatEnd } from "./time.js";
+
+/** @import { Session } from "./types.js" */
+
+async function signOut() {
+  const count = (await readQueue()).filter((entry) => !entry.problem).length;
+  if (count && !confirm(t("menu.sign_out_anyway", { count }))) return;
+  await send("/access/leave", {});
+  await deleteAll();
+  location.replace("/start");
+}
+
+async function describeCode() {
+  /** @type {Access["CodeResponse"]} */
+  const { code } = await send("/access/codes", {});
+  return t("menu.code", { address: location.host, code: code.replace(/^(.{4})/, "$1 ") });
+}
+
+/**
+ * @param {Session} session
+ * @param {boolean} isEnded
+ * @param {(request: () => Promise<unknown>) => void} ask runs what needs coverage, and shows the text that it returns
+ */
+export const header = (session, isEnded, ask) => html`<header><div>
+  ${mark()}
+  <p><strong>${session.unit_name}</strong>
+    <small>${isEnded ? t("page.ended") : t("page.until", { end: formatEnd(session.until) })}</small></p>
+  <button class="quiet" popovertarget="menu">${t("menu.title")}</button>
+  <div id="menu" class="card" popover>
+    <button lang=${language === "sv" ? "en" : "sv"} @click=${switchLanguage}>${t("menu.language")}</button>
+    <button popovertarget="menu" @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>
+    <button popovertarget="menu" @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>
+  </div>
+</div></header>`;

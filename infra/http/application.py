@@ -36,11 +36,10 @@ class UnmatchedRoute:
     def __init__(self, error: Problem, page: Raw | None) -> None:
         self._error = error
         self._page = page
-        self.url = "page" if page and page.status == 200 else "unknown"
+        self.url = "page" if page and page.status == 200 and error.status == 404 else "unknown"
 
     def handle_request(self, request: Request) -> Response:
-        is_browser = "text/html" in request.headers.get("Accept", "")
-        if self._page and (self._page.status == 200 or is_browser):
+        if self._page and (self.url == "page" or "text/html" in request.headers.get("Accept", "")):
             return response_to(request, self._page, None)
         raise self._error
 

@@ -84,7 +84,7 @@ def find_page(path: str, tiles: MapTiles | None) -> Raw:
 
 
 def text_of(file: Raw) -> str:
-    return cast(bytes, file.body).decode()
+    return cast("bytes", file.body).decode()
 
 
 def _version_of(files: Iterable[Raw]) -> str:

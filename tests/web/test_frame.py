@@ -1,0 +1,98 @@
+"""The frame around every screen: addresses, the menu, the unit switch and accessibility."""
+
+import re
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from infra.clock import now, rfc3339
+from tests.conftest import System
+from tests.process import PROJECT
+from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
+
+PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
+BRANCH = "2584"
+"""Kiruna, which no other browser test uses."""
+
+MARKUP = "<img src=x onerror=alert(1)>"
+DESK = {"viewport": {"width": 1280, "height": 800}, "locale": "en-GB", "color_scheme": "dark"}
+
+
+@pytest.fixture(scope="module")
+def addresses(embedded: System) -> list[str]:
+    """Every route's address. The meeting and the area have markup in their names."""
+    meeting, area = str(uuid4()), str(uuid4())
+    starts_at = now() + timedelta(days=3)
+    times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}
+    for path, body in {
+        "/activities": {"id": meeting, "title": MARKUP, "kind": "open_meeting", **times},
+        "/areas": {
+            "id": area,
+            "name": MARKUP,
+            "entrances": [{"label": MARKUP, "floors": 1, "doors": 2}],
+        },
+    }.items():
+        response = embedded.call("POST", "campaign", path, {"unit": BRANCH, **body})
+        assert response.ok, response.text
+    values = {"meetings": meeting, "doors": area, "units": BRANCH, "mot-oss": BRANCH}
+    return [re.sub(r"\{\w+\}", values.get(path.split("/")[1], ""), path) for path in PATHS]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("device", [{}, DESK], ids=["phone", "desk"])
+def test_every_screen_passes_axe_and_has_a_title(
+    browser: Browser, embedded: System, addresses: list[str], device: dict[str, Any]
+) -> None:
+    with new_page(browser, embedded, **device) as page:
+        sign_in(page, embedded, unit="SE")
+        for address in addresses:
+            page.goto(f"{address}?unit={BRANCH}")
+            wait_until_loaded(page)
+            expect(page).to_have_title(re.compile(r"\S+.* \u2013 .+"))
+            expect(page.locator(".failure, img[src=x]")).to_have_count(0)
+            check(page)
+
+
+@pytest.mark.long
+def test_every_screen_survives_services_that_are_down(
+    page: Page, embedded: System, addresses: list[str]
+) -> None:
+    sign_in(page, embedded, unit="SE")
+    page.route(re.compile(r":\d+/(membership|campaign|training|metrics)/"), lambda to: to.abort())
+    for address in addresses:
+        page.goto(f"{address}?unit={BRANCH}")
+        wait_until_loaded(page)
+
+
+def test_unknown_and_mangled_addresses_lead_on(page: Page, embedded: System) -> None:
+    sign_in(page, embedded)
+    page.goto("/Meetings/).")
+    expect(page.locator("h1")).to_have_text("Möten")
+    for address in ("/nowhere", "/meetings?unit=nowhere", "/campaign/nowhere"):
+        page.goto(address)
+        expect(page.locator("h1")).to_have_text("Sidan finns inte")
+    page.get_by_role("link", name="Till startsidan").click()
+    expect(page.locator("h1")).to_have_text("Översikt")
+    page.goto("/settings")
+    expect(page.locator("h1")).to_have_text("Du har inte behörighet till den här sidan")
+
+
+def test_chosen_unit_follows_the_menu_until_sign_out(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit="skane")
+    page.goto("/")
+    page.get_by_role("button", name="Byt enhet").click()
+    page.get_by_role("searchbox").fill("ystad")
+    expect(page.get_by_role("button", name="Bjuv")).to_have_count(0)
+    page.get_by_role("button", name="Ystad Arbetarekommun").click()
+    page.wait_for_url("/?unit=1286")
+    page.get_by_role("link", name="Möten", exact=True).click()
+    page.wait_for_url("/meetings?unit=1286")
+    page.get_by_role("button", name="Mer", exact=True).click()
+    expect(page.get_by_role("dialog").get_by_role("link", name="Inställningar")).to_have_count(0)
+    page.get_by_role("button", name="Logga ut").click()
+    page.wait_for_url("/start")
+    page.goto("/meetings")
+    page.wait_for_url("/start?next=%2Fmeetings")

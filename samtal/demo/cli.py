@@ -28,7 +28,8 @@ NOT_FOUND = 404
 @click.option(
     "--scale",
     type=click.FloatRange(0.0005, 1.0),
-    help=f"Share of the programme's real figures. [default: {DEFAULT_SCALE}, or the first run's]",
+    help="Share of the programme's real figures. One branch has its real size, and shrinks only "
+    f"below the default. [default: {DEFAULT_SCALE}, or the first run's]",
 )
 @click.option(
     "--seed",

@@ -20,9 +20,8 @@ LATE_SHARE = 0.08
 MAX_DAYS_LATE = 60
 LEADERS_OFFERED_SHARE = 0.85
 LEADERS_OFFERED_WITHIN_DAYS = 600
-COMPLETED_SHARES = {True: 0.45, False: 0.1}
-"""The share of offers that end in a completed course, in the tried branch and elsewhere."""
-
+COMPLETED_SHARES = {EDUCATION: 0.1, INTRODUCTION: 0.0}
+COMPLETED_SHARES_IN_TRIED = {EDUCATION: 0.45, INTRODUCTION: 0.7}
 SESSION_DAY = 15
 
 
@@ -107,36 +106,44 @@ def _of_imported(plan: Plan, member: Member) -> Iterator[Obligation]:
 
 
 def sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:
-    """Yield the course sessions up to today.
+    """Yield the completed courses up to today, month by month.
 
-    Members attend in the month after they are offered the training.
+    Members attend the education in the month after it is offered. They do the introduction at home,
+    on the day of the offer.
     """
-    participants: dict[date, list[str]] = defaultdict(list)
+    completed: dict[tuple[date, str], dict[str, date]] = defaultdict(dict)
     for obligation in obligations:
-        if obligation.kind != EDUCATION or obligation.offered_on is None:
+        member, kind, offered_on = obligation.member, obligation.kind, obligation.offered_on
+        if kind == LEADERS or offered_on is None:
             continue
-        member = obligation.member
-        day = add_months(obligation.offered_on.replace(day=SESSION_DAY), 1)
-        share = COMPLETED_SHARES[member.branch.is_tried]
-        completes = plan.random(member.id, "completes").random() < share
-        if completes and day <= plan.today and (member.left_on is None or member.left_on > day):
-            participants[day].append(member.id)
-    for day in sorted(participants):
-        yield Fact(day, list(_session_requests(plan, day, participants[day])))
+        day = add_months(offered_on.replace(day=SESSION_DAY), 1)
+        shares = COMPLETED_SHARES_IN_TRIED if member.branch.is_tried else COMPLETED_SHARES
+        completes = plan.random(member.id, kind, "completes").random() < shares[kind]
+        if completes and day <= plan.today and member.is_member_on(day):
+            completed[day, kind][member.id] = day if kind == EDUCATION else offered_on
+    for (day, kind), days in sorted(completed.items()):
+        yield Fact(day, list(_session_requests(plan, day, kind, days)))
 
 
-def _session_requests(plan: Plan, day: date, member_ids: list[str]) -> Iterator[Request]:
-    course_id, session_id = plan.id("course", day.year), plan.id("session", day)
-    title = f"Medlemsutbildning {day.year}"
-    course = {"id": course_id, "kind": EDUCATION, "title": title, "unit": ROOT}
-    yield Request("training", "/courses", course)
-    session = {"id": session_id, "course_id": course_id, "unit": ROOT}
-    yield Request("training", "/sessions", {**session, "starts_on": day, "mode": "remote"})
-    yield Request("training", f"/sessions/{session_id}/enrolments", {"member_ids": member_ids})
-    for member_id in member_ids:
-        completion = {"id": plan.id("completion", member_id), "member_id": member_id}
-        path = f"/sessions/{session_id}/completions"
-        yield Request("training", path, {**completion, "completed_on": day})
+def _session_requests(plan: Plan, day: date, kind: str, days: dict[str, date]) -> Iterator[Request]:
+    """Yield the requests for one month's course. `days` has the day of completion by member id."""
+    if kind == INTRODUCTION:
+        session_id = plan.id("introduction")
+        course = {"id": session_id, "title": "Digital introduktion", "always_open": True}
+        yield Request("training", "/courses", {**course, "kind": kind})
+    else:
+        course_id, session_id = plan.id("course", day.year), plan.id("session", day)
+        title = f"Medlemsutbildning {day.year}"
+        yield Request("training", "/courses", {"id": course_id, "kind": kind, "title": title})
+        session = {"id": session_id, "course_id": course_id, "unit": ROOT}
+        yield Request("training", "/sessions", {**session, "starts_on": day, "mode": "remote"})
+    yield Request("training", f"/sessions/{session_id}/enrolments", {"member_ids": list(days)})
+    common = {"session_id": session_id}
+    items = [
+        {"id": plan.id("completion", kind, each), "member_id": each, "completed_on": on, **common}
+        for each, on in days.items()
+    ]
+    yield Request("training", "/completions/batch", {"items": items})
 
 
 def _draw_offer(plan: Plan, member: Member, kind: str, due_on: date) -> date | None:

@@ -14,7 +14,7 @@ from services.metrics.programme.goals import is_election_year
 
 NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")
 DEFAULT_SEED = 1
-DEFAULT_SCALE = 0.02
+DEFAULT_SCALE = 0.015
 ALL_UNITS_SCALE = 0.05
 """Below this scale, the demo generates data for only some of the units."""
 

@@ -64,7 +64,8 @@ class Player:
         self._wait_for("training")
         offers = [each.body() for each in story.obligations if self._is_new(each.offered_on)]
         self._send_batches("Offers", "training", "/offers/batch", offers)
-        self._play_facts("Courses, transfers, leaves", story.endings)
+        self._play_facts("Courses", story.courses)
+        self._play_facts("Transfers and leaves", story.endings)
 
     def _is_new(self, day: date | None) -> bool:
         return day is not None and day > self._played_until

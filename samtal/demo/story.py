@@ -66,10 +66,8 @@ class Story:
             *tasks.generate(plan, self.members),
             *wheel.responses(plan),
         ]
-        self.endings = [
-            *obligations.sessions(plan, self.obligations),
-            *(member.departure() for member in self.members if member.moved_on or member.left_on),
-        ]
+        self.courses = list(obligations.sessions(plan, self.obligations))
+        self.endings = [each.departure() for each in self.members if each.moved_on or each.left_on]
 
     def _give_contacts(self) -> None:
         """Give members e-mail addresses, and the people of the tried branch phone numbers.

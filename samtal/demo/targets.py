@@ -30,12 +30,14 @@ def set_for_party(client: Client, plan: Plan) -> list[Request]:
         client.put("metrics", f"/baselines/{key}", baseline)
     requests = _activity_targets(plan)
     for year in plan.years:
+        # To save time, only the tried branch's district divides the targets of past years.
+        districts = plan.districts if year == plan.today.year else [plan.tried.district]
         for key, target in plan.targets(year).items():
             client.put("metrics", f"/targets/{key}/{year}/{ROOT}", {"target": target})
         for goal in client.get("metrics", "/targets", unit=ROOT, year=year)["items"]:
             if goal["target"] and goal["broken_down"] == 0:
                 _break_down(plan, goal["key"], year, ROOT)(client)
-                requests += [_break_down(plan, goal["key"], year, unit) for unit in plan.districts]
+                requests += [_break_down(plan, goal["key"], year, unit) for unit in districts]
         if is_election_year(year):
             body = {"target": round(TRIED_ELECTION_TARGET * plan.tried_size)}
             path = f"/targets/conversations/{year}/{plan.tried.code}"

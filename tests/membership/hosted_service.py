@@ -13,7 +13,7 @@ from services.membership.members.schemas import MemberRequest
 from services.membership.service import MembershipService
 
 CALLER = Caller("test", frozenset({"membership:join"}), unit="1280", expires=0)
-ASA = MemberRequest(name="Åsa Öberg", unit="1280", joined_on=clock.today(), source="digital")
+ASA = MemberRequest(name="Åsa Provgren", unit="1280", joined_on=clock.today(), source="digital")
 
 
 def test_personal_number_needs_its_scope():

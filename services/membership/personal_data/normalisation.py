@@ -90,7 +90,7 @@ def normalise_email(text: str) -> str:
 
 
 def normalise_phone(text: str) -> str:
-    """Return the phone number in E.164 format, such as `+46701234567`.
+    """Return the phone number in E.164 format, such as `+46701740605`.
 
     A number without a country code is treated as Swedish.
     """

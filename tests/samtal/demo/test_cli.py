@@ -247,6 +247,20 @@ def test_running_demo_rejects_import_started_from_another_folder(
     assert f"export SAMTAL_HOME={tmp_path}\n" in result.stderr
 
 
+def test_trials_open_in_branch_whose_officers_hold_posts(played: Running) -> None:
+    trials = played.call("GET", "access", "/trials").json()["items"]
+    assert [each["unit"] for each in trials] == [*["1293"] * 4, "skane", "SE"]
+    vacancies = played.call("GET", "membership", "/vacancies?unit=1293").json()["items"]
+    vacant = {each["unit"] for each in vacancies}
+    assert "1293-sosdala" in vacant
+    assert "1293" not in vacant
+    for role in ("welcome_officer", "programme_officer"):
+        assert played.call("POST", "access", "/trials/begin", {"role": role, "unit": "1293"}).ok
+        link = played.call("GET", "access", "/links?unit=1293").json()["items"][0]
+        posts = played.call("GET", "membership", f"/assignments?unit=1293&role={role}").json()
+        assert [link["assignment_id"]] == [p["id"] for p in posts["items"] if p["unit"] == "1293"]
+
+
 @pytest.mark.parametrize(
     "header",
     ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP", "Via"],

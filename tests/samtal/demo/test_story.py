@@ -22,7 +22,8 @@ def story() -> Story:
 
 def facts(story: Story) -> list[Fact]:
     """Return all demo events that are not sent in batches."""
-    return [*story.registrations, *story.activities, *story.mentorships, *story.endings]
+    early = [*story.registrations, *story.activities, *story.mentorships]
+    return [*early, *story.courses, *story.endings]
 
 
 def played(story: Story, until: date) -> Counter[str]:
@@ -82,7 +83,7 @@ def test_totals_are_proportional_to_programme_figures(story: Story) -> None:
 
 def test_other_members_are_distributed_by_population(story: Story) -> None:
     by_branch = Counter(m.branch.path[-3] for m in story.members if m.imported)
-    assert by_branch == {"1293": 235, "1280": 358, "1281": 71, "2584": 286}
+    assert by_branch == {"1293": 313, "1280": 318, "1281": 64, "2584": 255}
 
 
 def test_closed_branches_get_no_demo_data(story: Story) -> None:

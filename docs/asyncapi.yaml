@@ -89,6 +89,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  campaign.activity_reopened.v1:
+    address: activity_reopened
+    title: campaign.activity_reopened.v1
+    description: Exchange `campaign.events`, routing key `activity_reopened`.
+    messages:
+      event:
+        $ref: '#/components/messages/campaign.activity_reopened.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: campaign.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   campaign.area_assigned.v1:
     address: area_assigned
     title: campaign.area_assigned.v1
@@ -130,6 +147,23 @@ channels:
     messages:
       event:
         $ref: '#/components/messages/campaign.area_released.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: campaign.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  campaign.attendance_voided.v1:
+    address: attendance_voided
+    title: campaign.attendance_voided.v1
+    description: Exchange `campaign.events`, routing key `attendance_voided`.
+    messages:
+      event:
+        $ref: '#/components/messages/campaign.attendance_voided.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1026,6 +1060,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  campaign.publishes.campaign.activity_reopened.v1:
+    action: send
+    channel:
+      $ref: '#/channels/campaign.activity_reopened.v1'
+    messages:
+    - $ref: '#/channels/campaign.activity_reopened.v1/messages/event'
+    tags:
+    - name: campaign
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   campaign.publishes.campaign.area_assigned.v1:
     action: send
     channel:
@@ -1058,6 +1105,19 @@ operations:
       $ref: '#/channels/campaign.area_released.v1'
     messages:
     - $ref: '#/channels/campaign.area_released.v1/messages/event'
+    tags:
+    - name: campaign
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  campaign.publishes.campaign.attendance_voided.v1:
+    action: send
+    channel:
+      $ref: '#/channels/campaign.attendance_voided.v1'
+    messages:
+    - $ref: '#/channels/campaign.attendance_voided.v1/messages/event'
     tags:
     - name: campaign
     bindings:
@@ -1728,7 +1788,7 @@ operations:
     - $ref: '#/channels/campaign.activity_held.v1/messages/event'
     tags:
     - name: membership
-    description: Reads `unit`, `held_on`, `kind`, `open`.
+    description: Reads `unit`, `held_on`, `kind`, `open`, `corrected`.
   metrics.count_activities.campaign.activity_held.v1:
     action: receive
     channel:
@@ -1738,6 +1798,33 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `activity_id`, `kind`, `held_on`, `members`, `guests`, `version`.
+  membership.take_back_activities.campaign.activity_reopened.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.activity_reopened.v1'
+    messages:
+    - $ref: '#/channels/campaign.activity_reopened.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `unit`, `held_on`, `kind`, `open`, `corrected`.
+  metrics.count_activities.campaign.activity_reopened.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.activity_reopened.v1'
+    messages:
+    - $ref: '#/channels/campaign.activity_reopened.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `unit`, `activity_id`, `kind`, `held_on`, `members`, `guests`, `version`.
+  membership.follow_voided_attendance.campaign.attendance_voided.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.attendance_voided.v1'
+    messages:
+    - $ref: '#/channels/campaign.attendance_voided.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `member_id`, `held_on`.
   membership.count_attendance.campaign.conference_attended.v1:
     action: receive
     channel:
@@ -2429,7 +2516,7 @@ components:
     campaign.activity_attended.v1:
       name: campaign.activity_attended.v1
       title: activity_attended
-      summary: A member attended an activity of the unit. Published once per member and activity.
+      summary: A member attended an activity of the unit.
       contentType: application/json
       payload:
         allOf:
@@ -2548,12 +2635,13 @@ components:
             members: 0
             guests: 0
             version: 1
+            corrected: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.activity_planned.v1:
       name: campaign.activity_planned.v1
       title: activity_planned
-      summary: An activity was planned or changed.
+      summary: An activity was planned, changed, or restored after a cancellation.
       contentType: application/json
       payload:
         allOf:
@@ -2578,6 +2666,49 @@ components:
           time: '2026-05-01T16:20:31.482913Z'
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.activity_planned.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            kind: theme_meeting
+            mode: physical
+            open: false
+            held_on: '2026-05-01'
+            members: 0
+            guests: 0
+            version: 1
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    campaign.activity_reopened.v1:
+      name: campaign.activity_reopened.v1
+      title: activity_reopened
+      summary: An activity was marked as held by mistake, and is planned again.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /campaign
+            type:
+              const: campaign.activity_reopened.v1
+            dataschema:
+              const: urn:samtal:campaign.activity_reopened.v1
+            data:
+              $ref: '#/components/schemas/campaign.activity_reopened.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /campaign
+          type: campaign.activity_reopened.v1
+          subject: activity/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:campaign.activity_reopened.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
@@ -2711,6 +2842,44 @@ components:
             mode: visits
             round: 1
             reason: released
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    campaign.attendance_voided.v1:
+      name: campaign.attendance_voided.v1
+      title: attendance_voided
+      summary: A member's attendance was recorded by mistake. The event cancels one `activity_attended`.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /campaign
+            type:
+              const: campaign.attendance_voided.v1
+            dataschema:
+              const: urn:samtal:campaign.attendance_voided.v1
+            data:
+              $ref: '#/components/schemas/campaign.attendance_voided.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /campaign
+          type: campaign.attendance_voided.v1
+          subject: activity/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:campaign.attendance_voided.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            held_on: '2026-05-01'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.conference_attended.v1:
@@ -4746,7 +4915,7 @@ components:
       - epoch
     campaign.activity_attended.v1:
       title: campaign.activity_attended.v1
-      description: A member attended an activity of the unit. Published once per member and activity.
+      description: A member attended an activity of the unit.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -4842,7 +5011,74 @@ components:
     campaign.activity_held.v1:
       title: campaign.activity_held.v1
       description: An activity was held, or its attendance changed. The event with the highest `version`
-        is the current one.
+        is the current one. `corrected` is true if the activity was already held, and left out otherwise.
+      x-subject: activity/{activity_id}
+      type: object
+      properties:
+        activity_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        kind:
+          type: string
+          minLength: 1
+          maxLength: 40
+          pattern: ^[a-z]+(_[a-z]+)*$
+          description: A word of the party's list at GET /activity-kinds, which can grow.
+          examples:
+          - theme_meeting
+          - door_knocking
+          - decision_meeting
+        mode:
+          type: string
+          enum:
+          - physical
+          - remote
+          - hybrid
+          description: This list may grow within the version. Accept values that you do not know.
+        open:
+          type: boolean
+        held_on:
+          type: string
+          format: date
+        members:
+          type: integer
+          minimum: 0
+          maximum: 9007199254740991
+        guests:
+          type: integer
+          minimum: 0
+          maximum: 100000
+        version:
+          type: integer
+          minimum: 1
+          maximum: 9007199254740991
+        corrected:
+          type: boolean
+      required:
+      - activity_id
+      - unit
+      - kind
+      - mode
+      - open
+      - held_on
+      - members
+      - guests
+      - version
+    campaign.activity_planned.v1:
+      title: campaign.activity_planned.v1
+      description: An activity was planned, changed, or restored after a cancellation. The event with
+        the highest `version` is the current one.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -4904,10 +5140,10 @@ components:
       - members
       - guests
       - version
-    campaign.activity_planned.v1:
-      title: campaign.activity_planned.v1
-      description: An activity was planned or changed. The event with the highest `version` is the current
-        one.
+    campaign.activity_reopened.v1:
+      title: campaign.activity_reopened.v1
+      description: An activity was marked as held by mistake, and is planned again. The event cancels
+        one `activity_held` that is not `corrected`, and has its `held_on`.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -5103,6 +5339,37 @@ components:
       - mode
       - round
       - reason
+    campaign.attendance_voided.v1:
+      title: campaign.attendance_voided.v1
+      description: A member's attendance was recorded by mistake. The event cancels one `activity_attended`.
+      x-subject: activity/{activity_id}
+      type: object
+      properties:
+        activity_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        held_on:
+          type: string
+          format: date
+      required:
+      - activity_id
+      - member_id
+      - unit
+      - held_on
     campaign.conference_attended.v1:
       title: campaign.conference_attended.v1
       description: A branch or a district attended the yearly conference. Published once per unit.

@@ -14,6 +14,7 @@ from services.campaign.guides.routes import GuideRoutes
 from services.campaign.hand_outs.routes import HandOutRoutes
 from services.campaign.member_events.handlers import MemberHandlers
 from services.campaign.policy_inputs.routes import PolicyInputRoutes
+from services.campaign.signups.routes import SignupRoutes
 from services.campaign.templates.routes import TemplateRoutes
 from services.campaign.topics.routes import TopicRoutes
 from services.campaign.visits.jobs import VisitJobs
@@ -25,6 +26,7 @@ from services.campaign.workplaces.routes import WorkplaceRoutes
 
 class CampaignService(
     ActivityRoutes,
+    SignupRoutes,
     AreaAssignmentJobs,
     AreaRoutes,
     CalendarRoutes,

@@ -900,6 +900,8 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "campaign POST /activities/{activity_id}/signups/{signup_id}/cancel": lambda _: {},
     "campaign POST /activities/{activity_id}/attendance": _attendance,
     "campaign POST /activities/{activity_id}/cancel": lambda _: {"reason": "weather"},
+    "campaign POST /activities/{activity_id}/restore": lambda _: {},
+    "campaign POST /activities/{activity_id}/attendance/void": lambda _: {},
     "campaign POST /activities/{activity_id}/evaluation": lambda _: {
         "grade": 4,
         "worked": "Att bjuda in grannarna.",
@@ -1181,6 +1183,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     "training POST /sessions/{session_id}/cancel": {"session_id": Given.session},
     "metrics POST /targets/{key}/{year}/{unit}/break-down": {"unit": lambda given: given.branch},
     "campaign GET /conferences/{year}": {"year": lambda _: RECENT.year},
+    "campaign POST /activities/{activity_id}/attendance/void": {"activity_id": Given.held_activity},
     "campaign POST /activities/{activity_id}/evaluation": {"activity_id": Given.held_activity},
     "campaign POST /wheels/{wheel_id}/entries/{entry_id}/withdraw": {"entry_id": Given.entry},
     "campaign POST /units/{code}/calendar": {"code": lambda given: given.home},

@@ -89,6 +89,7 @@ CONVERSATION: Body = {
     "count": int,
     "campaign_id?": "id",
 }
+ATTENDANCE: Body = {"activity_id": "id", "member_id": "id", "unit": "unit", "held_on": "day"}
 ACTIVITY: Body = {
     "activity_id": "id",
     "unit": "unit",
@@ -270,14 +271,11 @@ EVENTS: dict[str, Body] = {
     "campaign.conference_attended.v1": {"activity_id": "id", "unit": "unit", "held_on": "day"},
     "campaign.conversation_voided.v1": CONVERSATION,
     "campaign.activity_planned.v1": ACTIVITY,
-    "campaign.activity_held.v1": ACTIVITY,
+    "campaign.activity_held.v1": {**ACTIVITY, "corrected?": bool},
+    "campaign.activity_reopened.v1": ACTIVITY,
     "campaign.activity_cancelled.v1": ACTIVITY,
-    "campaign.activity_attended.v1": {
-        "activity_id": "id",
-        "member_id": "id",
-        "unit": "unit",
-        "held_on": "day",
-    },
+    "campaign.activity_attended.v1": ATTENDANCE,
+    "campaign.attendance_voided.v1": ATTENDANCE,
     "campaign.area_assigned.v1": {**AREA, "until": "instant"},
     "campaign.area_expiring.v1": {**AREA, "until": "instant"},
     "campaign.area_released.v1": {**AREA, "reason": ("released", "expired")},
@@ -454,6 +452,10 @@ def drive(given: Given) -> None:
         ("campaign POST /topics", {}),
         ("campaign POST /conversations/{conversation_id}/void", {"conversation_id": report}),
         ("campaign POST /activities/{activity_id}/attendance", {"activity_id": given.activity()}),
+        (
+            "campaign POST /activities/{activity_id}/attendance/void",
+            {"activity_id": given.held_activity()},
+        ),
         ("campaign POST /activities/{activity_id}/cancel", {"activity_id": given.activity()}),
         (
             "campaign POST /consultations/{consultation_id}/answers",

@@ -1,15 +1,17 @@
 """Records the attendance of activities: members by id, guests as a number."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from uuid import UUID
 
 from sqlalchemy import ForeignKey, delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra import clock
 from infra.database import Base, insert_ignore
 from infra.errors import invalid
 from infra.events import outbox
-from services.campaign.activities.events import ActivityAttended
+from infra.validation.schema import from_attributes
+from services.campaign.activities.events import ActivityAttended, ActivityReopened, AttendanceVoided
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.schemas import AttendanceRequest
@@ -55,17 +57,35 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     if is_first or new_members or guests != activity.guests:
         activity.members += len(new_members)
         activity.guests = guests
-        publish_activity(session, activity)
-        events = (
-            ActivityAttended(
-                activity_id=activity.id,
-                member_id=member_id,
-                unit=activity.unit,
-                held_on=activity.held_on,
-            )
-            for member_id in sorted(new_members)
-        )
-        outbox.append(session, *events)
+        publish_activity(session, activity, corrected=not is_first)
+        _publish_attendees(session, ActivityAttended, activity, new_members)
+
+
+def void_attendance(session: Session, activity: Activity) -> None:
+    """Delete the attendance and evaluation of a held activity, which is then planned again.
+
+    The caller must have locked the activity. An activity that is not held stays as it is.
+    """
+    if activity.status != "held":
+        return
+    attendees = delete(Attendance).where(Attendance.activity_id == activity.id)
+    member_ids = session.scalars(attendees.returning(Attendance.member_id)).all()
+    session.execute(delete(ProspectAttendance).where(ProspectAttendance.activity_id == activity.id))
+    activity.reopen()
+    activity.version += 1
+    outbox.append(session, from_attributes(ActivityReopened, activity, activity_id=activity.id))
+    _publish_attendees(session, AttendanceVoided, activity, member_ids)
+    activity.held_on = clock.day_of(activity.starts_at)
+
+
+def _publish_attendees(
+    session: Session, event: type[ActivityAttended], activity: Activity, member_ids: Iterable[UUID]
+) -> None:
+    events = (
+        from_attributes(event, activity, activity_id=activity.id, member_id=member_id)
+        for member_id in sorted(member_ids)
+    )
+    outbox.append(session, *events)
 
 
 def attended_ids(session: Session, activity: Activity) -> set[UUID]:
@@ -99,5 +119,5 @@ def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> Non
         activity = get_activity(session, activity_id, lock=True)
         session.execute(delete(Attendance).where(is_theirs, Attendance.activity_id == activity_id))
         activity.members -= 1
-        publish_activity(session, activity)
+        publish_activity(session, activity, corrected=True)
     session.execute(update(Attendance).where(is_theirs).values(member_id=into_id))

@@ -43,7 +43,7 @@ class ActivityFact(CampaignFact):
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
-    """An activity was planned or changed.
+    """An activity was planned, changed, or restored after a cancellation.
 
     The event with the highest `version` is the current one.
     """
@@ -53,7 +53,18 @@ class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
 class ActivityHeld(ActivityFact, subject="activity/{activity_id}"):
     """An activity was held, or its attendance changed.
 
-    The event with the highest `version` is the current one.
+    The event with the highest `version` is the current one. `corrected` is true if the activity
+    was already held, and left out otherwise.
+    """
+
+    corrected: bool | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityReopened(ActivityFact, subject="activity/{activity_id}"):
+    """An activity was marked as held by mistake, and is planned again.
+
+    The event cancels one `activity_held` that is not `corrected`, and has its `held_on`.
     """
 
 
@@ -64,9 +75,14 @@ class ActivityCancelled(ActivityFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityAttended(CampaignFact, subject="activity/{activity_id}"):
-    """A member attended an activity of the unit. Published once per member and activity."""
+    """A member attended an activity of the unit."""
 
     activity_id: UUID
     member_id: UUID
     unit: UnitCode
     held_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class AttendanceVoided(ActivityAttended, subject="activity/{activity_id}"):
+    """A member's attendance was recorded by mistake. The event cancels one `activity_attended`."""

@@ -18,7 +18,7 @@ from services.campaign.activities.events import (
 
 LEADER_GROUPS = ("parliament", "municipal", "regional", "church", "branch")
 PARTNERS = ("lo", "other_union", "abf", "unga_ornar", "hyresgastforeningen")
-CANCEL_REASONS = ("too_few", "no_leader", "no_venue", "weather", "other")
+CANCEL_REASONS = ("too_few", "no_leader", "no_venue", "weather", "other", "mistake")
 EVENT_OF_STATUS = {"planned": ActivityPlanned, "held": ActivityHeld, "cancelled": ActivityCancelled}
 STATUSES = tuple(EVENT_OF_STATUS)
 
@@ -88,7 +88,7 @@ class Activity(Replayable):
         """
         day = held_on or self.held_on
         if self.status == "cancelled":
-            raise Conflict("The activity was cancelled. Plan a new one.")
+            raise Conflict("The activity was cancelled. Restore it first.")
         check_not_future("held_on", day)
         if self.status == "held":
             if day != self.held_on:
@@ -99,13 +99,15 @@ class Activity(Replayable):
         self.status, self.held_on = "held", day
         return True
 
-    def evaluate(self, grade: int, worked: str | None, improve: str | None) -> None:
+    def evaluate(self, grade: int | None, worked: str | None, improve: str | None) -> None:
         if self.status != "held":
             raise Conflict("The activity was not held. Record its attendance first.")
-        if self.grade is None:
-            self.grade, self.worked, self.improve = grade, worked, improve
-        elif (self.grade, self.worked, self.improve) != (grade, worked, improve):
-            raise Conflict("The activity has another evaluation. The first one cannot be changed.")
+        self.grade, self.worked, self.improve = grade, worked, improve
+
+    def reopen(self) -> None:
+        """Make a held activity planned again, without its counts and evaluation."""
+        self.evaluate(None, None, None)
+        self.status, self.members, self.guests, self.signatures = "planned", 0, 0, None
 
 
 class ActivityKind(Base):

@@ -7,10 +7,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.database.queries import get_row, is_within, matches
+from infra.database.queries import get_row, matches
 from infra.organisation.tree import Tree
 from services.campaign.activities.models import Activity
 from services.campaign.activities.schemas import ActivitiesQuery, OpenActivitiesQuery
+from services.campaign.activities.stages import is_organised_by, stage_conditions
 from services.campaign.members.former_members import lock_merges
 
 EXPORT_COLUMNS = (
@@ -55,13 +56,17 @@ def get_activity(session: Session, activity_id: UUID, *, lock: bool = False) -> 
 
 
 def list_activities(session: Session, tree: Tree, query: ActivitiesQuery) -> Page[Activity]:
-    """Return the activities of a unit and its descendants, earliest first."""
+    """Return the activities that match, earliest first. Past stages start with the latest."""
     statement = select(Activity).where(
-        is_within(Activity.unit, tree, query.unit),
+        is_organised_by(tree, query),
         Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
         *matches(Activity, query, "kind", "status"),
     )
-    return page(session, statement, (Activity.held_on, Activity.id), query, ascending=True)
+    if query.stage is None:
+        return page(session, statement, (Activity.held_on, Activity.id), query, ascending=True)
+    statement = statement.where(stage_conditions()[query.stage])
+    key = (Activity.starts_at, Activity.id)
+    return page(session, statement, key, query, ascending=query.stage == "upcoming")
 
 
 def list_open_activities(

@@ -3,24 +3,21 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
-from infra.errors import Forbidden
 from infra.http import Created, Raw, exports, route
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.service import Service
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.campaign.activities import queries, schemas, signup_schemas, use_cases
-from services.campaign.activities.attendance import attended_ids, record_attendance
+from services.campaign.activities import queries, schemas, use_cases
+from services.campaign.activities.attendance import record_attendance, void_attendance
 from services.campaign.activities.kinds import add_kind, list_kinds
-from services.campaign.activities.models import Activity, ActivityKind, Signup
+from services.campaign.activities.models import Activity, ActivityKind
 from services.campaign.activities.signups import (
-    cancel_signup,
+    SignupCounts,
     count_signups,
-    get_signup,
-    list_signups,
-    sign_up,
+    count_waiting,
 )
-from services.campaign.members.known_members import units_of_members
+from services.campaign.activities.stages import StageCounts, count_stages
 
 
 class ActivityRoutes(Service):
@@ -31,21 +28,22 @@ class ActivityRoutes(Service):
 
     @route("GET", "/activities", "campaign:read")
     def list_activities(self, query: schemas.ActivitiesQuery) -> Page[schemas.ListedActivity]:
-        """List the activities of a unit and all units below it, earliest first."""
+        """List the activities of a unit and all units below it, earliest first.
+
+        `own` leaves out the units below. A planned activity is in the `stage` `upcoming` until it
+        ends, and then `unreported`. The stages after `upcoming` are listed latest first.
+        """
         with self.read_only_in(query.unit) as (session, tree):
             page = queries.list_activities(session, tree, query)
             counts = count_signups(session, [activity.id for activity in page.items])
-        items = [
-            from_attributes(
-                schemas.ListedActivity,
-                activity,
-                activity_id=activity.id,
-                signed_up_members=counts[activity.id].members,
-                signed_up_prospects=counts[activity.id].prospects,
-            )
-            for activity in page.items
-        ]
+        items = [_listed(tree, activity, counts[activity.id]) for activity in page.items]
         return Page(items, page.next)
+
+    @route("GET", "/activities/counts", "campaign:read")
+    def list_activity_counts(self, query: schemas.OrganiserQuery) -> Page[StageCounts]:
+        """Count the activities of a unit and all units below it, by year and stage."""
+        with self.read_only_in(query.unit) as (session, tree):
+            return Page(count_stages(session, tree, query), None)
 
     @route("GET", "/activities/open", None)
     def list_open_activities(
@@ -96,6 +94,19 @@ class ActivityRoutes(Service):
                 self.authorise_unit(session, activity.unit)
             return activity
 
+    @route("GET", "/activities/<uuid:activity_id>/summary", "campaign:read")
+    def get_activity_summary(self, activity_id: UUID) -> schemas.ActivitySummary:
+        """Show an activity to its organisers, with the numbers of sign-ups."""
+        with self.database.read_only() as session:
+            activity = self.get_reachable(session, Activity, activity_id)
+            tree = self.unit_tree(session)
+            return from_attributes(
+                schemas.ActivitySummary,
+                _listed(tree, activity, count_signups(session, [activity_id])[activity_id]),
+                unit_kind=tree.check_known(activity.unit).kind,
+                waiting=count_waiting(session, activity),
+            )
+
     @route(
         "PATCH",
         "/activities/<uuid:activity_id>",
@@ -137,6 +148,32 @@ class ActivityRoutes(Service):
 
     @route(
         "POST",
+        "/activities/<uuid:activity_id>/attendance/void",
+        "campaign:write",
+        response=schemas.ActivityResponse,
+    )
+    def void_attendance(self, activity_id: UUID, body: schemas.ActivityUndoRequest) -> Activity:
+        """Delete an activity's attendance and evaluation. It no longer counts as held."""
+        with self.database.transaction() as session:
+            activity = self._lock_activity(session, activity_id)
+            void_attendance(session, activity)
+        return activity
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/restore",
+        "campaign:write",
+        response=schemas.ActivityResponse,
+    )
+    def restore_activity(self, activity_id: UUID, body: schemas.ActivityUndoRequest) -> Activity:
+        """Undo the cancellation of an activity. Its sign-ups are kept."""
+        with self.database.transaction() as session:
+            activity = self._lock_activity(session, activity_id)
+            use_cases.restore_activity(session, activity)
+        return activity
+
+    @route(
+        "POST",
         "/activities/<uuid:activity_id>/evaluation",
         "campaign:write",
         response=schemas.ActivityResponse,
@@ -144,7 +181,7 @@ class ActivityRoutes(Service):
     def evaluate_activity(
         self, activity_id: UUID, body: schemas.ActivityEvaluationRequest
     ) -> Activity:
-        """Store the unit's evaluation of an activity that was held."""
+        """Store or replace the unit's evaluation of an activity that was held."""
         with self.database.transaction() as session:
             activity = self._lock_activity(session, activity_id)
             activity.evaluate(body.grade, body.worked, body.improve)
@@ -163,77 +200,18 @@ class ActivityRoutes(Service):
             self.authorise_unit(session, ROOT)
             return Created(*add_kind(session, body))
 
-    @route(
-        "POST",
-        "/activities/<uuid:activity_id>/signups",
-        "campaign:write",
-        response=signup_schemas.SignupResponse,
-    )
-    def sign_up(self, activity_id: UUID, body: signup_schemas.SignupRequest) -> Created[Signup]:
-        """Sign up a member or a prospect. If the activity is full, they join the waiting list.
-
-        If the activity is open to the public, callers from other units can also sign up their own
-        members.
-        """
-        with self.database.transaction() as session:
-            activity = queries.get_activity(session, activity_id, lock=True)
-            self._authorise_signup(session, activity, body.member_id)
-            return Created(*sign_up(session, activity, body))
-
-    @route(
-        "GET",
-        "/activities/<uuid:activity_id>/signups",
-        "campaign:read",
-        response=signup_schemas.ListedSignup,
-    )
-    def list_signups(
-        self, activity_id: UUID, query: signup_schemas.SignupsQuery
-    ) -> Page[signup_schemas.ListedSignup]:
-        """List an activity's sign-ups in sign-up order, with each person's attendance."""
-        with self.database.read_only() as session:
-            activity = self.get_reachable(session, Activity, activity_id)
-            page = list_signups(session, activity, query)
-            attended = attended_ids(session, activity)
-        items = []
-        for signup in page.items:
-            has_attended = not attended.isdisjoint((signup.member_id, signup.prospect_id))
-            items.append(
-                from_attributes(signup_schemas.ListedSignup, signup, attended=has_attended)
-            )
-        return Page(items, page.next)
-
-    @route(
-        "POST",
-        "/activities/<uuid:activity_id>/signups/<uuid:signup_id>/cancel",
-        "campaign:write",
-        response=signup_schemas.SignupResponse,
-    )
-    def cancel_signup(
-        self, activity_id: UUID, signup_id: UUID, body: signup_schemas.SignupCancelRequest
-    ) -> Signup:
-        """Cancel a sign-up. The seat goes to the first person on the waiting list."""
-        with self.database.transaction() as session:
-            activity = queries.get_activity(session, activity_id, lock=True)
-            signup = get_signup(session, activity, signup_id)
-            self._authorise_signup(session, activity, signup.member_id)
-            return cancel_signup(session, activity, signup_id)
-
-    def _authorise_signup(
-        self, session: Session, activity: Activity, member_id: UUID | None
-    ) -> None:
-        """Raise Forbidden unless the token covers the activity's unit.
-
-        If the activity is open to the public, a token for the member's unit is also accepted.
-        """
-        tree = self.unit_tree(session)
-        if activity.open and not self.caller.reaches(tree, activity.unit) and member_id is not None:
-            unit = units_of_members(session, [member_id]).get(member_id)
-            if unit is None or not self.caller.reaches(tree, unit):
-                raise Forbidden("The token does not reach the member's unit. Use one that does.")
-        else:
-            self.caller.must_reach(tree, activity.unit)
-
     def _lock_activity(self, session: Session, activity_id: UUID) -> Activity:
         activity = queries.get_activity(session, activity_id, lock=True)
         self.authorise_unit(session, activity.unit)
         return activity
+
+
+def _listed(tree: Tree, activity: Activity, counts: SignupCounts) -> schemas.ListedActivity:
+    return from_attributes(
+        schemas.ListedActivity,
+        activity,
+        activity_id=activity.id,
+        unit_name=tree.check_known(activity.unit).name,
+        signed_up_members=counts.members,
+        signed_up_prospects=counts.prospects,
+    )

@@ -8,7 +8,17 @@ from marshmallow.validate import Length
 
 from infra.ids import new_id
 from infra.organisation.tree import ROOT
-from infra.validation.fields import Count, Day, Id, NewId, Text, UnitCode, Word, check_distinct
+from infra.validation.fields import (
+    Count,
+    Day,
+    Id,
+    NewId,
+    QueryFlag,
+    Text,
+    UnitCode,
+    Word,
+    check_distinct,
+)
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET
 from services.campaign.activities.events import KIND_PATTERN, MAX_GUESTS, MAX_KIND_LENGTH, MODES
@@ -20,6 +30,7 @@ MAX_PLACES = 100_000
 MAX_OTHER_PARTNERS = 20
 MAX_AREAS = 100
 MAX_SIGNATURES = 10_000_000
+STAGES = ("upcoming", "unreported", "held", "cancelled")
 LAST_INSTANT = datetime(2100, 1, 1, tzinfo=UTC)
 
 
@@ -116,8 +127,15 @@ class ActivityResponse(ActivityRequest):
 class ListedActivity(ActivityResponse):
     """An activity with its member and prospect sign-up counts, excluding the waiting list."""
 
+    unit_name: str
     signed_up_members: int
     signed_up_prospects: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivitySummary(ListedActivity):
+    unit_kind: str
+    waiting: int
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -152,7 +170,13 @@ class OpenActivitiesQuery(Paging):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivitiesExportQuery(DaysQuery, UnitQuery):
+class OrganiserQuery(UnitQuery):
+    own: QueryFlag = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivitiesExportQuery(DaysQuery, OrganiserQuery):
+    stage: Annotated[str | None, Word(*STAGES)] = None
     kind: KindWord | None = None
     status: Annotated[str | None, Word(*STATUSES)] = None
 
@@ -184,6 +208,8 @@ class ActivityChange:
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityCancelRequest:
+    """The reason `mistake` takes the activity back: it is then listed in no stage."""
+
     reason: Annotated[str, Word(*CANCEL_REASONS)]
 
 
@@ -205,7 +231,7 @@ class AttendanceRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityEvaluationRequest:
-    grade: Annotated[int, Count(1, 5)]
+    grade: Annotated[int | None, Count(1, 5)]
     worked: Annotated[str | None, ImpersonalText(high=1000)] = None
     improve: Annotated[str | None, ImpersonalText(high=1000)] = None
 
@@ -214,3 +240,8 @@ class ActivityEvaluationRequest:
 class ActivityKindRequest:
     word: KindWord
     label: Annotated[str, ImpersonalText(high=100)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityUndoRequest:
+    pass

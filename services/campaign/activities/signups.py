@@ -105,7 +105,7 @@ def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID)
         number = _next_number(session, activity)
         values = {"number": number, "remote": False, "public": True, "status": "cancelled"}
         session.add(Signup(id=signup_id, activity_id=activity_id, **values))
-    elif activity.status == "planned":
+    elif activity.status != "held":
         signup.status = "cancelled"
 
 
@@ -205,3 +205,10 @@ def list_signups(session: Session, activity: Activity, query: SignupsQuery) -> P
         Signup.activity_id == activity.id, *matches(Signup, query, "status")
     )
     return page(session, statement, (Signup.number, Signup.id), query, ascending=True)
+
+
+def count_waiting(session: Session, activity: Activity) -> int:
+    query = select(func.count()).where(
+        Signup.activity_id == activity.id, Signup.status == "waiting"
+    )
+    return session.scalar(query) or 0

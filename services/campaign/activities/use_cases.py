@@ -186,19 +186,27 @@ def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
     publish_activity(session, activity)
 
 
-def publish_activity(session: Session, activity: Activity) -> None:
+def restore_activity(session: Session, activity: Activity) -> None:
+    """Make a cancelled activity planned again, with its sign-ups. Leave any other as it is."""
+    if activity.status == "cancelled":
+        activity.status, activity.cancel_reason = "planned", None
+        publish_activity(session, activity)
+
+
+def publish_activity(session: Session, activity: Activity, *, corrected: bool = False) -> None:
     """Increment the activity's version and publish an event with its current state.
 
-    The caller must hold the activity's row lock.
+    The caller must hold the activity's row lock. `corrected` means that it was already held.
     """
     activity.version += 1
-    append_event(session, activity)
+    append_event(session, activity, corrected=corrected)
 
 
-def append_event(session: Session, activity: Activity) -> None:
+def append_event(session: Session, activity: Activity, *, corrected: bool = False) -> None:
     """Append an event with the activity's current state to the outbox."""
     if activity.kind == "conference":
         held_on = None if activity.status == "cancelled" else activity.held_on
         reserve_conference_year(session, activity.id, held_on)
     event_cls = EVENT_OF_STATUS[activity.status]
-    outbox.append(session, from_attributes(event_cls, activity, activity_id=activity.id))
+    values = {"corrected": corrected or None} if activity.status == "held" else {}
+    outbox.append(session, from_attributes(event_cls, activity, activity_id=activity.id, **values))

@@ -103,7 +103,7 @@ def _lock_upcoming(
     """
     upcoming = select(Activity.id).where(
         Activity.id.in_(select(Signup.activity_id).where(condition)),
-        Activity.status == "planned",
+        Activity.status != "held",  # A cancelled activity can be restored.
         Activity.ends_at > clock.now(),
     )
     for activity_id in session.scalars(upcoming.order_by(Activity.id)).all():

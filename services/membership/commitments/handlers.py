@@ -24,6 +24,10 @@ class CommitmentHandlers(Service):
     def count_activities(self, session: Session, events: list[Event[ActivityData]]) -> None:
         fact_counts.count_facts(session, fact_counts.activity_facts(events))
 
+    @subscribe("campaign.activity_reopened.v1")
+    def take_back_activities(self, session: Session, events: list[Event[ActivityData]]) -> None:
+        fact_counts.count_facts(session, fact_counts.activity_facts(events), -1)
+
     @subscribe("campaign.conference_attended.v1")
     def count_attendance(self, session: Session, events: list[Event[HeldData]]) -> None:
         fact_counts.count_facts(session, fact_counts.held_facts("conference_attended", events))

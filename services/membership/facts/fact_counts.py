@@ -89,10 +89,11 @@ def held_facts(fact: str, events: Iterable[Event[HeldData]]) -> Iterator[Fact]:
 def activity_facts(events: Iterable[Event[ActivityData]]) -> Iterator[Fact]:
     """Yield the (unit, name, date) tuples to count for activities that were held.
 
-    Correcting an activity's attendance adds the activity to the counts a second time. These counts
-    are never decreased.
+    A corrected attendance is no new activity.
     """
     for event in events:
+        if event.data.corrected:
+            continue
         unit, day = event.data.unit, event.data.held_on
         yield unit, "activity", day
         yield unit, f"activity.{event.data.kind}", day

@@ -17,6 +17,7 @@ class HeldData:
 class ActivityData(HeldData):
     kind: Annotated[str, Text(1, 40)]
     open: bool
+    corrected: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

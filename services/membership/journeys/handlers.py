@@ -31,3 +31,7 @@ class JourneyHandlers(Service):
     @subscribe("campaign.activity_attended.v1")
     def follow_activities(self, session: Session, events: list[Event[AttendedData]]) -> None:
         apply_attendance(session, events)
+
+    @subscribe("campaign.attendance_voided.v1")
+    def follow_voided_attendance(self, session: Session, events: list[Event[AttendedData]]) -> None:
+        apply_attendance(session, events, -1)

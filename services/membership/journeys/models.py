@@ -59,7 +59,7 @@ class OwedTraining(Base):
 class CompletedTraining(Base):
     """The number of course completions per member, course kind and day.
 
-    Voided completions are subtracted.
+    Attendance at activities has the kind "activity". Voided completions are subtracted.
     """
 
     __tablename__ = "journey_completion"
@@ -73,4 +73,5 @@ class CompletedTraining(Base):
 COMPLETION_COLUMNS = {
     "digital_introduction": Journey.introduction_completed_on,
     "member_education": Journey.education_completed_on,
+    "activity": Journey.first_activity_on,
 }

@@ -46,6 +46,12 @@ def apply_completions(
         for event in events
         if event.data.kind in STEPS
     )
+    _count_completions(session, counts, change)
+
+
+def _count_completions(
+    session: Session, counts: Mapping[tuple[UUID, str, date], int], change: int
+) -> None:
     removed = _removed_members(session, {member_id for member_id, _, _ in counts})
     rows: list[dict[str, Any]] = [
         {"member_id": member_id, "kind": kind, "completed_on": day, "count": count * change}
@@ -61,16 +67,21 @@ def apply_completions(
         upsert_all(session, Journey, first_days, column.key)
 
 
-def apply_attendance(session: Session, events: Iterable[Event[AttendedData]]) -> None:
-    """Record the day on which each member first attended an activity.
+def apply_attendance(
+    session: Session, events: Sequence[Event[AttendedData]], change: int = 1
+) -> None:
+    """Count attendance by day, and store the day of each member's first activity.
 
-    Unknown member ids are skipped, because the campaign service does not validate them.
+    Pass `change=-1` to undo attendance. Unknown member ids are skipped.
     """
-    days = [(event.data.member_id, event.data.held_on) for event in events]
-    query = select(Member.id).where(Member.id.in_({member for member, _ in days}))
+    query = select(Member.id).where(Member.id.in_({event.data.member_id for event in events}))
     members = set(session.scalars(query))
-    known = [(member, day) for member, day in days if member in members]
-    store_first_days(session, Journey.first_activity_on, known)
+    counts = Counter(
+        (event.data.member_id, "activity", event.data.held_on)
+        for event in events
+        if event.data.member_id in members
+    )
+    _count_completions(session, counts, change)
 
 
 def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> None:
@@ -151,7 +162,7 @@ def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
         for row in session.scalars(query)
     ]
     increment_all(session, CompletedTraining, completed, "count")
-    for column in (*COMPLETION_COLUMNS.values(), Journey.first_activity_on):
+    for column in COMPLETION_COLUMNS.values():
         day = session.scalar(select(column).where(Journey.member_id == from_id))
         if day is not None:
             store_first_days(session, column, [(into_id, day)])

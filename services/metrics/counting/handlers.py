@@ -107,6 +107,7 @@ class CountingHandlers(Service):
 
     @subscribe("campaign.activity_held.v1")
     @subscribe("campaign.activity_cancelled.v1")
+    @subscribe("campaign.activity_reopened.v1")
     def count_activities(self, session: Session, events: list[Event[schemas.ActivityData]]) -> None:
         history = self._lock_units(session)
         add_increments(session, history, apply_latest(session, CountedActivity, events))

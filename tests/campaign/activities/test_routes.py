@@ -67,10 +67,11 @@ def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Runnin
     assert held == {**moved.json(), **held_fields}
     assert evaluated[0] == (200, {**held, **evaluation})
     assert evaluated[1] == evaluated[0]
-    assert post(campaign, f"{path}/evaluation", {"grade": 1})[0] == 409
     assert post(campaign, f"{path}/cancel", {"reason": "other"})[0] == 409
     assert get(campaign, path) == evaluated[0]
     assert post(campaign, "/activities", payload) == evaluated[0]
+    assert post(campaign, f"{path}/evaluation", {"grade": 1}) == (200, {**held, "grade": 1})
+    assert post(campaign, f"{path}/evaluation", {"grade": None}) == (200, held)
 
 
 def test_cancelled_activity_refuses_attendance_and_signups(campaign: Running) -> None:
@@ -185,12 +186,15 @@ def test_branch_token_cannot_access_private_activity_of_district(campaign: Runni
     assert get(campaign, path, token=token)[0] == 403
     for action, payload in (
         ("attendance", {}),
+        ("attendance/void", {}),
+        ("restore", {}),
         ("cancel", {"reason": "other"}),
         ("evaluation", {"grade": 3}),
         ("signups", {"member_id": NOBODYS}),
     ):
         assert post(campaign, f"{path}/{action}", payload, token=token)[0] == 403
     assert get(campaign, f"{path}/signups", token=token)[0] == 403
+    assert get(campaign, f"{path}/summary", token=token)[0] == 403
     assert get(campaign, f"/activities/{NOBODYS}")[0] == 404
 
 

@@ -207,7 +207,7 @@ def test_held_activity_cannot_be_cancelled(session: Session) -> None:
         cancel_activity(session, activity, "weather")
 
 
-def test_activity_can_be_evaluated_only_once_and_only_afterwards(session: Session) -> None:
+def test_only_held_activity_can_be_evaluated(session: Session) -> None:
     activity = make_activity(session, **past_times())
     with pytest.raises(Conflict):
         activity.evaluate(**EVALUATION)
@@ -217,8 +217,6 @@ def test_activity_can_be_evaluated_only_once_and_only_afterwards(session: Sessio
     activity.evaluate(**EVALUATION)
 
     assert (activity.grade, activity.worked, activity.improve) == (4, "Fikat.", None)
-    with pytest.raises(Conflict):
-        activity.evaluate(**{**EVALUATION, "grade": 5})
 
 
 def test_activities_can_be_filtered_by_unit_kind_status_and_date(session: Session) -> None:

@@ -58,7 +58,7 @@ states = st.builds(
     ),
     st.integers(0, 2),
     st.integers(1, 4),
-    st.sampled_from(("activity_held", "activity_held", "activity_cancelled")),
+    st.sampled_from(("activity_held", "activity_held", "activity_cancelled", "activity_reopened")),
     st.sampled_from(("1001", "1002", "north", "1001-c", "late")),
     st.sampled_from(KINDS),
     st.dates(date(2025, 12, 30), date(2026, 1, 2)),

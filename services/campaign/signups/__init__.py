@@ -1,0 +1,1 @@
+"""The routes of sign-ups. Their rules are in `activities`, which frees and fills the seats."""

@@ -29,7 +29,12 @@ export const ROUTES = [
     path: "/meetings",
     title: "meetings.title",
     scope: "campaign:write",
-    menu: { icon: "calendar-days", group: "activity", isShortcut: true },
+    menu: {
+      icon: "calendar-days",
+      group: "activity",
+      isShortcut: true,
+      count: (unit) => import("./meetings/count.js").then((module) => module.count(unit)),
+    },
     screen: () => import("./meetings/page.js"),
   },
   {

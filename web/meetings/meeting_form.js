@@ -1,79 +1,182 @@
-/** The form of a meeting, to plan or to change it. */
+/** The dialog that plans or changes a meeting. */
 
-import { textsOf } from "../common/words.js";
-import { html, nothing } from "../lib/lit-html.js";
-import { dayIn, office, onSubmit } from "../office/office.js";
+/** @import { Unit } from "../frame/types.js" */
+/** @import { Fields, Values } from "../parts/fields.js" */
+import { getAll, patch, post } from "../api/client.js";
+import { newId } from "../api/requests.js";
+import { redraw } from "../frame/drawing.js";
+import { openForm } from "../parts/form.js";
+import { html, nothing } from "../parts/html.js";
+import { load, part } from "../parts/loading.js";
+import { addDays, compareTexts, dayOf, formatLongDay, instantOf, timeOf, today } from "../texts/formats.js";
+import { t } from "../texts/text.js";
 
-const text = textsOf({
-  title: ["Vad händer?", "What happens?"],
-  kind: ["Typ av möte", "Type of meeting"],
-  description: ["Mer om mötet", "More about the meeting"],
-  place: ["Var", "Where"],
-  link: ["Länk till mötet", "Link to the meeting"],
-  day: ["Dag", "Day"],
-  from: ["Från", "From"],
-  to: ["Till", "To"],
-  everybody: ["Öppet för alla", "Open to all"],
-  reason: ["Varför är mötet stängt?", "Why is the meeting closed?"],
-  save: ["Spara", "Save"],
-});
+/** @typedef {Campaign["ListedActivity"]} Meeting */
+/**
+ * What the form starts with. `kind`, `mode` and `open` follow the input, since they decide which fields it has.
+ * @typedef {Partial<Meeting> & Pick<Meeting, "kind" | "mode" | "open" | "starts_at" | "ends_at">} Draft
+ */
 
-/** A form with what is known of the meeting. `save` gets the values as the service wants them. */
-export function meetingForm(meeting, save, kinds = []) {
-  const isNew = !meeting.starts_at;
-  return html`<form @submit=${onSubmit((values) => save(requestOf(meeting, values)))}>
-    <label>${text("title")}<input name="title" required maxlength="200" .value=${meeting.title ?? ""}></label>
-    ${isNew ? kindField(meeting, kinds) : nothing}
-    ${meeting.mode === "remote" ? nothing : html`<label>${text("place")}<input name="place" ?required=${isNew} maxlength="200" .value=${meeting.place ?? ""}></label>`}
-    ${meeting.link ? html`<label>${text("link")}<input name="link" type="url" required maxlength="500" .value=${meeting.link}></label>` : nothing}
-    <div class="fields">
-      <label>${text("day")}<input name="day" type="date" required min=${dayIn()} .value=${dayOf(meeting)}></label>
-      <label>${text("from")}<input name="from" type="time" required .value=${timeOf(meeting.starts_at) ?? "18:00"}></label>
-      <label>${text("to")}<input name="to" type="time" required .value=${timeOf(meeting.ends_at) ?? "20:00"}></label>
+const MODES = /** @type {const} */ (["physical", "remote", "hybrid"]);
+const DAYS_TO_INVITE = 7;
+
+/** The party's kinds of meeting. */
+export const kinds = load(() => getAll("/campaign/activity-kinds", {}));
+
+/**
+ * Opens the dialog for a new meeting. `from` is the first day that suits, and `entry_id` its entry in the wheel.
+ * @param {Pick<Unit, "code">} unit
+ * @param {{title?: string, kind?: string, description?: string | null, from?: string, entry_id?: string}} prefill
+ */
+export function planMeeting(unit, { from = "", entry_id, ...prefill } = {}) {
+  const id = newId();
+  const soonest = addDays(today(), DAYS_TO_INVITE);
+  const day = from > soonest ? from : soonest;
+  const times = { starts_at: instantOf(day, "18:00"), ends_at: instantOf(day, "20:00") };
+  /** @type {Draft} */
+  const draft = { kind: "theme_meeting", ...prefill, ...times, mode: "physical", open: true };
+  return openForm({
+    title: t("meetings.plan"),
+    fields: (fields) => meetingFields(fields, draft, kindField(fields, draft, unit.code)),
+    async save(values) {
+      const body = { id, unit: unit.code, kind: draft.kind, entry_id: entry_id ?? null, ...requestOf(draft, values) };
+      await post("/campaign/activities", { body });
+      return {
+        done: t("meetings.planned", { day: formatLongDay(body.starts_at) }),
+        undo: () =>
+          post("/campaign/activities/{activity_id}/cancel", { path: { activity_id: id }, body: { reason: "mistake" } }),
+      };
+    },
+    explain: ({ status }) => (status === 409 ? explainConflict(draft) : undefined),
+  });
+}
+
+/** @param {Draft} draft */
+const explainConflict = ({ kind }) => t(kind === "conference" ? "meetings.other_conference" : "meetings.already_saved");
+
+/** @param {Meeting} meeting */
+export function changeMeeting(meeting) {
+  const draft = { ...meeting };
+  const path = { activity_id: meeting.id };
+  const { title, description, mode, place, link, starts_at, ends_at, open, closed_reason } = meeting;
+  const before = { title, description, mode, place, link, starts_at, ends_at, open, closed_reason };
+  return openForm({
+    title: t("meetings.change_title"),
+    fields: (fields) => html`${signupWarning(meeting)}${meetingFields(fields, draft, nothing)}`,
+    async save(values) {
+      await patch("/campaign/activities/{activity_id}", { path, body: requestOf(draft, values) });
+      return {
+        done: t("meetings.changed"),
+        undo: () => patch("/campaign/activities/{activity_id}", { path, body: before }),
+      };
+    },
+  });
+}
+
+/** @param {Meeting} meeting */
+export const signupWarning = (meeting) =>
+  meeting.signed_up_members + meeting.signed_up_prospects
+    ? html`<p class="ds-alert" data-color="info">${t("meetings.not_notified")}</p>`
+    : nothing;
+
+/**
+ * @param {Draft} draft
+ * @param {Partial<Draft>} changes
+ */
+function update(draft, changes) {
+  Object.assign(draft, changes);
+  redraw();
+}
+
+/**
+ * @param {Fields} fields
+ * @param {Draft} draft
+ * @param {string} unit
+ */
+const kindField = (fields, draft, unit) =>
+  part(kinds, (all) => {
+    const choices = all
+      .filter(({ word }) => word !== "conference" || unit === "SE" || draft.kind === word)
+      .map(({ word, label }) => ({ value: word, label }))
+      .sort((a, b) => compareTexts(a.label, b.label));
+    const options = { value: draft.kind, invalid: t("meetings.invalid_kind"), apiNames: ["unit"] };
+    return fields.select("kind", t("meetings.kind"), choices, {
+      ...options,
+      onChange: (kind) => update(draft, { kind }),
+    });
+  });
+
+/**
+ * @param {Fields} fields
+ * @param {Draft} draft
+ * @param {unknown} kind
+ */
+function meetingFields(fields, draft, kind) {
+  const impersonal = { maxLength: 200, invalid: t("meetings.impersonal") };
+  const day = { type: "date", min: "2015-01-02", max: "2099-12-01", apiNames: ["starts_at"] };
+  const end = { type: "time", apiNames: ["ends_at"], invalid: t("meetings.invalid_end") };
+  const description = { ...impersonal, maxLength: 5000, isOptional: true, value: draft.description };
+  return html`
+    ${fields.input("title", t("meetings.what"), { ...impersonal, value: draft.title })}
+    ${kind}
+    <div class="columns">
+      ${fields.input("day", t("meetings.day"), { ...day, value: dayOf(draft.starts_at) })}
+      ${fields.input("from", t("meetings.from"), { type: "time", value: timeOf(draft.starts_at) })}
+      ${fields.input("to", t("meetings.to"), { ...end, value: timeOf(draft.ends_at) })}
     </div>
-    <label>${text("description")}<textarea name="description" maxlength="5000" .value=${meeting.description ?? ""}></textarea></label>
-    ${meeting.kind === "decision_meeting" && !isNew ? nothing : openFields(meeting)}
-    <button class=${isNew ? "primary" : nothing} ?disabled=${office.isBusy}>${text("save")}</button>
-  </form>`;
+    ${placeFields(fields, draft)}
+    ${fields.textarea("description", t("meetings.description"), { ...description, rows: 2 })}
+    ${draft.kind === "decision_meeting" ? nothing : openFields(fields, draft)}`;
 }
 
-const kindField = (meeting, kinds) => html`<label>${text("kind")}<select name="kind" required>
-  ${kinds.map(({ word, label }) => html`<option value=${word} ?selected=${word === (meeting.kind ?? "theme_meeting")}>${label}</option>`)}
-</select></label>`;
-
-const openFields = ({ open = true, closed_reason: reason }) => html`
-  <label class="check"><input name="open" type="checkbox" ?checked=${open}>${text("everybody")}</label>
-  <label class="reason">${text("reason")}<input name="closed_reason" maxlength="200" .value=${reason ?? ""}></label>`;
-
-/** The day of a meeting, or for a new one a day of the wheel's entry that leaves time to invite people. */
-function dayOf({ starts_at: start, from = "" }) {
-  if (start) return swedish(start).slice(0, 10);
-  return from > dayIn(7) ? from : dayIn(7);
+/**
+ * @param {Fields} fields
+ * @param {Draft} draft
+ */
+function placeFields(fields, draft) {
+  const modes = MODES.map((value) => ({ value, label: t(`meetings.mode.${value}`) }));
+  const onChange = (/** @type {string} */ value) =>
+    update(draft, { mode: MODES.find((m) => m === value) ?? "physical" });
+  // A meeting that was planned through the API may have no place.
+  const isOptional = Boolean(draft.id) && draft.mode === "physical" && !draft.place;
+  const place = { value: draft.place, isOptional, maxLength: 200, invalid: t("meetings.impersonal") };
+  const link = { value: draft.link, maxLength: 500, invalid: t("meetings.invalid_link") };
+  return html`
+    <div class="columns">
+      ${fields.select("mode", t("meetings.mode"), modes, { value: draft.mode, onChange })}
+      ${draft.mode === "remote" ? nothing : fields.input("place", t("meetings.place"), place)}
+    </div>
+    ${draft.mode === "physical" ? nothing : fields.input("link", t("meetings.link"), link)}`;
 }
 
-const timeOf = (instant) => instant && swedish(instant).slice(11, 16);
-
-/** `2026-12-24 18:00:00`, in Sweden. */
-const swedish = (instant) => new Date(instant).toLocaleString("sv-SE", { timeZone: "Europe/Stockholm" });
-
-function requestOf(meeting, { day, from, to, open, closed_reason: reason, ...values }) {
-  const times = { starts_at: instantOf(day, from), ends_at: instantOf(lastDay(meeting, day), to) };
-  if (!meeting.starts_at) return { ...values, ...times, ...(open ? {} : { open: false, closed_reason: reason }) };
-  const emptied = { description: null, ...(meeting.mode === "remote" ? {} : { place: null }) };
-  const openness = meeting.kind === "decision_meeting" ? {} : { open: Boolean(open), closed_reason: open ? null : (reason ?? null) };
-  return { ...emptied, ...values, ...times, ...openness };
+/**
+ * @param {Fields} fields
+ * @param {Draft} draft
+ */
+function openFields(fields, draft) {
+  const reason = { value: draft.closed_reason, maxLength: 200, invalid: t("meetings.impersonal") };
+  return html`
+    ${fields.checkbox("open", t("meetings.open"), { value: draft.open, onChange: (open) => update(draft, { open }) })}
+    ${draft.open ? nothing : fields.input("closed_reason", t("meetings.why_closed"), reason)}`;
 }
 
-/** A meeting of several days stays as long when it is moved. */
-function lastDay({ starts_at: start, ends_at: end }, day) {
-  if (!start) return day;
-  const days = Date.parse(swedish(end).slice(0, 10)) - Date.parse(swedish(start).slice(0, 10));
-  return new Date(Date.parse(day) + days).toISOString().slice(0, 10);
-}
-
-/** The instant of a time in Sweden, whatever the clock of this computer shows. */
-function instantOf(day, time) {
-  const asUtc = new Date(`${day}T${time}:00Z`);
-  const shown = new Date(`${swedish(asUtc).replace(" ", "T")}Z`);
-  return new Date(2 * asUtc - shown).toISOString();
+/**
+ * @param {Draft} draft
+ * @param {Values} values
+ */
+function requestOf(draft, values) {
+  const day = values.text("day");
+  // A meeting of several days stays as long when it is moved.
+  const moreDays = (Date.parse(dayOf(draft.ends_at)) - Date.parse(dayOf(draft.starts_at))) / 86_400_000;
+  return {
+    title: values.text("title"),
+    description: values.optional("description"),
+    mode: draft.mode,
+    place: values.optional("place"),
+    link: values.optional("link"),
+    starts_at: instantOf(day, values.text("from")),
+    ends_at: instantOf(addDays(day, moreDays), values.text("to")),
+    open: values.isTicked("open"),
+    closed_reason: values.optional("closed_reason"),
+  };
 }

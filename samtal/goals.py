@@ -27,13 +27,13 @@ COLUMNS = (
 @click.option(
     "--link",
     metavar="ADDRESS",
-    help="Print a link that opens the board at this address, signed in for an hour.",
+    help="Print a link that opens the goals at this address of Samtal, signed in for an hour.",
 )
 def command(unit: str, year: int | None, *, watch: bool, as_csv: bool, link: str | None) -> None:
     """Show the goal board: each goal's value, target, forecast and status."""
     settings = config.load()
     if link is not None:
-        click.echo(f"{link.rstrip('/')}/#token={sign_token(settings, 'metrics:read')}")
+        click.echo(f"{link.rstrip('/')}/goals#token={sign_token(settings, 'metrics:read')}")
         return
     client = Client(settings, ["metrics:read"])
 

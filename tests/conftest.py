@@ -47,7 +47,6 @@ SHARED_SYSTEMS = {
         r"|tests/contract/test_clients"
         r"|tests/infra/http/test_(docs_page|http)\.py"
         r"|tests/membership/interest_form/test_routes"
-        r"|tests/metrics/board_page/"
         r"|tests/samtal/(test_board|webhook/test_cli)\.py"
         r"|.*[\[-]embedded[\]-]"
     ),

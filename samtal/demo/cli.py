@@ -112,15 +112,14 @@ def _check_installation(client: Client) -> None:
 def _print_address(settings: Config, *, is_new: bool) -> None:
     # In embedded mode, all services share the address of the web pages.
     pages = settings.url("access")
-    metrics = f"{pages}/metrics"
     status = "Serving until Ctrl-C." if is_new else "Samtal was running already, and still is."
-    click.echo(f"{status} The API is described at {metrics}/docs.")
+    click.echo(f"{status} The API is described at {pages}/metrics/docs.")
     # The token opens the goal board for an hour. Print it only to a terminal, so that it stays out
     # of logs.
     fragment = ""
     if sys.stdout.isatty() and settings.secrets.can_sign:
         fragment = f"#token={sign_token(settings, 'metrics:read')}"
-    click.echo(f"The goals of the whole party: {metrics}/{fragment}")
+    click.echo(f"The goals of the whole party: {pages}/goals{fragment}")
     click.echo(f"Open Samtal: {pages}")
 
 

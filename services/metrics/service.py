@@ -1,6 +1,5 @@
 """Metrics: goal counters for every unit, and the targets they are compared with."""
 
-from services.metrics.board_page.routes import PageRoutes
 from services.metrics.commitments.routes import CommitmentRoutes
 from services.metrics.counting.handlers import CountingHandlers
 from services.metrics.goals.gauges import GoalGauges
@@ -17,7 +16,6 @@ class MetricsService(
     CountingHandlers,
     GoalGauges,
     GoalRoutes,
-    PageRoutes,
     RebuildRoutes,
     SnapshotRoutes,
     StatusJob,

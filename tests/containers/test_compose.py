@@ -41,7 +41,7 @@ def test_first_start_prints_address_and_sign_in_command(site: Site) -> None:
     assert "Samtal is ready at http://127.0.0.1:8080" in output
     command = output.strip().splitlines()[-1]
     link = site.samtal(*command.partition(" samtal ")[2].split()).strip()
-    address, _, token = link.partition("/#token=")
+    address, _, token = link.partition("/goals#token=")
     assert address == "http://127.0.0.1:8080"
     headers = {"Authorization": f"Bearer {token}"}
     goals = requests.get(f"{site.url()}/metrics/goals?unit=SE", headers=headers, timeout=60)

@@ -1,1 +1,0 @@
-"""The goal board as a web page."""

@@ -8,3 +8,10 @@ import { language, translator } from "./language.js";
 const catalogue = (await (language === "sv" ? import("./sv.js") : import("./en.js"))).default;
 
 export const t = translator(catalogue);
+
+/**
+ * For a key that is built from a word which the API does not limit.
+ * @param {string} key
+ * @returns {key is TextKey}
+ */
+export const isTextKey = (key) => key in catalogue;

@@ -1,0 +1,119 @@
+/** A goal as a card or a row, for every screen that shows goals. */
+
+import { addressOf } from "../frame/address.js";
+import { loadStyles } from "../frame/drawing.js";
+import { html, nothing } from "../parts/html.js";
+import { bar, tag } from "../parts/layout.js";
+import { formatNumber, formatShare, thisYear } from "../texts/formats.js";
+import { isTextKey, t } from "../texts/text.js";
+
+await loadStyles(new URL("goals.css", import.meta.url));
+
+/** @typedef {Metrics["BoardResponse"]} Board */
+/** @typedef {Metrics["GoalResponse"]} Goal */
+/** @typedef {Pick<Goal, "value" | "target" | "status"> & {expected?: number | null}} Result */
+
+/** The programme's three goals. */
+export const MAIN_GOALS = ["members_recruited", "conversations", "local_activities"];
+
+const COLOURS = /** @type {const} */ ({
+  met: "success",
+  on_pace: "success",
+  behind: "warning",
+  missed: "danger",
+  no_target: "neutral",
+  no_baseline: "neutral",
+  nothing: "neutral",
+});
+
+/** The name of a goal, a figure or a part of one. A party's own kind of activity has only its key. @param {string} key */
+export function nameOf(key) {
+  const name = `goals.name.${key}`;
+  return isTextKey(name) ? t(name) : key.replaceAll("_", " ");
+}
+
+/** @param {Pick<Goal, "kind">} goal */
+export const isShare = ({ kind }) => kind === "share" || kind === "panel";
+
+/** @param {Result} result */
+export const isBehind = ({ status }) => status === "behind" || status === "missed";
+
+/** The status, or "nothing" if there is a target but no value yet. @param {Result} result */
+export const stateOf = ({ status, target }) => (status === "no_target" && target !== null ? "nothing" : status);
+
+/** @param {Result} result */
+export const statusTag = (result) => tag(t(`goals.state.${stateOf(result)}`), COLOURS[stateOf(result)]);
+
+/**
+ * @param {Pick<Goal, "kind">} goal
+ * @param {number | null} value
+ */
+export function formatValue(goal, value) {
+  if (value === null) return "–";
+  if (!isShare(goal)) return formatNumber(value < 10 ? value : Math.round(value));
+  // "100 %" would say that nobody was missed.
+  return formatShare(value < 1 ? Math.min(value, 0.99) : value);
+}
+
+/** `61 %, mål 50 %` @param {Goal} goal */
+export function figure(goal) {
+  const target = t(goal.kind === "ceiling" ? "goals.at_most" : "goals.of_target", {
+    target: formatValue(goal, goal.target),
+  });
+  const after = goal.target === null ? "" : `${isShare(goal) && goal.value !== null ? "," : ""} ${target}`;
+  return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}</span>`;
+}
+
+/** @param {Result} result */
+const markOf = ({ expected, target }) => (expected && target && expected !== target ? expected / target : undefined);
+
+/** The bar ends at the target, so a goal without one has no bar. @param {Result} result */
+export const goalBar = (result) =>
+  result.target && result.value !== null
+    ? bar(result.value / result.target, { mark: markOf(result), isBehind: isBehind(result) })
+    : nothing;
+
+/**
+ * The address of a unit's board, or of one of its goals.
+ * @param {{unit: string, year: number}} view
+ * @param {string} [goal]
+ */
+export const goalAddress = ({ unit, year }, goal) =>
+  addressOf("/goals", { unit, year: year === thisYear() ? null : year, goal });
+
+/** @param {Goal} goal */
+function footnote(goal) {
+  if (markOf(goal)) return t("goals.mark");
+  const hasForecast = goal.forecast && goal.forecast !== goal.value;
+  return hasForecast ? `${t("goals.forecast")}: ${formatValue(goal, goal.forecast)}` : nothing;
+}
+
+/**
+ * @param {Board} board
+ * @param {Goal} goal
+ */
+export const goalCard = (board, goal) => html`
+  <section class="card goal goal-card" data-goal=${goal.key}>
+    <div class="heading"><h2><a href=${goalAddress(board, goal.key)}>${nameOf(goal.key)}</a></h2>${statusTag(goal)}</div>
+    ${figure(goal)}${goalBar(goal)}
+    <small class="soft">${footnote(goal)}</small>
+  </section>`;
+
+/** The cards of the programme's three goals. @param {Board} board */
+export const mainGoals = (board) => html`
+  <div class="columns main-goals">
+    ${board.goals.filter((goal) => MAIN_GOALS.includes(goal.key)).map((goal) => goalCard(board, goal))}
+  </div>`;
+
+/**
+ * @param {Board} board
+ * @param {Goal[]} goals
+ */
+export const goalRows = (board, goals) => html`
+  <ul class="goal-rows">
+    ${goals.map(
+      (goal) => html`<li class="goal" data-goal=${goal.key}>
+        <a href=${goalAddress(board, goal.key)}>${nameOf(goal.key)}</a>${statusTag(goal)}${figure(goal)}${goalBar(goal)}
+      </li>`,
+    )}
+  </ul>`;

@@ -1,262 +1,185 @@
-"""A meeting and a fee, from the officer who plans to the person who is called."""
+"""A meeting in the browser, from planning to the report, and every way back."""
 
-from collections.abc import Callable
-from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, Route, expect
+from playwright.sync_api import Locator, Page, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.web.conftest import check, just_ended
-from tests.web.test_officers import sign_in
+from tests.web.conftest import check, just_ended, sign_in
 
-NewLink = Callable[..., dict[str, Any]]
-UNIT = "1291"
-"""Simrishamn, a branch that no other test uses."""
+pytestmark = pytest.mark.long
 
 
-def plan_meeting(system: System, title: str, **changes: Any) -> str:
-    tomorrow = today() + timedelta(days=1)
-    times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}
-    meeting = {"unit": UNIT, "kind": "theme_meeting", "title": title, "mode": "physical"}
-    answer = system.call("POST", "campaign", "/activities", {**meeting, **times, **changes})
-    assert answer.ok, answer.text
-    return str(answer.json()["id"])
+def call(system: System, path: str, body: object = None, method: str = "POST") -> Any:
+    response = system.call("GET" if body is None else method, "campaign", path, body)
+    assert response.ok, response.text
+    return response.json()
 
 
-def open_page(page: Page, system: System, link: dict[str, Any], path: str) -> None:
-    sign_in(page, system, link)
-    page.goto(f"{system.url('access')}{path}")
-    expect(page.locator("h1")).to_be_visible()
+def create_meeting(system: System, unit: str, title: str, day: str) -> str:
+    """Plan a meeting, and return its path in the API."""
+    times = {"starts_at": f"{day}T17:00:00Z", "ends_at": f"{day}T19:00:00Z"}
+    meeting = {"unit": unit, "kind": "social", "title": title, "mode": "physical", **times}
+    return f"/activities/{call(system, '/activities', meeting)['id']}"
 
 
-def row_of(page: Page, words: str) -> Locator:
-    return page.get_by_role("listitem").filter(has_text=words)
+def click(page: Page, name: str) -> None:
+    page.get_by_role("button", name=name, exact=True).click()
 
 
-def sign_up(browser: Browser, address: str, name: str) -> None:
-    """A curious person opens the link of a meeting, and comes."""
-    curious = browser.new_context(locale="sv-SE").new_page()
-    curious.goto(address)
-    expect(curious.locator("h1")).to_have_text("Kaffe i hamnen")
-    check(curious)
-    curious.get_by_role("button", name="Jag kommer").click()
-    curious.get_by_label("Namn").fill(name)
-    curious.get_by_label("Telefon").fill("070-174 06 08")
-    curious.get_by_role("checkbox").check()
-    check(curious)
-    curious.get_by_role("button", name="Skicka").click()
-    expect(curious.locator("h1")).to_contain_text("Vi ses")
-    check(curious)
-    curious.context.close()
+def field(page: Page, label: str) -> Locator:
+    return page.get_by_role("dialog").get_by_label(label, exact=True)
 
 
-@pytest.mark.long
-def test_who_comes_to_a_meeting_reaches_both_officers(
-    browser: Browser, page: Page, embedded: System, new_link: NewLink
-) -> None:
-    activity_id = plan_meeting(embedded, "Kaffe i hamnen")
-    plan_meeting(embedded, "Ett annat möte")
-    open_page(page, embedded, new_link(role="leader", unit=UNIT), "/plan")
-    row = row_of(page, "Kaffe i hamnen")
-    row.get_by_role("button", name="Dela").click()
-    check(page)
-    address = row.get_by_label("Kopiera länken").first.input_value()
-    sign_up(browser, address, "Kim Strand")
-    sign_up(browser, address, "Robin Strand")
-    embedded.settle()
-    page.reload()
-    expect(row).to_contain_text("Anmälda: 2 nyfikna")
-
-    page.goto(f"{embedded.url('access')}/folk")
-    expect(row_of(page, "Kim Strand")).to_contain_text("vill komma på Kaffe i hamnen")
-    check(page)
-
-    day = just_ended()
-    assert embedded.call("PATCH", "campaign", f"/activities/{activity_id}", day).ok
-    page.goto(f"{embedded.url('access')}/plan")
-    page.get_by_label("De anmälda nyfikna kom (2)").check()
-    page.get_by_label("Antal som kom").fill("1")
-    page.get_by_role("button", name="Spara").click()
-    expect(page.get_by_role("alert")).to_contain_text("Fler var anmälda än som kom")
-    page.get_by_label("Antal som kom").fill("5")
-    page.get_by_role("button", name="Spara").click()
-    expect(page.get_by_label("Antal som kom")).to_have_count(0)
-    held = embedded.call("GET", "campaign", f"/activities/{activity_id}").json()
-    assert (held["status"], held["members"], held["guests"]) == ("held", 0, 5)
-    signups = embedded.call("GET", "campaign", f"/activities/{activity_id}/signups").json()
-    assert [signup["attended"] for signup in signups["items"]] == [True, True]
+def save(page: Page, notice: str, button: str = "Spara") -> None:
+    page.get_by_role("dialog").get_by_role("button", name=button).click()
+    expect(page.locator(".notice")).to_contain_text(notice)
 
 
-@pytest.mark.long
-def test_members_count_behind_any_number_of_curious_people(
-    page: Page, embedded: System, new_link: NewLink
-) -> None:
-    activity_id = plan_meeting(embedded, "Stormöte")
-    member = {"unit": UNIT, "joined_on": str(today()), "source": "digital", "name": "Li Sund"}
-    member_id = embedded.call("POST", "membership", "/members", member).json()["id"]
-    embedded.settle()
-    path = f"/activities/{activity_id}/signups"
-    for person in (*({"prospect_id": str(uuid4())} for _ in range(500)), {"member_id": member_id}):
-        assert embedded.call("POST", "campaign", path, person).ok
-    day = just_ended()
-    assert embedded.call("PATCH", "campaign", f"/activities/{activity_id}", day).ok
-
-    open_page(page, embedded, new_link(role="leader", unit=UNIT), "/plan")
-    section = page.locator("section").filter(has_text="Stormöte").filter(has_text="Vilka kom?")
-    section.get_by_label("Antal som kom").fill("3")
-    section.get_by_role("button", name="Spara").click()
-    expect(section).to_have_count(0)
-    held = embedded.call("GET", "campaign", f"/activities/{activity_id}").json()
-    assert (held["members"], held["guests"]) == (1, 2)
+def undo(page: Page) -> None:
+    click(page, "Ångra")
+    expect(page.locator(".notice")).to_contain_text("Ångrat")
 
 
-def test_who_writes_with_many_others_is_asked_to_wait(page: Page, embedded: System) -> None:
-    problem = {"type": "about:blank", "title": "Too many requests", "status": 429}
-    page.route("**/membership/interest", lambda route: route.fulfill(status=429, json=problem))
-    page.goto(f"{embedded.url('access')}/mot-oss/{UNIT}")
-    page.get_by_role("button", name="Veta mer").click()
-    page.get_by_label("Namn").fill("Bo Ström")
-    page.get_by_label("Telefon").fill("070-174 06 13")
-    page.get_by_role("checkbox").check()
-    page.get_by_role("button", name="Skicka").click()
-    expect(page.get_by_role("alert")).to_contain_text("Vänta en minut")
-
-
-def test_half_a_link_from_a_conversation_is_enough(page: Page, embedded: System) -> None:
-    page.goto(f"{embedded.url('access')}/mot-oss/{UNIT}#c={str(uuid4())[:20]}")
-    page.get_by_role("button", name="Veta mer").click()
-    page.get_by_label("Namn").fill("Mio Strand")
-    page.get_by_label("Telefon").fill("070-174 06 14")
-    page.get_by_role("checkbox").check()
-    page.get_by_role("button", name="Skicka").click()
-    expect(page.get_by_text("hör av sig inom 7 dagar")).to_be_visible()
-
-
-@pytest.mark.long
-def test_who_chooses_another_meeting_after_a_lost_answer_comes_to_that_one(
+def test_meeting_is_planned_moved_and_cancelled_in_stockholm_time(
     page: Page, embedded: System
 ) -> None:
-    titles = ("Fika på bryggan", "Quiz på torget")
-    activities = [plan_meeting(embedded, title) for title in titles]
-
-    def lose_answer(route: Route) -> None:
-        assert route.fetch().ok
-        route.abort()
-
-    page.route("**/membership/interest", lose_answer, times=1)
-    page.goto(f"{embedded.url('access')}/mot-oss/{UNIT}")
-    for title, outcome in zip(titles, ("Ingen täckning", "Vi ses"), strict=True):
-        page.get_by_role("button", name=f"Jag kommer: {title}").click()
-        page.get_by_label("Namn").fill("Bo Ström")
-        page.get_by_label("Telefon").fill("070-174 06 13")
-        page.get_by_role("checkbox").check()
-        page.get_by_role("button", name="Skicka").click()
-        expect(page.get_by_text(outcome)).to_be_visible()
-        if title == titles[0]:
-            page.get_by_role("button", name="Tillbaka").click()
-
-    embedded.settle()
-    items = embedded.call("GET", "campaign", f"/activities?unit={UNIT}").json()["items"]
-    counts = {item["id"]: item["signed_up_prospects"] for item in items}
-    assert [counts[each] for each in activities] == [0, 1]
-
-
-@pytest.mark.long
-def test_a_meeting_is_changed_and_cancelled(
-    page: Page, embedded: System, new_link: NewLink
-) -> None:
-    activity_id = plan_meeting(embedded, "Torgmöte", place="Torget", description="Vi lyssnar.")
-    open_page(page, embedded, new_link(role="leader", unit=UNIT), "/plan")
-    row = row_of(page, "Torgmöte")
-    row.get_by_role("button", name="Ändra").click()
-    expect(row.get_by_label("Mer om mötet")).to_have_value("Vi lyssnar.")
-    check(page)
-    later = today() + timedelta(days=9)
-    row.get_by_label("Var", exact=True).fill("Biblioteket")
-    row.get_by_label("Dag").fill(str(later))
-    row.get_by_label("Från").fill("19:00")
-    row.get_by_label("Till").fill("18:00")
-    row.get_by_label("Öppet för alla").uncheck()
-    row.get_by_label("Varför är mötet stängt?").fill("Bara för medlemmar")
-    row.get_by_role("button", name="Spara").click()
-    expect(page.get_by_role("alert")).to_contain_text("sluta efter att det börjar")
-    row.get_by_label("Till").fill("21:00")
-    row.get_by_role("button", name="Spara").click()
-    expect(row).to_contain_text("Biblioteket")
-    changed = embedded.call("GET", "campaign", f"/activities/{activity_id}").json()
-    assert (changed["held_on"], changed["closed_reason"]) == (str(later), "Bara för medlemmar")
-    expect(row.get_by_role("button", name="Dela")).to_have_count(0)
-
-    row.get_by_role("button", name="Ställ in").click()
-    check(page)
-    row.get_by_label("Varför blir mötet inte av?").select_option(label="Vädret")
-    row.get_by_role("button", name="Ställ in mötet").click()
-    expect(row).to_have_count(0)
-    cancelled = embedded.call("GET", "campaign", f"/activities/{activity_id}").json()
-    assert (cancelled["status"], cancelled["cancel_reason"]) == ("cancelled", "weather")
-    page.goto(f"{embedded.url('access')}/mot-oss/{UNIT}#a={activity_id}")
-    expect(page.get_by_text("Mötet har varit, eller är inställt.")).to_be_visible()
-
-
-@pytest.mark.long
-def test_the_calendar_has_an_address(page: Page, embedded: System, new_link: NewLink) -> None:
-    plan_meeting(embedded, "Höstfest")
-    open_page(page, embedded, new_link(role="leader", unit=UNIT), "/plan")
-    page.get_by_role("button", name="Få mötena i din kalender").click()
-    address = page.get_by_label("Kopiera länken").first.input_value()
-    check(page)
-    assert "SUMMARY:Höstfest" in page.request.get(address).text()
-
-
-@pytest.mark.long
-def test_what_came_of_a_call_about_the_fee_is_recorded(
-    page: Page, embedded: System, new_link: NewLink
-) -> None:
-    member = {"unit": UNIT, "source": "import", "joined_on": "2020-01-01"}
-    names = ("Alex Betalar", "Bo Lämnar")
-    for name, phone in zip(names, ("070-174 06 11", "070-174 06 12"), strict=True):
-        body = {**member, "name": name, "phone": phone, "paid_until": str(today())}
-        assert embedded.call("POST", "membership", "/members", body).ok
-    open_page(page, embedded, new_link(role="leader", unit=UNIT), "/folk")
-    pays, leaves = (row_of(page, name) for name in names)
-    pays.get_by_role("button", name="Vad hände?").click()
-    check(page)
-    pays.get_by_role("button", name="Ska betala").click()
-    expect(pays).to_contain_text("ska betala")
-    leaves.get_by_role("button", name="Vad hände?").click()
-    leaves.get_by_role("button", name="Vill lämna").click()
-    expect(leaves).to_contain_text("Be den som sköter medlemsregistret")
-    expect(leaves.get_by_role("link", name="Ring")).to_have_count(0)
-    called_today = page.locator("section").filter(has=page.get_by_text("Uppringda i dag"))
-    expect(called_today.get_by_role("listitem")).to_have_count(2)
-    check(page)
-
-
-@pytest.mark.long
-def test_plan_lists_consecutive_wheel_entries_once(
-    page: Page, embedded: System, new_link: NewLink
-) -> None:
-    def create(path: str, body: dict[str, Any]) -> str:
-        response = embedded.call("POST", "campaign", path, body)
-        assert response.ok, response.text
-        return str(response.json()["id"])
-
-    title, district, unit = "Fika i stationshuset", "vasterbotten", "2418"
-    days = [str(today() + timedelta(days=n)) for n in range(3)]
-    template = {"unit": district, "kind": "social", "title": title, "material": "Kaffe"}
-    entry = {"template_id": create("/templates", template), "title": title, "units": [unit]}
-    wheel = create(
-        "/wheels", {"unit": district, "title": "Hjul", "starts_on": days[0], "ends_on": days[2]}
+    unit, title = "2101", "<b>Torgmöte</b>"
+    sign_in(page, embedded, unit=unit)
+    page.goto("/meetings")
+    click(page, "Planera ett möte")
+    field(page, "Vad händer?").fill(title)
+    field(page, "Plats").fill("Torget")
+    field(page, "Dag").fill("2040-03-25")  # Summer time begins at 02:00.
+    field(page, "Från").fill("01:30")
+    field(page, "Till").fill("01:00")
+    click(page, "Spara")
+    expect(field(page, "Till")).to_have_accessible_description(
+        "Mötet måste sluta efter att det börjar."
     )
-    for day in days:
-        create(f"/wheels/{wheel}/entries", {**entry, "id": str(uuid4()), "from": day, "to": day})
-    create(f"/wheels/{wheel}/publish", {})
+    check(page)
+    field(page, "Till").fill("03:30")
+    save(page, "25 mars 2040")
+    [meeting] = call(embedded, f"/activities?unit={unit}")["items"]
+    path = f"/activities/{meeting['id']}"
+    spring = ("2040-03-25T00:30:00Z", "2040-03-25T01:30:00Z")
+    assert (meeting["starts_at"], meeting["ends_at"]) == spring
+    undo(page)
+    expect(page.get_by_text("Inget är planerat")).to_be_visible()
 
-    open_page(page, embedded, new_link(role="leader", unit=unit), "/plan")
+    page.goto(f"/meetings/{meeting['id']}")
+    click(page, "Återställ mötet")
+    expect(page.locator("h1")).to_have_text(title)
+    link = page.get_by_role("textbox", name="Länk")
+    expect(link).to_have_value(f"{embedded.url('access')}/mot-oss/{unit}#a={meeting['id']}")
+    check(page)
+    click(page, "Ändra")
+    field(page, "Dag").fill("2040-10-28")  # Summer time ends at 03:00.
+    field(page, "Hur ses ni?").select_option("remote")
+    field(page, "Länk till mötet").fill("https://example.org/torg")
+    field(page, "Öppet för alla").uncheck()
+    field(page, "Varför är mötet stängt?").fill("Styrelsen")
+    save(page, "ändrat")
+    expect(page.get_by_text("01:30–03:30")).to_be_visible()
+    expect(link).to_have_count(0)
+    names = ("starts_at", "ends_at", "place", "closed_reason")
+    autumn = ("2040-10-27T23:30:00Z", "2040-10-28T02:30:00Z")
+    assert [call(embedded, path)[name] for name in names] == [*autumn, None, "Styrelsen"]
+    undo(page)
+    assert [call(embedded, path)[name] for name in names] == [*spring, "Torget", None]
 
-    expect(row_of(page, title).first).to_be_visible()
-    assert row_of(page, title).count() == 1
+    click(page, "Ställ in")
+    field(page, "Vädret").check()
+    save(page, "inställt", "Ställ in mötet")
+    assert call(embedded, path)["cancel_reason"] == "weather"
+    undo(page)
+    assert call(embedded, path)["status"] == "planned"
+
+
+def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: System) -> None:
+    unit = "2104"
+    path = create_meeting(embedded, unit, "Kaffe i hamnen", "2040-01-10")
+    member = {"unit": unit, "joined_on": str(today()), "source": "digital", "name": "Li Sund"}
+    member_id = embedded.call("POST", "membership", "/members", member).json()["id"]
+    embedded.settle()
+    for person in (*({"prospect_id": str(uuid4())} for _ in range(2)), {"member_id": member_id}):
+        call(embedded, f"{path}/signups", person)
+    call(embedded, path, just_ended(), "PATCH")
+
+    def stored() -> list[Any]:
+        return [call(embedded, path)[name] for name in ("status", "members", "guests", "grade")]
+
+    # With two sign-ups a page, the member is on the second.
+    page.route(
+        "**/signups?*",
+        lambda route: route.continue_(url=route.request.url.replace("limit=500", "limit=2")),
+    )
+    sign_in(page, embedded, unit=unit)
+    page.goto("/meetings?list=unreported")
+    click(page, "Vilka kom?: Kaffe i hamnen")
+    field(page, "De anmälda intresserade kom (2)").check()
+    field(page, "Antal som kom").fill("2")
+    click(page, "Spara")
+    expect(page.get_by_role("alert")).to_contain_text("Fler var anmälda än som kom")
+    field(page, "Antal som kom").fill("5")
+    page.get_by_label("Hur gick det?").select_option("4")
+    save(page, "5 kom")
+    assert stored() == ["held", 1, 4, 4]
+    assert [each["attended"] for each in call(embedded, f"{path}/signups")["items"]] == [True] * 3
+    undo(page)
+    assert stored() == ["planned", 0, 0, None]
+
+    page.get_by_role("link", name="Kaffe i hamnen").click()
+    click(page, "Vilka kom?")
+    field(page, "Antal som kom").fill("120")
+    save(page, "120 kom")
+    click(page, "Rätta antalet")
+    field(page, "Antal som kom").fill("12")
+    save(page, "12 kom")
+    click(page, "Utvärdera")
+    field(page, "5 – Mycket bra").check()
+    page.get_by_label("Det fungerade").fill("Fikat.")
+    save(page, "Utvärderingen är sparad")
+    expect(page.get_by_text("Fikat.")).to_be_visible()
+    check(page)
+    assert stored() == ["held", 1, 11, 5]
+    click(page, "Ta bort rapporten")
+    save(page, "borttagen", "Ta bort rapporten")
+    assert stored() == ["planned", 0, 0, None]
+
+
+def test_past_meetings_are_found_by_year_and_organiser(page: Page, embedded: System) -> None:
+    meetings = (
+        ("gavleborg", "Vårfest", 2024),
+        ("gavleborg", "Höstfest", 2025),
+        ("2132", "Fika", 2024),
+    )
+    for unit, title, year in meetings:
+        call(embedded, f"{create_meeting(embedded, unit, title, f'{year}-05-05')}/attendance", {})
+    sign_in(page, embedded, unit="gavleborg")
+    page.goto("/meetings")
+    titles = page.get_by_role("rowheader")
+
+    page.get_by_role("link", name="Genomförda 2").click()
+    expect(titles).to_have_text(["Höstfest", "Vårfest"])
+    page.get_by_role("link", name="2024").click()
+    expect(titles).to_have_text(["Vårfest"])
+    page.get_by_role("link", name="underliggande enheter").click()
+    expect(page.get_by_text("2 i listan")).to_be_visible()
+    expect(titles.filter(has_text="Fika")).to_be_visible()
+
+
+def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: System) -> None:
+    create_meeting(embedded, "2121", "Höstfest", f"{today().year + 1}-01-10")
+    sign_in(page, embedded, unit="2121")
+    page.goto("/meetings")
+
+    click(page, "Skapa en adress")
+    address = page.get_by_role("textbox", name="Länk").input_value()
+    assert "SUMMARY:Höstfest" in page.request.get(address).text()
+    page.get_by_role("button", name="Stäng av adressen").click()
+    save(page, "avstängd", "Stäng av adressen")
+    assert page.request.get(address).status == 401

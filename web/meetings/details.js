@@ -1,19 +1,12 @@
 /** What both the list and a meeting's page say about a meeting. */
 
 /** @import { Meeting } from "./meeting_form.js" */
-import { dayOf, formatDay, formatTime } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { kinds } from "./meeting_form.js";
 import { reasonOf } from "./outcomes.js";
 
 /** @param {Meeting} meeting */
 export const kindOf = (meeting) => kinds.value?.find(({ word }) => word === meeting.kind)?.label;
-
-/** `18:00–20:00`, with the last day if it is another. @param {Meeting} meeting */
-export function hoursOf({ starts_at: start, ends_at: end }) {
-  const dash = dayOf(start) === dayOf(end) ? "–" : ` – ${formatDay(end)} `;
-  return `${formatTime(start)}${dash}${formatTime(end)}`;
-}
 
 /** @param {Meeting} meeting */
 export const placeOf = (meeting) => (meeting.mode === "remote" ? t("meetings.mode.remote") : meeting.place);

@@ -7,9 +7,9 @@ import { html, nothing } from "../parts/html.js";
 import { button, card, facts, page, tag } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { sharedLink } from "../parts/share.js";
-import { capitalise, formatLongDay, formatNumber } from "../texts/formats.js";
+import { capitalise, dayOf, formatDay, formatLongDay, formatNumber, formatTime } from "../texts/formats.js";
 import { t } from "../texts/text.js";
-import { cancelReasonOf, gradeOf, hoursOf, kindOf, placeOf } from "./details.js";
+import { cancelReasonOf, gradeOf, kindOf, placeOf } from "./details.js";
 import { changeMeeting } from "./meeting_form.js";
 import { cancelMeeting, correctCount, evaluate, removeReport, reportAttendance, restoreMeeting } from "./outcomes.js";
 
@@ -35,7 +35,7 @@ export default function meetingPage({ path, session }) {
     const back = canChange ? { back: { label: t("meetings.title"), address: addressOf("/meetings", { list }) } } : {};
     if (!meeting) return page({ title: t("meetings.meeting"), ...back }, content);
     const stage = stageOf(meeting);
-    const subtitle = html`${tag(t(`meetings.status.${stage}`), COLOURS[stage])} ${kindOf(meeting)}`;
+    const subtitle = tag(t(`meetings.status.${stage}`), COLOURS[stage]);
     const heading = { title: meeting.title, tabTitle: t("meetings.meeting"), subtitle };
     return page({ ...heading, ...back, actions: canChange ? actionsOf(meeting) : null }, content);
   };
@@ -53,7 +53,7 @@ function actionsOf(meeting) {
   const quiet = /** @type {const} */ ({ variant: "tertiary" });
   const stage = stageOf(meeting);
   if (stage === "cancelled") return button(t("meetings.restore"), () => restoreMeeting(meeting), primary);
-  if (stage === "held") return button(t("meetings.remove_report"), () => removeReport(meeting), quiet);
+  if (stage === "held") return null;
   const hasBegun = Date.parse(meeting.starts_at) <= Date.now();
   return html`
     ${button(t(stage === "upcoming" ? "meetings.cancel" : "meetings.missed"), () => cancelMeeting(meeting), quiet)}
@@ -66,18 +66,20 @@ function actionsOf(meeting) {
  * @param {boolean} canChange
  */
 function cards(meeting, canChange) {
-  const details = detailsCard(meeting);
-  const signups = signupsCard(meeting);
-  let [main, side] = [[details], [signups]];
-  if (meeting.status === "held") {
-    [main, side] = [
-      [details, evaluationCard(meeting, canChange)],
-      [attendanceCard(meeting, canChange), signups],
-    ];
-  } else if (meeting.open && stageOf(meeting) === "upcoming") {
-    [main, side] = [[details, signups], [shareCard(meeting)]];
-  }
+  const isUpcoming = stageOf(meeting) === "upcoming";
+  const hasSignups = isUpcoming || meeting.signed_up_members + meeting.signed_up_prospects > 0;
+  const about = [detailsCard(meeting), hasSignups ? signupsCard(meeting) : nothing];
+  const [main, side] =
+    meeting.status === "held"
+      ? [[attendanceCard(meeting, canChange), evaluationCard(meeting, canChange)], about]
+      : [about, isUpcoming && meeting.open ? shareCard(meeting) : nothing];
   return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}</div></div>`;
+}
+
+/** `18:00–20:00`, with the last day if it is another. @param {Meeting} meeting */
+function hoursOf({ starts_at: start, ends_at: end }) {
+  const dash = dayOf(start) === dayOf(end) ? "–" : ` – ${formatDay(end)} `;
+  return `${formatTime(start)}${dash}${formatTime(end)}`;
 }
 
 /** @param {Meeting} meeting */
@@ -92,6 +94,7 @@ function detailsCard(meeting) {
       [t("meetings.time"), hoursOf(meeting)],
       [t("meetings.place"), placeOf(meeting)],
       [t("meetings.link"), link && html`<a href=${link} rel="noreferrer">${link}</a>`],
+      [t("meetings.kind"), kindOf(meeting)],
       [t("meetings.organiser"), meeting.unit_name],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
       [t("meetings.description"), description?.split("\n").map((line) => html`<p>${line}</p>`)],
@@ -126,11 +129,10 @@ function shareCard({ id, unit, unit_kind }) {
  */
 function attendanceCard(meeting, canChange) {
   const { members, guests, signatures } = meeting;
+  const actions = html`${button(t("meetings.correct"), () => correctCount(meeting))}
+    ${button(t("meetings.remove_report"), () => removeReport(meeting), { variant: "tertiary" })}`;
   return card(
-    {
-      title: t("meetings.attendees", { count: members + guests }),
-      actions: canChange && button(t("meetings.correct"), () => correctCount(meeting)),
-    },
+    { title: t("meetings.attendees", { count: members + guests }), actions: canChange && actions },
     facts([
       [t("meetings.named_members"), formatNumber(members)],
       [t("meetings.others"), formatNumber(guests)],

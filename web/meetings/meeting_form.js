@@ -118,9 +118,11 @@ function meetingFields(fields, draft, kind) {
   const description = { ...impersonal, maxLength: 5000, isOptional: true, value: draft.description };
   return html`
     ${fields.input("title", t("meetings.what"), { ...impersonal, value: draft.title })}
-    ${kind}
     <div class="columns">
+      ${kind}
       ${fields.input("day", t("meetings.day"), { ...day, value: dayOf(draft.starts_at) })}
+    </div>
+    <div class="columns">
       ${fields.input("from", t("meetings.from"), { type: "time", value: timeOf(draft.starts_at) })}
       ${fields.input("to", t("meetings.to"), { ...end, value: timeOf(draft.ends_at) })}
     </div>

@@ -9,10 +9,10 @@ import { html, nothing } from "../parts/html.js";
 import { button, card, empty, page, tabs, tag } from "../parts/layout.js";
 import { load, loadPages, part } from "../parts/loading.js";
 import { Table } from "../parts/table.js";
-import { formatDate, formatNumber } from "../texts/formats.js";
+import { formatDate, formatNumber, formatTime } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { calendarCard } from "./calendar.js";
-import { cancelReasonOf, gradeOf, hoursOf, kindOf, placeOf } from "./details.js";
+import { cancelReasonOf, gradeOf, kindOf, placeOf } from "./details.js";
 import { planMeeting } from "./meeting_form.js";
 import { reportAttendance } from "./outcomes.js";
 
@@ -47,9 +47,10 @@ export default function meetings({ unit, query }) {
       stage,
     );
     const content = html`${stageTabs(filter, counts.value)}${yearLinks(filter, counts.value ?? [])}
-      ${part(list, ({ items, more }) => table.view(items, { more, total }))}`;
+      ${part(list, ({ items, more }) => table.view(items, { more, total }))}
+      ${belowLink(unit, withBelow)}`;
     return page(
-      { title: t("meetings.title"), subtitle, actions: html`${belowLink(unit, withBelow)}${plan}` },
+      { title: t("meetings.title"), subtitle, actions: plan },
       html`${card({}, content)}${stage === "upcoming" ? calendar() : nothing}`,
     );
   };
@@ -99,7 +100,7 @@ function yearLinks({ stage, year: chosen }, counts) {
 function belowLink(unit, withBelow) {
   if (!["party", "district", "branch"].includes(unit.kind)) return nothing;
   const address = addressWith({ below: withBelow ? null : 1 });
-  return button(t(withBelow ? "meetings.show_own" : "meetings.show_below"), address, { variant: "tertiary" });
+  return html`<p><a href=${address}>${t(withBelow ? "meetings.show_own" : "meetings.show_below")}</a></p>`;
 }
 
 /**
@@ -123,12 +124,12 @@ function columnsOf({ stage, withBelow }) {
 
 /** @param {Meeting} meeting */
 const titleCell = (meeting) => html`<a href=${addressOf(`/meetings/${meeting.id}`)}>${meeting.title}</a>
-  <small class="detail">${kindOf(meeting) ?? "\u00a0"}</small>`;
+  ${meeting.open ? nothing : tag(t("meetings.closed"))}`;
 
 /** @param {Meeting} meeting */
-function timeCell(meeting) {
-  const day = formatDate(meeting.starts_at, { weekday: "short", day: "numeric", month: "short", year: "numeric" });
-  return html`<span class="nowrap">${day}</span> <small class="detail">${hoursOf(meeting)}</small>`;
+function timeCell({ starts_at: start }) {
+  const day = formatDate(start, { weekday: "short", day: "numeric", month: "short", year: "numeric" });
+  return html`<span class="nowrap">${day}</span> <span class="soft">${formatTime(start)}</span>`;
 }
 
 /** @type {(label: string, count: (meeting: Meeting) => number) => Column<Meeting>} */
@@ -143,13 +144,7 @@ const signedUp = numberColumn(t("meetings.signed_up"), (each) => each.signed_up_
 
 /** @type {Record<Stage, Column<Meeting>[]>} */
 const STAGE_COLUMNS = {
-  upcoming: [
-    {
-      label: t("meetings.audience"),
-      cell: ({ open }) => (open ? tag(t("meetings.everybody"), "success") : tag(t("meetings.members"))),
-    },
-    signedUp,
-  ],
+  upcoming: [{ label: t("meetings.kind"), cell: kindOf, sortBy: kindOf }, signedUp],
   unreported: [
     signedUp,
     { cell: (meeting) => button(t("meetings.who_came"), () => reportAttendance(meeting), { about: meeting.title }) },

@@ -196,6 +196,7 @@ export default {
   "meetings.change_evaluation": "Change the evaluation",
   "meetings.change_title": "Change the meeting",
   "meetings.changed": "The meeting was changed.",
+  "meetings.closed": "Closed",
   "meetings.correct": "Correct the number",
   "meetings.count": "Number who came",
   "meetings.day": "Day",

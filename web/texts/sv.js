@@ -196,6 +196,7 @@ export default {
   "meetings.change_evaluation": "Ändra utvärderingen",
   "meetings.change_title": "Ändra mötet",
   "meetings.changed": "Mötet är ändrat.",
+  "meetings.closed": "Stängt",
   "meetings.correct": "Rätta antalet",
   "meetings.count": "Antal som kom",
   "meetings.day": "Dag",

@@ -96,7 +96,7 @@ def test_stages_list_and_count_the_same_activities(session: Session) -> None:
 
 
 def test_corrections_and_undo_leave_every_counter_exact(embedded: System) -> None:
-    unit, now = "2425", clock.now()
+    unit, now = "2161", clock.now()
 
     def call(service: str, path: str, body: object = None) -> Any:
         response = embedded.call("GET" if body is None else "POST", service, path, body)

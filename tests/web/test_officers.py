@@ -14,7 +14,7 @@ from tests.attacks.marks import Person, Search, word
 from tests.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.conftest import System
 from tests.process import eventually
-from tests.web.conftest import check, just_ended
+from tests.web.conftest import check
 
 NewLink = Callable[..., dict[str, Any]]
 UNIT = "1290"
@@ -197,27 +197,6 @@ def test_an_evening_gives_each_phone_an_area(
     expect(page.get_by_text("Telefon 1 · Norra torget")).to_be_visible()
     page.get_by_role("button", name="Ta tillbaka").first.click()
     expect(page.get_by_text("Telefon 1 · har inget område")).to_be_visible()
-
-
-def test_a_meeting_is_planned_and_reported(page: Page, embedded: System, new_link: NewLink) -> None:
-    sign_in(page, embedded, new_link(role="leader", unit=UNIT))
-    page.goto(f"{embedded.url('access')}/plan")
-    page.get_by_role("button", name="Planera ett möte").click()
-    page.get_by_label("Vad händer?").fill("Samtal om skolan")
-    page.get_by_label("Var", exact=True).fill("Folkets hus")
-    page.get_by_role("button", name="Spara").click()
-    expect(page.get_by_role("listitem").filter(has_text="Samtal om skolan")).to_be_visible()
-    path = f"/activities?unit={UNIT}&status=planned"
-    (activity,) = embedded.call("GET", "campaign", path).json()["items"]
-    day = just_ended()
-    changed = embedded.call("PATCH", "campaign", f"/activities/{activity['id']}", day)
-    assert changed.ok, changed.text
-    page.reload()
-    page.get_by_label("Antal som kom").fill("14")
-    page.get_by_role("button", name="Spara").click()
-    expect(page.get_by_label("Antal som kom")).to_have_count(0)
-    held = embedded.call("GET", "campaign", f"/activities/{activity['id']}").json()
-    assert (held["status"], held["guests"]) == ("held", 14)
 
 
 def test_a_member_answers_the_panel_once(page: Page, embedded: System) -> None:

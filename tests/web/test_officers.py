@@ -215,20 +215,3 @@ def test_a_member_answers_the_panel_once(page: Page, embedded: System) -> None:
             question.get_by_label("4").check()
         page.get_by_role("button", name="Skicka").click()
         expect(page.get_by_text(answer)).to_be_visible()
-
-
-@pytest.mark.long
-def test_a_district_agrees_on_something_with_a_branch(
-    page: Page, embedded: System, new_link: NewLink
-) -> None:
-    sign_in(page, embedded, new_link(role="leader", unit="skane"))
-    page.goto(f"{embedded.url('access')}/distrikt")
-    page.get_by_role("button", name="Visa Kristianstad").click()
-    until = page.get_by_label("Följ upp")
-    proposed = until.input_value()
-    for what in ("Utse en medlemsansvarig", "Ringa dem som är nya"):
-        page.get_by_label("Vad kom ni överens om?").fill(what)
-        page.get_by_role("button", name="Spara").click()
-        expect(page.get_by_text("Sparat.")).to_be_visible()
-        expect(page.get_by_role("listitem").filter(has_text=what)).to_be_visible()
-        expect(until).to_have_value(proposed)

@@ -1,0 +1,62 @@
+"""A branch plans from the yearly wheel, and ticks off its commitments."""
+
+from typing import Any
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+
+pytestmark = pytest.mark.long
+
+DISTRICT, BRANCH = "jamtland", "2313"
+TITLE = "Fika för nya medlemmar"
+
+
+def publish_wheel(system: System) -> None:
+    """Publish a wheel that has the same activity all this year and all of the next."""
+
+    def post(path: str, body: dict[str, Any]) -> str:
+        response = system.call("POST", "campaign", path, body)
+        assert response.ok, response.text
+        return str(response.json()["id"])
+
+    year, named = today().year, {"unit": DISTRICT, "title": TITLE}
+    template = post("/templates", {**named, "kind": "social", "material": "Kaffe"})
+    term = {"starts_on": f"{year}-01-01", "ends_on": f"{year + 1}-12-31"}
+    wheel = post("/wheels", {**named, **term})
+    for each in (year, year + 1):
+        days = {"from": f"{each}-01-01", "to": f"{each}-12-31"}
+        entry = {"template_id": template, "title": TITLE, "units": [DISTRICT], **days}
+        post(f"/wheels/{wheel}/entries", entry)
+    post(f"/wheels/{wheel}/publish", {})
+
+
+def test_branch_plans_from_wheel_and_undoes_a_commitment(page: Page, embedded: System) -> None:
+    publish_wheel(embedded)
+    sign_in(page, embedded, unit=BRANCH)
+    page.goto("/plan")
+    entry = page.get_by_role("listitem").filter(has_text=TITLE)
+    expect(entry).to_have_count(1)
+    entry.get_by_role("button", name="Planera").click()
+    page.get_by_role("textbox", name="Plats").fill("Folkets hus")
+    page.get_by_role("dialog").locator("form .buttons button").first.click()
+    expect(entry).to_contain_text("1 planerat")
+
+    commitment = page.get_by_role("listitem").filter(has_text="Sätta lokala mål")
+    commitment.get_by_role("button", name="Gjort").click()
+    expect(page.get_by_text("1 av 10 är gjorda")).to_be_visible()
+    check(page)
+    page.get_by_role("button", name="Ångra").click()
+    expect(page.get_by_text("0 av 10 är gjorda")).to_be_visible()
+    commitment.get_by_role("button", name="Gjort").click()
+    expect(page.get_by_text("1 av 10 är gjorda")).to_be_visible()
+
+    page.get_by_role("link", name=str(today().year + 1)).click()
+    expect(page.get_by_text("0 av 10 är gjorda")).to_be_visible()
+    expect(entry).not_to_contain_text("planerat")
+    page.go_back()
+    commitment.get_by_role("button", name="Inte gjort").click()
+    expect(page.get_by_text("0 av 10 är gjorda")).to_be_visible()

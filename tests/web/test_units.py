@@ -1,0 +1,75 @@
+"""A district's leader supports its branches, and divides its targets among them."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+
+pytestmark = pytest.mark.long
+
+
+def join(system: System, unit: str, **personal: str) -> str:
+    member = {"unit": unit, "joined_on": str(today()), "source": "digital", "name": "Kim Öst"}
+    return str(system.call("POST", "membership", "/members", {**member, **personal}).json()["id"])
+
+
+def test_agreement_is_recorded_ended_found_again_and_undone(page: Page, embedded: System) -> None:
+    officer = join(embedded, "2321", name="Robin <b>Ås</b>", phone="+46701740612")
+    post = {"unit": "2321", "role": "welcome_officer", "started_on": str(today())}
+    assert embedded.call("POST", "membership", "/assignments", {**post, "member_id": officer}).ok
+    sign_in(page, embedded, unit="jamtland")
+    page.goto("/units?list=support")
+    expect(page.get_by_role("row", name="Åre")).to_contain_text("2 vakanta uppdrag")
+    page.get_by_role("link", name="Åre").click()
+    holder = page.get_by_role("listitem").filter(has_text="Robin <b>Ås</b>")
+    expect(holder.get_by_role("link")).to_have_attribute("href", "tel:+46701740612")
+    expect(page.get_by_role("listitem").filter(has_text="Facklig ledare")).to_contain_text("Vakant")
+
+    def agree(text: str) -> None:
+        page.get_by_role("textbox", name="Vad kom ni överens om?").fill(text)
+        page.get_by_role("button", name="Spara").click()
+
+    page.get_by_role("button", name="Ny överenskommelse").click()
+    agree("Ring 070-174 06 12")
+    expect(page.get_by_role("alert")).to_contain_text("Skriv utan telefonnummer")
+    agree("Fel enhet")
+    page.get_by_role("button", name="Ångra").click()
+    expect(page.get_by_text("Inga överenskommelser än")).to_be_visible()
+
+    page.get_by_role("button", name="Ny överenskommelse").click()
+    agree("Utse en facklig ledare")
+    row = page.get_by_role("row", name="Utse en facklig ledare")
+    row.get_by_role("button", name="Klart").click()
+    expect(row).to_contain_text("Klar ")
+    check(page)
+
+    page.goto("/units?list=agreements")
+    row.get_by_role("button", name="Öppna igen").click()
+    expect(row).to_contain_text("Följ upp")
+
+
+def test_breakdown_needs_members_and_names_its_consequence(page: Page, embedded: System) -> None:
+    year = today().year
+    target = {"target": 40, "force": True}
+    assert embedded.call("PUT", "metrics", f"/targets/conversations/{year}/blekinge", target).ok
+
+    def target_of_karlskrona() -> object:
+        return embedded.call("GET", "metrics", "/goals/conversations?unit=1080").json()["target"]
+
+    sign_in(page, embedded, unit="blekinge")
+    page.goto("/units")
+    page.get_by_role("button", name="Bryt ner målen").click()
+    page.get_by_role("radio", name="40 i år").check()
+    page.get_by_role("button", name="Fortsätt").click()
+    expect(page.get_by_role("alert")).to_contain_text("Importera medlemmarna först")
+
+    join(embedded, "1080")
+    embedded.settle()
+    page.get_by_role("button", name="Fortsätt").click()
+    expect(page.get_by_role("dialog")).to_contain_text("4 enheter får målet 0")
+    assert target_of_karlskrona() is None
+    page.get_by_role("button", name="Bryt ner", exact=True).click()
+    expect(page.get_by_text("målet är fördelat")).to_be_visible()
+    assert target_of_karlskrona() == 40

@@ -3,10 +3,10 @@
 The output is also readable without colours.
 """
 
-import json
 import math
+import re
 from collections.abc import Mapping
-from importlib import resources
+from pathlib import Path
 from typing import Any
 
 from rich.console import Group, RenderableType
@@ -14,8 +14,8 @@ from rich.table import Table
 from rich.text import Text
 
 # Use the same goal names as the web page.
-TEXTS = resources.files("services.metrics") / "web" / "locales" / "en.json"
-GOAL_NAMES: dict[str, str] = json.loads(TEXTS.read_text(encoding="utf-8"))["goals"]
+TEXTS = Path(__file__).parents[1] / "web" / "texts" / "en.js"
+GOAL_NAMES = dict(re.findall(r'"goals\.name\.(\w+)":\s+"(.+)"', TEXTS.read_text(encoding="utf-8")))
 STATUSES = {
     "met": ("✔ met", "cyan"),
     "on_pace": ("▲ on pace", "cyan"),

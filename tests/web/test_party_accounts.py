@@ -69,7 +69,7 @@ def test_back_from_the_provider_the_buttons_work(page: Page, site: Site) -> None
 @pytest.mark.long
 def test_other_host_name_leads_to_the_public_address(page: Page, site: Site) -> None:
     address = site.url("access")
-    page.goto(address.replace("127.0.0.1", "localhost"))
+    page.goto(address.replace("127.0.0.1", "localhost") + "/start")
     page.get_by_role("button", name=SIGN_IN).click()
     page.wait_for_url(f"{address}/start")
     page.get_by_role("button", name=SIGN_IN).click()

@@ -28,7 +28,7 @@ let hint = "";
 const isEnded = (session) => day.now() >= Date.parse(session.until);
 
 async function redraw() {
-  if (status.access !== "withdrawn") waiting = await readQueue();
+  waiting = await readQueue();
   if (!status.session && status.access === "closed") location.replace("/start");
   else render(page(), document.body);
 }

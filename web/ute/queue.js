@@ -10,6 +10,9 @@ import { deleteDB, openDB } from "../lib/idb/index.js";
 
 const NAME = "samtal";
 
+/** After signing out, the page still draws and finishes its requests, but it stores nothing. */
+let isDeleted = false;
+
 const database = openDB(NAME, 1, {
   upgrade(db) {
     db.createObjectStore("state");
@@ -30,10 +33,11 @@ export const isStorageFull = () => unstored.size > 0;
 export const readState = async (name) => (await database).get("state", name);
 
 /** @type {<Name extends keyof State>(name: Name, value: State[Name]) => Promise<unknown>} */
-export const saveState = async (name, value) => (await database).put("state", value, name);
+export const saveState = async (name, value) => isDeleted || (await database).put("state", value, name);
 
 /** Deletes everything that this device stores. */
 export async function deleteAll() {
+  isDeleted = true;
   (await database).close();
   await deleteDB(NAME);
   for (const name of await caches.keys()) await caches.delete(name);
@@ -68,7 +72,7 @@ function inOrder(stored) {
   return entries.sort((one, other) => one.made_at - other.made_at);
 }
 
-export const readQueue = async () => inOrder(await (await database).getAll("queue"));
+export const readQueue = async () => (isDeleted ? [] : inOrder(await (await database).getAll("queue")));
 
 /**
  * Adds the reports of one tap. Returns `today` with that tap as its last one, when all is stored.

@@ -59,9 +59,7 @@ export async function sendNow() {
     wait = Math.max(error instanceof Unreachable ? error.seconds : 0, Math.min(2 ** failures, MAX_WAIT_SECONDS));
     await handle(error);
   }
-  if (status.access !== "withdrawn") {
-    if ((await readQueue()).some((entry) => !entry.problem)) schedule(wait);
-  }
+  if ((await readQueue()).some((entry) => !entry.problem)) schedule(wait);
   onChange();
 }
 

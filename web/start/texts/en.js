@@ -1,6 +1,6 @@
 export default {
   "start.title": "Sign in",
-  "start.headline": "More conversations, more members",
+  "start.headline": "More conversations, more\u00a0members",
   "start.about": "Welcome new members, plan meetings, knock on doors and follow the goals.",
   "start.language": "Svenska",
   "start.no_link":

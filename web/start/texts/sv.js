@@ -1,6 +1,6 @@
 export default {
   "start.title": "Logga in",
-  "start.headline": "Fler samtal, fler medlemmar",
+  "start.headline": "Fler samtal, fler\u00a0medlemmar",
   "start.about": "Ta hand om nya medlemmar, planera möten, knacka dörr och följ målen.",
   "start.language": "English",
   "start.no_link":

@@ -2,12 +2,15 @@
 
 /** @import { Screen } from "../frame/types.js" */
 import { addressWith } from "../frame/address.js";
+import { loadStyles } from "../frame/drawing.js";
 import { html } from "../parts/html.js";
 import { button, card, page } from "../parts/layout.js";
 import { thisYear } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { commitmentList } from "./commitments.js";
 import { wheel } from "./wheel.js";
+
+await loadStyles(new URL("plan.css", import.meta.url));
 
 const [FIRST_YEAR, LAST_YEAR] = [2000, 2100];
 
@@ -32,7 +35,7 @@ export default function plan({ unit, query }) {
       {
         title: `${t("plan.title")} ${year}`,
         subtitle: unit.name,
-        actions: html`${yearLink(year - 1, "chevron-left")}${yearLink(year + 1, "chevron-right")}`,
+        actions: html`${yearLink(year - 1, "chevron-left")}<span class="next-year">${yearLink(year + 1, "chevron-right")}</span>`,
       },
       html`<div class="split">
         ${card({ title: t("plan.wheel") }, activities())}

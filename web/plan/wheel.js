@@ -3,15 +3,12 @@
 /** @import { Unit } from "../frame/types.js" */
 import { get, getAll } from "../api/client.js";
 import { addressOf } from "../frame/address.js";
-import { loadStyles } from "../frame/drawing.js";
 import { planMeeting } from "../meetings/meeting_form.js";
 import { html, nothing } from "../parts/html.js";
 import { button, empty, rows, tag } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { compareTexts, formatDate, formatDay, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
-
-await loadStyles(new URL("wheel.css", import.meta.url));
 
 /** @typedef {Campaign["EntryPlanned"]} Entry */
 
@@ -70,6 +67,7 @@ function row(unit, year, entry) {
     end: html`
       ${held ? tag(t("plan.held", { count: held }), "success") : nothing}
       ${planned ? tag(t("plan.planned", { count: planned }), "info") : nothing}
+      ${to < today() && !held && !planned ? tag(t("plan.not_held")) : nothing}
       ${canPlan ? button(t("plan.plan"), plan, { variant: held || planned ? "tertiary" : "secondary", about: title }) : nothing}`,
   };
 }

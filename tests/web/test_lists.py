@@ -92,27 +92,6 @@ def test_flood_is_discarded_at_once_without_the_real_request(
 
 
 @pytest.mark.long
-def test_meeting_of_another_branch_names_its_town(page: Page, embedded: System) -> None:
-    for number in range(6):
-        plan_meeting(embedded, f"Fika {number}", unit="2580", place="Biblioteket")
-    plan_meeting(embedded, "Eget möte", unit="2582", place="Torget")
-    shorten_pages(page)
-    page.goto(f"{embedded.url('access')}/mot-oss/2582")
-
-    expect(page.get_by_role("listitem").first).to_contain_text("Eget möte")
-    expect(row_of(page, "Eget möte")).not_to_contain_text("i Boden")
-    page.get_by_role("button", name=re.compile(r"Visa alla \d+ möten")).click()
-    expect(row_of(page, "Biblioteket · i Luleå")).to_have_count(6)
-    page.get_by_role("button", name="Jag kommer: Fika 5").click()
-    page.get_by_label("Namn").fill("Bo Ström")
-    page.get_by_label("Telefon").fill("070-174 06 32")
-    page.get_by_role("checkbox").check()
-    page.get_by_role("button", name="Skicka").click()
-    expect(page.locator("h1")).to_contain_text("Vi ses")
-    expect(page.get_by_text("Fika 5 · Biblioteket · i Luleå")).to_be_visible()
-
-
-@pytest.mark.long
 def test_officers_pages_follow_every_cursor(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:

@@ -142,29 +142,6 @@ def test_an_officers_browser_stores_nothing_about_a_member(
     assert set().union(*by_file.values()) == {control}, by_file
 
 
-def test_curious_people_can_delete_their_details(page: Page, embedded: System) -> None:
-    page.goto(f"{embedded.url('access')}/mot-oss/{UNIT}")
-    page.get_by_role("button", name="Veta mer").click()
-    page.get_by_label("Namn").fill("Robin Öst")
-    page.get_by_label("Telefon").fill("1")
-    page.get_by_role("checkbox").check()
-    page.get_by_role("button", name="Skicka").click()
-    expect(page.get_by_role("alert")).to_contain_text("riktnummer")
-    page.get_by_label("Telefon").fill("070-174 06 99")
-    page.get_by_role("button", name="Skicka").click()
-    path = f"/prospects?unit={UNIT}"
-
-    def count() -> int:
-        return len(embedded.call("GET", "membership", path).json()["items"])
-
-    page.get_by_role("link", name="Ta bort mina uppgifter").wait_for()
-    before = count()
-    page.get_by_role("link", name="Ta bort mina uppgifter").click()
-    page.get_by_role("button", name="Ta bort mina uppgifter").click()
-    expect(page.locator("h1")).to_have_text("Det du skickade är borttaget.")
-    assert count() == before - 1
-
-
 @pytest.mark.long
 def test_an_evening_gives_each_phone_an_area(
     browser: Browser, page: Page, embedded: System, new_link: NewLink
@@ -197,21 +174,3 @@ def test_an_evening_gives_each_phone_an_area(
     expect(page.get_by_text("Telefon 1 · Norra torget")).to_be_visible()
     page.get_by_role("button", name="Ta tillbaka").first.click()
     expect(page.get_by_text("Telefon 1 · har inget område")).to_be_visible()
-
-
-def test_a_member_answers_the_panel_once(page: Page, embedded: System) -> None:
-    wave = {"name": f"Omgång {uuid4()}", "opens_on": str(today()), "closes_on": str(today())}
-    wave_id = embedded.call("POST", "membership", "/panel/waves", wave).json()["id"]
-    member = {"unit": UNIT, "joined_on": str(today()), "source": "digital", "name": "Kim Öst"}
-    assert embedded.call("POST", "membership", "/members", member).ok
-    path = f"/panel/waves/{wave_id}/invitations"
-    drawn = embedded.call("POST", "membership", path, {"seed": 1, "size": 1}).json()
-    address = f"{embedded.url('access')}/svara#p={drawn['invitations'][0]['token']}"
-    for answer in ("Tack. Svaret kan inte kopplas till dig.", "Länken är använd"):
-        page.goto(address)
-        page.reload()
-        page.get_by_label("Nej").check()
-        for question in page.get_by_role("group").filter(has_text="1 = inte alls").all():
-            question.get_by_label("4").check()
-        page.get_by_role("button", name="Skicka").click()
-        expect(page.get_by_text(answer)).to_be_visible()

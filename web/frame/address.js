@@ -30,12 +30,13 @@ export const addressWith = (changes) =>
 
 /**
  * Returns the route of a path, with the values in the path.
- * It forgives what mail programs do to links: capitals, and punctuation at the end.
+ * It forgives what mail programs do to links: capitals, and punctuation or parameters at the end.
  * @param {Route[]} routes
  * @param {string} pathname
  */
 export function findRoute(routes, pathname) {
-  const cleaned = pathname.replace(/(?:[/.,;:!)\]'*]|%(?:20|22|3E|C2%A0))+$/i, "") || "/";
+  const cleaned =
+    pathname.replace(/(?:&|%26|%3F).*/i, "").replace(/(?:[/.,;:!)\]'*]|%(?:20|22|3E|C2%A0))+$/i, "") || "/";
   for (const route of routes) {
     const pattern = route.path.replace(/\{(\w+)\}/g, "(?<$1>[\\w-]+)");
     const match = new RegExp(`^${pattern}$`, "i").exec(cleaned);
@@ -43,3 +44,10 @@ export function findRoute(routes, pathname) {
   }
   return null;
 }
+
+/**
+ * Returns a value after the link's `#`, without the punctuation or parameters that a mail program has added.
+ * @param {string} name
+ */
+export const linkValue = (name) =>
+  new RegExp(`(?:[#&]|%26)${name}(?:=|%3D)([\\w-]*)`, "i").exec(location.hash)?.[1] ?? null;

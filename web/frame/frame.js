@@ -12,7 +12,7 @@ import { formatNumber } from "../texts/formats.js";
 import { language, switchLanguage } from "../texts/language.js";
 import { t } from "../texts/text.js";
 import { addressOf } from "./address.js";
-import { mark, organisation } from "./organisation.js";
+import { mark, nameIn, organisation } from "./organisation.js";
 import { canOpen, signOut } from "./session.js";
 
 const GROUPS = /** @type {const} */ ([undefined, "people", "activity", "organisation"]);
@@ -27,7 +27,7 @@ export const publicFrame = (view) => () =>
   html`
   <div class="public">
     <header>
-      <span class="brand">${mark()}${organisation.name ?? "Samtal"}</span>
+      <span class="brand">${mark()}${organisation.place ? nameIn(organisation.place) : (organisation.name ?? "Samtal")}</span>
       ${languageButton()}
     </header>
     <main>${view()}</main>

@@ -1,5 +1,23 @@
-/** `/svara`: the link says whether the member answers a consultation or the panel. */
+/** The link says whether the member answers a consultation or the panel. */
 
-const isConsultation = new URLSearchParams(location.hash.slice(1)).has("r");
-await import(isConsultation ? "../consultation/page.js" : "../panel/page.js");
-addEventListener("hashchange", () => location.reload());
+/** @import { PublicContext, Screen } from "../frame/types.js" */
+import { linkValue } from "../frame/address.js";
+import { loadStyles } from "../frame/drawing.js";
+import { consultation } from "./consultation.js";
+import { ending } from "./ending.js";
+import { panel } from "./panel.js";
+
+await loadStyles(new URL("answer.css", import.meta.url));
+
+/** The panel's link cannot be looked up. Its length shows that it was cut, before the member has answered in vain. */
+const PANEL_TOKEN_LENGTH = 43;
+const MAX_KEY_LENGTH = 100;
+
+/** @type {Screen<PublicContext>} */
+export default function answer() {
+  addEventListener("hashchange", () => location.reload());
+  const key = linkValue("r")?.slice(0, MAX_KEY_LENGTH);
+  const token = linkValue("p")?.slice(0, PANEL_TOKEN_LENGTH);
+  if (key) return consultation(key);
+  return token?.length === PANEL_TOKEN_LENGTH ? panel(token) : () => ending("incomplete");
+}

@@ -1,68 +1,66 @@
-/** The page of the member panel: six questions, answered once, and not connected to the member. */
+/** The member panel: six questions, answered once, and not connected to the member. */
 
-import { send } from "../common/server.js";
-import { textsOf } from "../common/words.js";
-import { html, nothing } from "../lib/lit-html.js";
-import { act, open, redraw, state } from "../office/public.js";
+/** @import { Fields, Values } from "../parts/fields.js" */
+/** @import { Ending } from "./ending.js" */
+import { post } from "../api/client.js";
+import { ApiError } from "../api/requests.js";
+import { redraw } from "../frame/drawing.js";
+import { Form } from "../parts/form.js";
+import { html, nothing } from "../parts/html.js";
+import { card, page } from "../parts/layout.js";
+import { t } from "../texts/text.js";
+import { ending } from "./ending.js";
 
-const text = textsOf({
-  title: ["Medlemspanelen", "The member panel"],
-  about: ["Några korta frågor, en minut. Ingen kan se vem som har svarat vad.", "A few short questions, one minute. Nobody can see who answered what."],
-  participated: ["Har du deltagit i något lokalt de senaste 30 dagarna?", "Have you taken part in anything local in the last 30 days?"],
-  yes: ["Ja", "Yes"],
-  no: ["Nej", "No"],
-  rewarding: ["Gav det ett givande samtal?", "Was the conversation rewarding?"],
-  voice_matters: ["Min röst gör skillnad", "My voice matters"],
-  influence_local: ["Jag kan påverka politiken lokalt", "I can influence policy locally"],
-  influence_regional: ["Jag kan påverka politiken regionalt", "I can influence policy regionally"],
-  influence_national: ["Jag kan påverka politiken nationellt", "I can influence policy nationally"],
-  scale: ["1 = inte alls, 5 = helt och hållet", "1 = not at all, 5 = completely"],
-  send: ["Skicka", "Send"],
-  thanks: ["Tack. Svaret kan inte kopplas till dig.", "Thank you. The answer cannot be connected to you."],
-  used: ["Länken är använd, eller omgången är stängd.", "The link has been used, or the survey is closed."],
-  incomplete: ["Länken är ofullständig. Kopiera den på nytt.", "The link is incomplete. Copy it again."],
-});
+const GRADED = /** @type {const} */ (["voice_matters", "influence_local", "influence_regional", "influence_national"]);
+const GRADES = ["1", "2", "3", "4", "5"].map((grade) => ({ value: grade, label: grade }));
 
-const GRADED = ["voice_matters", "influence_local", "influence_regional", "influence_national"];
-const token = new URLSearchParams(location.hash.slice(1)).get("p");
-const shown = { isSent: false, participated: null };
+let hasParticipated = false;
 
-function view() {
-  if (!token) return html`<h1 role="alert">${text("incomplete")}</h1>`;
-  if (shown.isSent) return html`<h1>${text("thanks")}</h1>`;
-  return html`<h1>${text("title")}</h1><p>${text("about")}</p>
-    <form @submit=${answer}>
-      <fieldset>
-        <legend>${text("participated")}</legend>
-        <div class="row">${["yes", "no"].map((value) => choice("participated", value, text(value), () => chooseParticipated(value)))}</div>
-      </fieldset>
-      ${shown.participated === "yes" ? graded("rewarding") : nothing}
-      ${GRADED.map(graded)}
-      <button class="primary" ?disabled=${state.isBusy}>${text("send")}</button>
-    </form>`;
+/** @param {Fields} fields */
+function questions(fields) {
+  const graded = (/** @type {(typeof GRADED)[number] | "rewarding"} */ name) =>
+    fields.choices(name, t(`answer.panel.${name}`), GRADES, { hint: t("answer.panel.scale") });
+  const yesOrNo = /** @type {const} */ (["yes", "no"]).map((value) => ({ value, label: t(`answer.panel.${value}`) }));
+  const onChange = (/** @type {string} */ value) => {
+    hasParticipated = value === "yes";
+    redraw();
+  };
+  return html`${fields.choices("participated", t("answer.panel.participated"), yesOrNo, { onChange })}
+    ${hasParticipated ? graded("rewarding") : nothing} ${GRADED.map(graded)}`;
 }
 
-function chooseParticipated(value) {
-  shown.participated = value;
-  redraw();
+/**
+ * @param {string} token
+ * @param {Values} values
+ * @returns {Promise<Ending>}
+ */
+async function send(token, values) {
+  const body = {
+    token,
+    participated: values.text("participated") === "yes",
+    rewarding: values.number("rewarding") || null,
+    voice_matters: values.number("voice_matters"),
+    influence_local: values.number("influence_local"),
+    influence_regional: values.number("influence_regional"),
+    influence_national: values.number("influence_national"),
+  };
+  try {
+    await post("/membership/panel/answers", { body, token: null });
+    return "thanks";
+  } catch (error) {
+    if (!(error instanceof ApiError && [404, 409].includes(error.status))) throw error;
+    return error.status === 409 ? "used" : "incomplete";
+  }
 }
 
-const graded = (name) => html`<fieldset>
-  <legend>${text(name)} <span class="soft">${text("scale")}</span></legend>
-  <div class="row grades">${[1, 2, 3, 4, 5].map((grade) => choice(name, grade, grade))}</div>
-</fieldset>`;
-
-const choice = (name, value, label, onChange = () => {}) =>
-  html`<label class="check"><input type="radio" name=${name} value=${value} required @change=${onChange}>${label}</label>`;
-
-function answer(event) {
-  event.preventDefault();
-  const { participated, ...grades } = Object.fromEntries(new FormData(event.target));
-  const body = Object.fromEntries(Object.entries(grades).map(([name, grade]) => [name, Number(grade)]));
-  return act(async () => {
-    await send("/membership/panel/answers", { token, participated: participated === "yes", ...body });
-    shown.isSent = true;
-  }, ({ status }) => (status === 409 ? text("used") : status === 404 ? text("incomplete") : undefined));
+/** @param {string} token */
+export function panel(token) {
+  /** @type {Ending | undefined} */
+  let end;
+  const save = async (/** @type {Values} */ values) => {
+    end = await send(token, values);
+  };
+  const form = new Form({ submit: t("meet.send"), fields: questions, save });
+  const heading = { title: t("answer.panel.title"), subtitle: t("answer.panel.about") };
+  return () => (end ? ending(end) : page(heading, html`<div class="panel">${card({}, form.view())}</div>`));
 }
-
-open(view);

@@ -176,3 +176,20 @@ def test_answer_of_erased_member_still_counts(
     erase_members(session, {erased})
     close(session, asked, monkeypatch)
     assert result_counts(session, asked, "0001")["0001"] == (5, 4, 1)
+
+
+def test_branch_sees_every_result_with_five_answers(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The first members answer each question, so the second has the same 20 and one more."""
+    splits = [(12, 8), (11, 10), (22, 3), (25, 0), (18, 12), (3, 1)]
+    members = [next_member("0002") for _ in range(30)]
+    questions = [make_consultation(session, unit="0002", options=OPTIONS) for _ in splits]
+    for question, (yes, no) in zip(questions, splits, strict=True):
+        for member, option in zip(members, [0] * yes + [1] * no, strict=False):
+            make_answer(session, question.id, member_id=member, option=option)
+    for question in questions:
+        close(session, question, monkeypatch)
+
+    counts = [result_counts(session, question, "0002")["0002"][1:] for question in questions]
+    assert counts == [*splits[:-1], (None, None)]

@@ -1,0 +1,133 @@
+"""A visitor asks to join, signs up to a meeting, and deletes the request."""
+
+import re
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Page, Route, expect
+
+from infra.clock import today
+from tests.conftest import System
+from tests.web.conftest import check
+
+pytestmark = pytest.mark.long
+
+BODEN, LULEA, KALIX, PAJALA = "2582", "2580", "2514", "2521"
+"""Branches of Norrbotten. No other test plans meetings there."""
+
+
+def plan_meeting(system: System, unit: str, title: str, place: str = "Biblioteket") -> str:
+    tomorrow = today() + timedelta(days=1)
+    times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}
+    meeting = {"unit": unit, "kind": "theme_meeting", "title": title, "mode": "physical"}
+    response = system.call("POST", "campaign", "/activities", {**meeting, **times, "place": place})
+    assert response.ok, response.text
+    return str(response.json()["id"])
+
+
+def send(page: Page, button: str, phone: str = "070-174 06 13") -> None:
+    page.get_by_role("button", name=button, exact=True).click()
+    page.get_by_label("Namn").fill("Bo Ström")
+    page.get_by_label("Telefon").fill(phone)
+    page.get_by_role("checkbox").check()
+    page.get_by_role("button", name="Skicka").click()
+
+
+def prospects(system: System, unit: str) -> list[dict[str, Any]]:
+    return list(system.call("GET", "membership", f"/prospects?unit={unit}").json()["items"])
+
+
+def test_visitor_asks_to_join_and_deletes_the_request(page: Page, embedded: System) -> None:
+    page.goto(f"/mot-oss/9999#c={str(uuid4())[:20]}")
+    expect(page.get_by_text("Vi hittar inte kommunen")).to_be_visible()
+    page.get_by_label("Kommun").select_option(label="Pajala")
+    page.get_by_role("button", name="Fortsätt").click()
+    page.get_by_role("button", name="Ring upp mig").click()
+    page.go_back()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+
+    send(page, "Bli medlem", phone="1")
+    expect(page.get_by_label("Telefon")).to_have_accessible_description(re.compile("riktnummer"))
+    check(page)
+    page.get_by_label("Telefon").fill("070-174 06 99")
+    page.get_by_role("button", name="Skicka").click()
+    expect(page.locator("h1")).to_be_focused()
+    assert [each["wish"] for each in prospects(embedded, PAJALA)] == ["join"]
+
+    page.reload()
+    expect(page.locator("h1")).to_contain_text("Pajala hör av sig inom 7 dagar")
+    check(page)
+    link = page.get_by_role("textbox", name="Länk").input_value()
+    page.goto("about:blank")
+    page.goto(link[:-1])
+    expect(page.locator("h1")).to_have_text("Länken är ofullständig")
+    page.goto("about:blank")
+    page.goto(f"{link}).")
+    page.get_by_role("button", name="Ta bort mina uppgifter").click()
+    expect(page.locator("h1")).to_have_text("Det du skickade är borttaget.")
+    assert prospects(embedded, PAJALA) == []
+    page.get_by_role("link", name="Se öppna möten").click()
+    expect(page.locator("h1")).to_have_text("Var med och förändra Pajala")
+
+
+def test_meeting_of_another_branch_names_its_town(page: Page, embedded: System) -> None:
+    for number in range(6):
+        plan_meeting(embedded, LULEA, f"Fika {number}")
+    plan_meeting(embedded, BODEN, "Eget <b>möte</b>", "Torget")
+    page.route(
+        re.compile(r"[?&]limit=\d+"),
+        lambda route: route.continue_(url=re.sub(r"limit=\d+", "limit=2", route.request.url)),
+    )
+    page.goto(f"/Mot-Oss/{BODEN}&utm_source=mail).#a={uuid4()}")
+    expect(page.get_by_text("Mötet har varit, eller är inställt.")).to_be_visible()
+    rows = page.get_by_role("listitem")
+    expect(rows.first).to_contain_text("Eget <b>möte</b>")
+    expect(rows.first).not_to_contain_text("Boden")
+    page.get_by_role("button", name=re.compile(r"Visa alla \d+ möten")).click()
+    expect(rows.filter(has_text="Fika").filter(has_text="Biblioteket, Luleå")).to_have_count(6)
+
+    send(page, "Jag kommer: Fika 5")
+    expect(page.locator("h1")).to_contain_text("Vi ses")
+    expect(page.get_by_role("definition").last).to_have_text("Biblioteket, Luleå")
+    expect(rows.filter(has_text="Fika 5")).to_contain_text("Anmäld")
+
+
+def test_second_choice_replaces_request_whose_response_was_lost(
+    page: Page, embedded: System
+) -> None:
+    meetings = [plan_meeting(embedded, KALIX, title) for title in ("Quiz", "Bokcirkel")]
+
+    def lose_response(route: Route) -> None:
+        assert route.fetch().ok
+        route.abort()
+
+    page.route("**/membership/interest", lose_response, times=1)
+    page.goto(f"/mot-oss/{KALIX}")
+    send(page, "Jag kommer: Quiz")
+    expect(page.get_by_role("alert")).to_contain_text("Inget svar från servern")
+    page.get_by_role("button", name="Avbryt").click()
+
+    problem = {"type": "about:blank", "title": "Too many requests", "status": 429}
+    page.route(
+        "**/membership/interest", lambda route: route.fulfill(status=429, json=problem), times=1
+    )
+    send(page, "Jag kommer: Bokcirkel")
+    expect(page.get_by_role("alert")).to_contain_text("Vänta en minut")
+    page.get_by_role("button", name="Skicka").click()
+    expect(page.locator("h1")).to_contain_text("Vi ses")
+    embedded.settle()
+    items = embedded.call("GET", "campaign", f"/activities?unit={KALIX}").json()["items"]
+    counts = {item["id"]: item["signed_up_prospects"] for item in items}
+    assert [counts[each] for each in meetings] == [0, 1]
+
+
+def test_link_to_meeting_opens_its_invitation(page: Page, embedded: System) -> None:
+    page.goto(f"/mot-oss/{LULEA}#a={plan_meeting(embedded, LULEA, 'Kaffe', 'Hamnen')}.")
+    expect(page.locator("h1")).to_have_text("Kaffe")
+    send(page, "Jag kommer")
+    expect(page.locator("h1")).to_contain_text("Vi ses")
+    send(page, "Bli medlem")
+    expect(page.get_by_role("link", name="Ta bort mina uppgifter")).to_have_count(2)
+    assert [each["wish"] for each in prospects(embedded, LULEA)] == ["join"]

@@ -1,0 +1,160 @@
+"""A member answers a consultation or the panel, from the link that they were sent."""
+
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Page, Route, expect
+
+from infra import clock
+from infra.clock import today
+from tests.access.consultation_links.asked_member import UNIT, Asked
+from tests.conftest import System
+from tests.process import eventually
+from tests.web.conftest import check
+
+STORED = """async () => [document.cookie, ...Object.values({...localStorage, ...sessionStorage}),
+    ...(await indexedDB.databases()).map((each) => each.name), ...(await caches.keys())].join("")"""
+
+
+def address(asked: Asked) -> str:
+    return f"{asked.system.url('access')}/svara#r={asked.key}"
+
+
+def ended(system: System) -> Asked:
+    """A member of a consultation that has closed."""
+    asked = Asked(system, closes_at=clock.rfc3339(clock.now() + timedelta(seconds=3)))
+    eventually(lambda: asked.read()["counts"] is not None, "the results are published")
+    return asked
+
+
+def answer(page: Page, option: str) -> None:
+    page.get_by_role("button", name=option, exact=True).click()
+    page.get_by_role("button", name="Skicka svaret").click()
+
+
+def change_question(page: Page, **changes: object) -> None:
+    """Change fields of the next question that the page reads."""
+
+    def respond(route: Route) -> None:
+        response = route.fetch()
+        route.fulfill(response=response, json={**response.json(), **changes})
+
+    page.route("**/question", respond, times=1)
+
+
+def open_anew(page: Page, link: str) -> None:
+    page.goto("about:blank")
+    page.goto(link)
+
+
+@pytest.mark.long
+def test_confirmed_answer_survives_lost_response_and_counts_once(
+    page: Page, embedded: System
+) -> None:
+    asked = Asked(embedded)
+    sent: list[str | None] = []
+
+    def lose_first_response(route: Route) -> None:
+        sent.append(route.request.post_data)
+        if len(sent) == 1:
+            assert route.fetch().status == 201
+            route.abort()
+        else:
+            route.continue_()
+
+    page.route("**/answers", lose_first_response)
+    page.goto(f"{address(asked)}).?utm_source=mail")
+    expect(page.get_by_role("heading", name="Vilket?")).to_be_visible()
+    check(page)
+    page.get_by_role("button", name="B", exact=True).click()
+    expect(page.get_by_role("dialog", name="Ditt svar: B")).to_be_visible()
+    page.go_back()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    assert asked.read()["has_answered"] is False
+
+    answer(page, "A")
+    expect(page.get_by_text("Stäng inte sidan.")).to_be_visible()
+    page.evaluate("dispatchEvent(new Event('online')), null")
+    expect(page.get_by_text("Tack. Ditt svar är sparat.")).to_be_focused()
+    check(page)
+    assert sent == [sent[0], sent[0]]
+    assert '"option":0' in str(sent[0])
+    assert asked.read()["has_answered"] is True
+    assert (page.evaluate(STORED), page.context.cookies()) == ("", [])
+
+
+@pytest.mark.long
+def test_second_phone_learns_that_first_answer_counts(page: Page, embedded: System) -> None:
+    asked = Asked(embedded)
+    page.goto(address(asked))
+    expect(page.get_by_role("heading", name="Vilket?")).to_be_visible()
+    assert asked.answer(0).ok
+    answer(page, "B")
+    expect(page.get_by_text("Du har redan svarat.")).to_be_visible()
+    page.reload()
+    expect(page.get_by_text("Du har redan svarat.")).to_be_visible()
+
+
+@pytest.mark.long
+def test_closed_question_refuses_late_answer_and_shows_results(
+    page: Page, embedded: System
+) -> None:
+    change_question(page, status="open")
+    page.goto(address(ended(embedded)))
+    answer(page, "A")
+    expect(page.get_by_text("kom för sent, och räknas inte. 0 svarade.")).to_be_visible()
+    expect(page.get_by_role("listitem")).to_have_count(2)
+    expect(page.get_by_text("Visas inte, eftersom färre än fem svarade.")).to_be_visible()
+
+    change_question(page, answers=25, counts=[25, 0])
+    page.reload()
+    expect(page.get_by_text("Frågan är stängd. 25 svarade.")).to_be_visible()
+    expect(page.get_by_role("listitem")).to_contain_text(["25 (100 %)", "0 (0 %)"])
+    expect(page.get_by_text("Visas inte")).to_have_count(0)
+    check(page)
+
+
+@pytest.mark.long
+def test_link_that_cannot_be_answered_says_why(page: Page, embedded: System) -> None:
+    day = clock.now() + timedelta(days=1)
+    times = {"opens_at": day, "closes_at": day + timedelta(days=1)}
+    asked = Asked(embedded, **{name: clock.rfc3339(time) for name, time in times.items()})
+    for fragment in ("#r=", f"#r={asked.key[:-1]}", f"#p={'x' * 42}"):
+        open_anew(page, f"/svara{fragment}")
+        expect(page.locator("h1")).to_have_text("Länken är ofullständig")
+        expect(page.get_by_role("link", name="Se öppna möten")).to_be_visible()
+
+    open_anew(page, address(asked))
+    expect(page.get_by_text("Frågan öppnar")).to_be_visible()
+    path = f"/consultations/{asked.consultation_id}/withdraw"
+    assert embedded.call("POST", "campaign", path, {"reason": "Fel fråga."}).ok
+    page.reload()
+    expect(page.get_by_text("Frågan är tillbakadragen")).to_be_visible()
+    left = {"left_on": str(today()), "reason": "own_request"}
+    assert embedded.call("POST", "membership", f"/members/{asked.member_id}/leave", left).ok
+    eventually(lambda: asked.read()["status"] == 403, "the link ends")
+    page.reload()
+    expect(page.get_by_text("hör inte till någon som är medlem nu")).to_be_visible()
+
+
+@pytest.mark.long
+def test_member_answers_panel_once(page: Page, embedded: System) -> None:
+    wave = {"name": f"Omgång {uuid4()}", "opens_on": str(today()), "closes_on": str(today())}
+    wave_id = embedded.call("POST", "membership", "/panel/waves", wave).json()["id"]
+    member = {"unit": UNIT, "joined_on": str(today()), "source": "digital", "name": "Kim Öst"}
+    assert embedded.call("POST", "membership", "/members", member).ok
+    path = f"/panel/waves/{wave_id}/invitations"
+    drawn = embedded.call("POST", "membership", path, {"seed": 1, "size": 1}).json()
+    link = f"/svara#p={drawn['invitations'][0]['token']}"
+    for choice, count, ending in (("Ja", 5, "Tack för ditt svar"), ("Nej", 4, "Länken är använd")):
+        open_anew(page, link)
+        page.get_by_label(choice, exact=True).check()
+        grades = page.get_by_label("4", exact=True)
+        expect(grades).to_have_count(count)
+        for grade in grades.all():
+            grade.check()
+        if choice == "Ja":
+            check(page)
+        page.get_by_role("button", name="Skicka").click()
+        expect(page.locator("h1")).to_contain_text(ending)

@@ -12,7 +12,7 @@ from tests.browser import launched
 from tests.process import PROJECT
 
 PICTURE = PROJECT / "docs" / "images" / "board.png"
-SIZE = ViewportSize(width=1100, height=760)
+SIZE = ViewportSize(width=1280, height=800)
 
 
 def draw(browser: Browser, board: str, file: Path) -> None:
@@ -20,10 +20,8 @@ def draw(browser: Browser, board: str, file: Path) -> None:
     context = browser.new_context(viewport=SIZE, locale="en-GB", color_scheme="light")
     page = context.new_page()
     page.goto(board)
-    expect(page.locator("#trend svg").first).to_be_visible(timeout=90_000)
-    expect(page.locator("#map svg path").first).to_be_visible(timeout=90_000)
-    # The sparklines next to the goals load last.
-    page.wait_for_load_state("networkidle", timeout=90_000)
+    expect(page.locator(".goal-card")).to_have_count(3, timeout=90_000)
+    page.evaluate("document.fonts.ready.then(() => null)")
     page.screenshot(path=file, animations="disabled")
     context.close()
 

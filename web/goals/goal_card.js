@@ -26,11 +26,22 @@ const COLOURS = /** @type {const} */ ({
   nothing: "neutral",
 });
 
+export const STATES = /** @type {(keyof typeof COLOURS)[]} */ (Object.keys(COLOURS));
+
 /** The name of a goal, a figure or a part of one. A party's own kind of activity has only its key. @param {string} key */
 export function nameOf(key) {
   const name = `goals.name.${key}`;
   return isTextKey(name) ? t(name) : key.replaceAll("_", " ");
 }
+
+/** What a goal or a figure counts. @param {string} key */
+export function meaningOf(key) {
+  const meaning = `goals.meaning.${key}`;
+  return isTextKey(meaning) ? t(meaning) : "";
+}
+
+/** Whether the value, and with it the expected value, grows from day to day. @param {Pick<Goal, "kind">} goal */
+export const isSum = ({ kind }) => kind === "flow" || kind === "ceiling";
 
 /** @param {Pick<Goal, "kind">} goal */
 export const isShare = ({ kind }) => kind === "share" || kind === "panel";
@@ -55,17 +66,19 @@ export function formatValue(goal, value) {
   return formatShare(value < 1 ? Math.min(value, 0.99) : value);
 }
 
-/** `61 %, mål 50 %` @param {Goal} goal */
-export function figure(goal) {
+/** `61 %, mål 50 %`. A large count stands apart from its target without the comma. @param {Goal} goal */
+export function figure(goal, { isLarge = false } = {}) {
   const target = t(goal.kind === "ceiling" ? "goals.at_most" : "goals.of_target", {
     target: formatValue(goal, goal.target),
   });
-  const after = goal.target === null ? "" : `${isShare(goal) && goal.value !== null ? "," : ""} ${target}`;
+  const hasComma = goal.value !== null && (isShare(goal) || !isLarge);
+  const after = goal.target === null ? "" : `${hasComma ? "," : ""} ${target}`;
   return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}</span>`;
 }
 
 /** @param {Result} result */
-const markOf = ({ expected, target }) => (expected && target && expected !== target ? expected / target : undefined);
+const markOf = ({ expected, target, status }) =>
+  status !== "met" && expected && target && expected !== target ? expected / target : undefined;
 
 /** The bar ends at the target, so a goal without one has no bar. @param {Result} result */
 export const goalBar = (result) =>
@@ -95,7 +108,7 @@ function footnote(goal) {
 export const goalCard = (board, goal) => html`
   <section class="card goal goal-card" data-goal=${goal.key}>
     <div class="heading"><h2><a href=${goalAddress(board, goal.key)}>${nameOf(goal.key)}</a></h2>${statusTag(goal)}</div>
-    ${figure(goal)}${goalBar(goal)}
+    ${figure(goal, { isLarge: true })}${goalBar(goal)}
     <small class="soft">${footnote(goal)}</small>
   </section>`;
 

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from marshmallow import fields
 
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
-from services.metrics.programme.goals import Kind
+from services.metrics.programme.goals import GOALS, Kind
 from services.metrics.programme.pace import STATUSES
 
 FIRST_YEAR, LAST_YEAR = 2000, 2100
@@ -45,7 +45,7 @@ class BreakdownQuery(BoardQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class GoalResponse:
-    key: str
+    key: Annotated[str, Word(*GOALS)]
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
     value: Number
     target: Number

@@ -1,0 +1,28 @@
+"""Tests that the goal board and the documentation name and define every goal and figure."""
+
+import re
+
+import pytest
+
+from services.metrics.counting.reported_totals import SEGMENTS, YEARLY_TOTALS
+from services.metrics.goals.board_figures import SUMMED_MEASURES
+from services.metrics.programme.goals import GOALS
+from tests.process import PROJECT
+
+KEYS = {*GOALS, *SUMMED_MEASURES, *YEARLY_TOTALS, *SEGMENTS, "days_to_first_task"}
+
+
+def texts(language: str, kind: str) -> dict[str, str]:
+    catalogue = (PROJECT / f"web/texts/{language}.js").read_text(encoding="utf-8")
+    return dict(re.findall(rf'"goals\.{kind}\.(\w+)":\s+"(.+)"', catalogue))
+
+
+@pytest.mark.parametrize("language", ["sv", "en"])
+def test_every_goal_and_figure_has_name_and_definition(language: str) -> None:
+    assert set(texts(language, "meaning")) == KEYS
+    assert set(texts(language, "name")) >= KEYS
+
+
+def test_every_definition_on_board_appears_in_documentation() -> None:
+    page = " ".join((PROJECT / "docs/goals.md").read_text(encoding="utf-8").split())
+    assert [text for text in texts("en", "meaning").values() if text not in page] == []

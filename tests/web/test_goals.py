@@ -1,0 +1,150 @@
+"""The goal board and the overview in a browser."""
+
+import re
+from datetime import timedelta
+from pathlib import Path
+from uuid import uuid4
+from zipfile import ZipFile
+
+import pytest
+from playwright.sync_api import Browser, Page, Route, expect
+
+from infra.clock import today
+from tests.conftest import System
+from tests.metrics.picture import SIZE, draw
+from tests.panel import answered_wave
+from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
+
+pytestmark = pytest.mark.long
+
+QUIET = "2523"
+"""A branch, Gällivare, that no other test reports conversations from."""
+
+
+def with_token(system: System, query: str = "", unit: str = "SE") -> str:
+    """Return an address such as `samtal goals --link` prints."""
+    return f"{system.url('access')}/goals{query}#token={system.token('metrics:read', unit)}"
+
+
+def expect_unit(page: Page, name: str) -> None:
+    expect(page.locator("h1 + p")).to_contain_text(f"{name}, till och med")
+
+
+def test_board_updates_live_and_survives_an_outage(page: Page, embedded: System) -> None:
+    page.goto(with_token(embedded, f"?unit={QUIET}"))
+    cards = page.locator(".goal-card")
+    expect(cards.locator("h2")).to_have_text(
+        ["Värvade medlemmar", "Väljarsamtal", "Lokala aktiviteter"]
+    )
+    assert "token" not in page.url
+    value, link = cards.nth(1).locator("b"), cards.nth(1).get_by_role("link")
+    before = int(value.inner_text())
+    expect(cards.nth(1)).to_contain_text("Inget mål satt")
+    expect(cards.nth(1).locator(".bar")).to_have_count(0)
+    link.focus()
+    page.evaluate("scrollTo(0, 120)")
+    report = {"unit": QUIET, "arena": "phone", "count": 7, "held_on": str(today())}
+    assert embedded.call("POST", "campaign", "/conversations", {**report, "id": str(uuid4())}).ok
+    expect(value).to_have_text(str(before + 7))
+    expect(link).to_be_focused()
+    assert page.evaluate("scrollY") == 120
+
+    def lag(route: Route) -> None:
+        route.fulfill(json={**route.fetch().json(), "current": False, "behind_seconds": 42})
+
+    page.route("**/metrics/goals?*", lag)
+    expect(page.get_by_text("Siffrorna släpar efter med 42 s.")).to_be_visible()
+    page.route("**/metrics/goals?*", lambda route: route.abort())
+    expect(page.get_by_role("alert")).to_contain_text("Ingen kontakt")
+    expect(value).to_have_text(str(before + 7))
+
+
+def test_reader_drills_down_and_downloads_a_past_year(page: Page, embedded: System) -> None:
+    year = today().year - 1
+    for unit in ("2303", "2305", "2309", "2313", "2321", "2326"):
+        path = f"/targets/members_recruited/{year}/{unit}"
+        assert embedded.call("PUT", "metrics", path, {"target": 100}).ok
+    page.goto(with_token(embedded))
+    page.get_by_label("År", exact=True).select_option(str(year))
+    page.wait_for_url(f"**year={year}")
+    page.get_by_role("link", name="Värvade medlemmar").click()
+    page.get_by_role("table", name="En nivå ned").get_by_role("link", name="Jämtland").click()
+    expect_unit(page, "Jämtland")
+    behind = page.locator(".card", has_text="Längst efter")
+    expect(behind).to_contain_text("5 av 6")
+    expect(behind.get_by_role("listitem")).to_have_count(5)
+    page.locator(".map [data-unit='2303']").click()
+    expect_unit(page, "Ragunda")
+    expect(page.locator(".goal-card .figure")).to_have_text("0 mål 100")
+    page.go_back()
+    expect_unit(page, "Jämtland")
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Ladda ned").click()
+    assert download.value.suggested_filename == f"mal-jamtland-{year}.xlsx"
+    with ZipFile(download.value.path()) as workbook:
+        assert any(b"Ragunda" in workbook.read(name) for name in workbook.namelist())
+    page.get_by_role("button", name="Sök enhet").click()
+    page.get_by_role("searchbox").fill("gällivare")
+    page.get_by_role("button", name="Gällivare Arbetarekommun").click()
+    expect_unit(page, "Gällivare")
+    page.get_by_role("link", name="Norrbotten").click()
+    expect_unit(page, "Norrbotten")
+
+
+def test_departures_show_only_within_the_readers_reach(page: Page, embedded: System) -> None:
+    page.goto(with_token(embedded, "?goal=members_left", "1280"))
+    expect(page.locator(".goal-card")).to_have_count(3)
+    expect(page.get_by_text("Utträden")).to_have_count(0)
+    for own, coloured in (("skane", 33), ("1280", 1)):
+        sign_in(page, embedded, "leader", own)
+        # The party-wide token must not replace the device's session.
+        page.goto(with_token(embedded, f"?goal=members_left&unit={own}"))
+        expect(page.locator("h1")).to_have_text("Utträden")
+        expect(page.locator(".map path[data-state]")).to_have_count(coloured)
+
+
+def test_refused_token_leads_to_signing_in(page: Page, embedded: System) -> None:
+    page.goto(with_token(embedded)[:-9])
+    expect(page).to_have_url(re.compile(r"/start\?next=%2Fgoals$"))
+
+
+def test_panel_goal_has_a_chart_and_its_table(browser: Browser, embedded: System) -> None:
+    wave_id = answered_wave(embedded, QUIET, 12, participated=False)
+    assert embedded.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
+    embedded.settle()
+    with new_page(browser, embedded, color_scheme="dark") as page:
+        page.goto(with_token(embedded, "?goal=local_participation"))
+        expect(page.locator(".goal-card .figure")).to_have_text("0 %, mål 50 %")
+        page.get_by_text("Visa som tabell").click()
+        latest = page.get_by_role("table", name="Omgångar").locator("tbody tr").first
+        expect(latest.locator("[data-label=Svar]")).to_have_text("12")
+        expect(page.locator("canvas")).to_have_attribute("width", re.compile(r"2\d\d"))
+        points = page.evaluate(
+            "Chart.getChart(document.querySelector('canvas')).data.datasets[0].data"
+        )
+        assert points[-1]["y"] == 0
+        wait_until_loaded(page)
+        check(page)
+
+
+def test_overview_shows_goals_and_meetings_independently(page: Page, embedded: System) -> None:
+    day = today() + timedelta(days=1)
+    meeting = {"unit": QUIET, "kind": "social", "title": "<b>Fika</b>", "mode": "physical"}
+    times = {"starts_at": f"{day}T18:00:00+01:00", "ends_at": f"{day}T19:00:00+01:00"}
+    planned = embedded.call("POST", "campaign", "/activities", {**meeting, **times}).json()
+    sign_in(page, embedded, "leader", QUIET)
+    link, cards = page.get_by_role("link", name="<b>Fika</b>"), page.locator(".goal-card")
+    page.route("**/metrics/**", lambda route: route.abort())
+    page.goto("/")
+    expect(link).to_have_attribute("href", f"/meetings/{planned['id']}")
+    expect(page.get_by_role("alert")).to_have_count(1)
+    page.unroute("**/metrics/**")
+    page.route("**/campaign/**", lambda route: route.abort())
+    page.reload()
+    expect(cards).to_have_count(3)
+    expect(page.locator(".card", has_text="Kommande").get_by_role("alert")).to_be_visible()
+
+
+def test_readme_picture_can_be_taken(browser: Browser, embedded: System, tmp_path: Path) -> None:
+    draw(browser, with_token(embedded), tmp_path / "board.png")
+    assert int.from_bytes((tmp_path / "board.png").read_bytes()[16:20]) == SIZE["width"]

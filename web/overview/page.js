@@ -1,0 +1,75 @@
+/** The overview: the three main goals, the other goals that are behind, and the coming meetings. */
+
+/** @import { Context, Screen } from "../frame/types.js" */
+/** @import { Board } from "../goals/goal_card.js" */
+import { get } from "../api/client.js";
+import { addressOf } from "../frame/address.js";
+import { goalAddress, goalRows, isBehind, MAIN_GOALS, mainGoals } from "../goals/goal_card.js";
+import { lagNotice } from "../goals/live_board.js";
+import { html, nothing } from "../parts/html.js";
+import { button, card, dateBadge, empty, page, rows } from "../parts/layout.js";
+import { load, part } from "../parts/loading.js";
+import { capitalise, formatLongDay, formatTime, today } from "../texts/formats.js";
+import { t } from "../texts/text.js";
+
+const MAX_ROWS = 5;
+
+/** @param {Board} board */
+function goalsBehind(board) {
+  const goals = board.goals.filter((goal) => isBehind(goal) && !MAIN_GOALS.includes(goal.key));
+  const count = html`<p class="soft">${t("table.shown", { shown: MAX_ROWS, count: goals.length })}</p>`;
+  return card(
+    { title: t("overview.behind"), actions: html`<a href=${goalAddress(board)}>${t("goals.all")}</a>` },
+    goals.length
+      ? html`${goalRows(board, goals.slice(0, MAX_ROWS))}${goals.length > MAX_ROWS ? count : nothing}`
+      : empty(t("overview.none_behind")),
+  );
+}
+
+/**
+ * @param {Campaign["ListedActivity"]} meeting
+ * @param {string} unit The chosen unit. Meetings of other units name their organiser.
+ */
+function meetingRow(meeting, unit) {
+  const count = meeting.signed_up_members + meeting.signed_up_prospects;
+  return {
+    lead: dateBadge(meeting.starts_at),
+    title: html`<a href=${addressOf(`/meetings/${meeting.activity_id}`)}>${meeting.title}</a>`,
+    about: [formatTime(meeting.starts_at), meeting.unit === unit ? meeting.place : meeting.unit_name]
+      .filter(Boolean)
+      .join(", "),
+    end: count ? html`<span class="soft">${t("overview.signed_up", { count })}</span>` : undefined,
+  };
+}
+
+/** @param {Context} context */
+function coming({ session, unit }) {
+  if (!session.scopes.includes("campaign:read")) return () => nothing;
+  const meetings = load(() =>
+    get("/campaign/activities", { query: { unit: unit.code, stage: "upcoming", limit: MAX_ROWS } }),
+  );
+  const canPlan = session.scopes.includes("campaign:write");
+  const all = canPlan && html`<a href=${addressOf("/meetings")}>${t("overview.all_meetings")}</a>`;
+  const plan = canPlan ? button(t("overview.plan"), addressOf("/meetings"), { variant: "primary" }) : nothing;
+  return () =>
+    card(
+      { title: t("overview.coming"), actions: all },
+      part(meetings, ({ items }) =>
+        items.length
+          ? rows(items.map((meeting) => meetingRow(meeting, unit.code)))
+          : empty(t("overview.nothing_planned"), plan),
+      ),
+    );
+}
+
+/** @type {Screen} */
+export default function overview(context) {
+  const board = load(() => get("/metrics/goals", { query: { unit: context.unit.code } }));
+  const meetings = coming(context);
+  return () =>
+    page(
+      { title: t("overview.title"), subtitle: capitalise(formatLongDay(today())) },
+      html`${part(board, (shown) => html`${lagNotice(shown)}${mainGoals(shown)}`)}
+        <div class="columns overview">${meetings()}${board.value && goalsBehind(board.value)}</div>`,
+    );
+}

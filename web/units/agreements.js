@@ -10,7 +10,7 @@ import { button, empty, tag } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
 import { Table } from "../parts/table.js";
-import { addDays, formatDay, today } from "../texts/formats.js";
+import { addDays, formatDate, formatDay, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { followUpTag, unitAddress } from "./needs.js";
 
@@ -92,7 +92,7 @@ function actions(agreement, session) {
 const state = ({ ended_on, until }) =>
   ended_on
     ? tag(html`<span class="nowrap">${t("units.ended_on", { day: formatDay(ended_on) })}</span>`, "success")
-    : followUpTag(until, t("units.follow_up_on", { day: formatDay(until) }));
+    : followUpTag(until, t("units.follow_up_on", { day: formatDate(until, { day: "numeric", month: "short" }) }));
 
 /** Orders the open ones first, by the day to follow them up. @param {Agreement} agreement */
 const urgency = (agreement) => (agreement.ended_on ? Number.MAX_SAFE_INTEGER : Date.parse(agreement.until));

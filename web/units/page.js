@@ -36,7 +36,7 @@ export default function units({ session, unit, query }) {
     page(
       {
         title: t("units.title"),
-        subtitle: t("units.about", { unit: unit.name }),
+        subtitle: list === "agreements" ? unit.name : t("units.about", { unit: unit.name }),
         actions: needs.value?.length ? breakDown() : null,
       },
       card({}, html`${tabs(t("units.title"), entries())}${content()}`),

@@ -1,17 +1,18 @@
 """The membership service: the organisation, its members and their tasks."""
 
 from services.membership.assignments.routes import AssignmentRoutes
+from services.membership.call_lists.routes import CallListRoutes
 from services.membership.commitments.handlers import CommitmentHandlers
 from services.membership.commitments.jobs import CommitmentJob
 from services.membership.commitments.routes import CommitmentRoutes
 from services.membership.duplicates.jobs import MergeJob
 from services.membership.duplicates.routes import DuplicateRoutes
-from services.membership.fee_calls.routes import FeeCallRoutes
 from services.membership.follow_ups.routes import FollowUpRoutes
 from services.membership.harassment.routes import HarassmentRoutes
 from services.membership.interest_form.routes import InterestRoutes
 from services.membership.journeys.handlers import JourneyHandlers
 from services.membership.journeys.routes import JourneyRoutes
+from services.membership.member_calls.routes import MemberCallRoutes
 from services.membership.members.routes import MemberRoutes
 from services.membership.mentorships.routes import MentorshipRoutes
 from services.membership.panel.jobs import WaveJob
@@ -54,7 +55,8 @@ class MembershipService(
     CommitmentHandlers,
     CommitmentJob,
     CommitmentRoutes,
-    FeeCallRoutes,
+    MemberCallRoutes,
+    CallListRoutes,
     FollowUpRoutes,
     HarassmentRoutes,
 ):

@@ -158,6 +158,16 @@ class Given:
         """Register a new prospect."""
         return str(self._done("POST", "membership", "/prospects", _prospect(self))["id"])
 
+    def ask(self) -> str:
+        """Ask a new prospect to join, and return the ask's id."""
+        path = f"/prospects/{self.prospect()}/asks"
+        return str(self._done("POST", "membership", path, _ask(self))["id"])
+
+    def member_call(self) -> str:
+        """Record a call to `self.member_id`, and return the call's id."""
+        path = f"/members/{self.member_id}/calls"
+        return str(self._done("POST", "membership", path, _member_call(self))["id"])
+
     def interest_key(self) -> str:
         """Submit the public interest form and return the key for withdrawing the submission."""
         body = _interest(self)
@@ -412,6 +422,10 @@ def _prospect(given: Given) -> Body:
 
 def _ask(_: Given) -> Body:
     return {"id": str(uuid4()), "asked_on": str(TODAY), "by": "v-1", "answer": "later"}
+
+
+def _member_call(_: Given) -> Body:
+    return {"id": str(uuid4()), "called_on": str(TODAY), "answer": "will_pay"}
 
 
 def _assignment(given: Given) -> Body:
@@ -790,6 +804,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "membership POST /members": _member,
     "membership POST /members/batch": lambda given: {"items": [_member(given)]},
     "membership POST /members/search": lambda given: {"name": "Öberg", "unit": given.home},
+    "membership POST /call-list/search": lambda given: {"name": "Öberg", "unit": given.home},
     "membership POST /prospects/search": lambda given: {"name": "Öberg", "unit": given.home},
     "membership PATCH /members/{member_id}": lambda _: {
         "interests": ["vård"],
@@ -840,10 +855,10 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "grade": 4,
         "experience": "Två timmar i veckan räckte.",
     },
-    "membership PUT /members/{member_id}/fee-call": lambda _: {
-        "called_on": str(TODAY),
-        "answer": "will_pay",
-    },
+    "membership POST /members/{member_id}/calls": _member_call,
+    "membership POST /member-calls/{call_id}/void": lambda _: {},
+    "membership POST /asks/{ask_id}/void": lambda _: {},
+    "training POST /members/{member_id}/offers/withdraw": lambda _: {"kind": "member_education"},
     "membership PUT /members/{member_id}/gender": lambda _: {"gender": "woman"},
     "membership PUT /units/{code}/harassment-contacts": lambda given: {
         "members": [given.member_id, given.mentor_id]
@@ -1120,6 +1135,8 @@ IN_PATHS: dict[str, Callable[[Given], object]] = {
     "word": lambda _: "mentor",
     "activity_id": Given.activity,
     "area_id": Given.area,
+    "ask_id": Given.ask,
+    "call_id": Given.member_call,
     "assignment_id": Given.assignment,
     "calendar_id": Given.calendar,
     "campaign_id": Given.campaign,
@@ -1172,6 +1189,9 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     },
     "training POST /sessions/{session_id}/enrolments/{member_id}/withdraw": {
         "member_id": Given.participant
+    },
+    "training POST /members/{member_id}/offers/withdraw": {
+        "member_id": lambda given: given.member_id
     },
     "training PATCH /sessions/{session_id}": {"session_id": Given.session},
     "training POST /members/{member_id}/calendar": {"member_id": lambda given: given.member_id},

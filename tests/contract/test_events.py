@@ -204,6 +204,7 @@ EVENTS: dict[str, Body] = {
         "source": SOURCES,
         "registered_on": "day",
     },
+    "membership.prospect_ask_voided.v1": {"prospect_id": "id", "unit": "unit", "asked_on": "day"},
     "membership.prospect_asked.v1": {"prospect_id": "id", "unit": "unit", "asked_on": "day"},
     "membership.prospect_signed_up.v1": {
         "prospect_id": "id",

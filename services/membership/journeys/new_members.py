@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, and_, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -37,14 +37,11 @@ def list_new_members(session: Session, tree: Tree, query: WelcomeQuery) -> Page[
     """
     # Members without a deadline sort last. A cursor cannot hold NULL, so use a far-future date.
     order = func.coalesce(Journey.next_due_on, NO_DUE_DAY).label("due_order")
-    since = clock.add_months(clock.today(), -NEW_MEMBER_MONTHS)
-    owed_since = clock.add_months(clock.today(), -OWED_MONTHS)
     statement = (
         select(Member.id, Member.unit, Member.joined_on, Journey.next_due_on, order)
         .outerjoin(Journey, Journey.member_id == Member.id)
         .where(Member.status == "member", Member.is_visible())
-        .where(Member.joined_on >= owed_since)
-        .where(or_(Member.joined_on >= since, Journey.next_due_on.is_not(None)))
+        .where(is_new_member())
         .where(is_within(Member.unit, tree, query.unit), *member_has_words(session, query))
     )
     page = page_of_rows(session, statement, (order, Member.id), query, ascending=True)
@@ -62,6 +59,16 @@ def list_new_members(session: Session, tree: Tree, query: WelcomeQuery) -> Page[
         for row in page.items
     ]
     return Page(items, page.next)
+
+
+def is_new_member() -> ColumnElement[bool]:
+    """SQL condition for a member who is outer-joined with their `Journey`."""
+    since = clock.add_months(clock.today(), -NEW_MEMBER_MONTHS)
+    owed_since = clock.add_months(clock.today(), -OWED_MONTHS)
+    return and_(
+        Member.joined_on >= owed_since,
+        or_(Member.joined_on >= since, Journey.next_due_on.is_not(None)),
+    )
 
 
 def units_without_welcome_officer(session: Session, tree: Tree, unit: str) -> Sequence[Row[Any]]:

@@ -7,12 +7,11 @@ from infra.errors import Conflict, invalid
 from infra.http import Created, route
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes, provided_fields
-from services.membership.fee_calls.queries import list_lapsing
-from services.membership.fee_calls.schemas import LapsingQuery, LapsingResponse
-from services.membership.fee_calls.use_cases import fee_calls
 from services.membership.lifecycle import corrections
 from services.membership.lifecycle.joins import JOINING, check_recent_join, join
 from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
+from services.membership.member_calls.queries import latest_calls, list_lapsing
+from services.membership.member_calls.schemas import LapsingQuery, LapsingResponse
 from services.membership.members import queries
 from services.membership.members.field_rules import scope_to_update
 from services.membership.members.identity_indexes import Duplicate, lock_identities
@@ -173,7 +172,7 @@ class MemberRoutes(PersonalDataRoutesBase):
             contacts = view.contacts(
                 [member.id for member in page.items], partial(self.caller.reaches, tree)
             )
-            calls = fee_calls(view.session, contacts.keys())
+            calls = latest_calls(view.session, contacts.keys())
             items = [
                 from_attributes(
                     LapsingResponse, member, contact=contacts[member.id], call=calls.get(member.id)

@@ -12,9 +12,9 @@ from services.membership.assignments.use_cases import erase_assignments
 from services.membership.checks import Reaches
 from services.membership.duplicates.merge_details import erase_details
 from services.membership.duplicates.queries import merged_ids_of
-from services.membership.fee_calls.use_cases import erase_fee_call
 from services.membership.harassment.use_cases import remove_recipient
 from services.membership.journeys.use_cases import erase_journey
+from services.membership.member_calls.use_cases import erase_calls
 from services.membership.members.erased_people import keep_erased_indexes
 from services.membership.members.events import MemberErased
 from services.membership.members.field_rules import erase_columns
@@ -34,7 +34,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_mentorships,
     erase_consents,
     remove_recipient,
-    erase_fee_call,
+    erase_calls,
     erase_journey,
     erase_panel,
     erase_details,

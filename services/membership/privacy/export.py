@@ -11,8 +11,8 @@ from infra.database.queries import get_row
 from services.membership.assignments.use_cases import export_assignments
 from services.membership.duplicates.merge_details import export_details
 from services.membership.duplicates.queries import merged_ids_of
-from services.membership.fee_calls.use_cases import export_fee_call
 from services.membership.journeys.use_cases import export_journey
+from services.membership.member_calls.use_cases import export_calls
 from services.membership.members.field_rules import COLUMNS, ENCRYPTED
 from services.membership.members.models import Member, PastMembership, Transfer
 from services.membership.mentorships.use_cases import export_mentorships
@@ -44,7 +44,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "assignments": export_assignments,
     "mentorships": export_mentorships,
     "willingness": export_consents,
-    "fee_call": export_fee_call,
+    "calls": export_calls,
     "journey": export_journey,
     "panel": export_panel,
     "merges": export_details,

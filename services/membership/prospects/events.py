@@ -24,3 +24,12 @@ class ProspectAsked(MembershipFact, subject="prospect/{prospect_id}"):
     prospect_id: UUID
     unit: UnitCode
     asked_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectAskVoided(MembershipFact, subject="prospect/{prospect_id}"):
+    """An ask was recorded by mistake. Subscribers should undo one `prospect_asked` of that day."""
+
+    prospect_id: UUID
+    unit: UnitCode
+    asked_on: date

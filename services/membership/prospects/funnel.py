@@ -114,6 +114,7 @@ def _count_by_child(
         counts[child_of.get(code)]["not_yet_asked"] += count
     query = select(RecruitmentContact.unit, RecruitmentContact.by).where(
         is_within(RecruitmentContact.unit, tree, unit),
+        ~RecruitmentContact.voided,
         RecruitmentContact.prospect_id.in_(select(Prospect.id).where(registered)),
     )
     # Count each recruiter once per child, even if they were active in several of its units.

@@ -13,7 +13,7 @@ from services.membership.checks import Reaches
 from services.membership.members.models import Member
 from services.membership.personal_data.name_index import erase_prospect_names
 from services.membership.personal_data.vault import Vault
-from services.membership.prospects.contacts import RecruitmentContact
+from services.membership.prospects.contacts import ASK_ORDER, RecruitmentContact
 from services.membership.prospects.models import DELETED, WITHDRAWN, InterestKey, Prospect
 from services.membership.prospects.to_contact import shares_contact_details
 
@@ -83,7 +83,7 @@ def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mappin
     rows: list[Mapping[str, object]] = []
     for prospect in session.scalars(select(Prospect).where(Prospect.member_id == member_id)).all():
         query = select(RecruitmentContact).where(RecruitmentContact.prospect_id == prospect.id)
-        contacts = session.scalars(query.order_by(RecruitmentContact.asked_on))
+        contacts = session.scalars(query.where(~RecruitmentContact.voided).order_by(*ASK_ORDER))
         consent_at = prospect.consent_at
         rows.append(
             {

@@ -5,8 +5,10 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.http import Created, route
 from infra.validation.schema import UNSET, from_attributes
+from services.membership.assignments.schemas import VoidRequest
 from services.membership.interest_form.queries import wishes_of
 from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.access_log import log_access
@@ -14,7 +16,7 @@ from services.membership.personal_data.contacts import contact_of
 from services.membership.personal_data.schemas import OptionalPurpose
 from services.membership.personal_data.unions import list_in_union
 from services.membership.prospects import queries, schemas, use_cases
-from services.membership.prospects.contacts import RecruitmentContact, contact_prospect
+from services.membership.prospects.contacts import RecruitmentContact, contact_prospect, void_ask
 from services.membership.prospects.funnel import recruitment_funnel
 from services.membership.prospects.models import Prospect
 from services.membership.prospects.to_contact import list_prospects_to_contact, members_like
@@ -103,6 +105,17 @@ class ProspectRoutes(PersonalDataRoutesBase):
         with self.database.transaction() as session:
             self._get_prospect(session, prospect_id, lock=True)
             return Created(*contact_prospect(session, prospect_id, body))
+
+    @route(
+        "POST", "/asks/<uuid:ask_id>/void", "membership:welcome", response=schemas.ProspectResponse
+    )
+    def void_prospect_ask(self, ask_id: UUID, body: VoidRequest) -> Prospect:
+        """Void an ask that was recorded by mistake. A prospect who declined in it is reopened."""
+        with self.database.transaction() as session:
+            ask = get_row(session, RecruitmentContact, ask_id, lock=True)
+            prospect = self._get_prospect(session, ask.prospect_id, lock=True)
+            void_ask(session, prospect, ask)
+        return prospect
 
     @route(
         "POST",

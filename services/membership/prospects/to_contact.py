@@ -29,7 +29,7 @@ def list_prospects_to_contact(
         Prospect.status.in_(statuses),
         *matches(Prospect, query, "source"),
         has_word(session, Prospect.interests, "interest", query.interest),
-        _is_to_contact(),
+        is_to_contact(),
     )
     order = (Prospect.registered_on, Prospect.id)
     return page(session, statement, order, query, ascending=True)
@@ -57,7 +57,7 @@ def count_not_yet_asked(
     rows = session.execute(
         select(Prospect.unit, func.count())
         .where(is_within(Prospect.unit, tree, unit), true() if selected is None else selected)
-        .where(Prospect.status == "registered", _is_to_contact())
+        .where(Prospect.status == "registered", is_to_contact())
         .group_by(Prospect.unit)
     )
     return {row[0]: row[1] for row in rows}
@@ -76,7 +76,7 @@ def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bo
     )
 
 
-def _is_to_contact() -> ColumnElement[bool]:
+def is_to_contact() -> ColumnElement[bool]:
     """SQL condition: the prospect is not a known member, or came from the public form.
 
     Prospects from the public form are listed even if they are members. If they were hidden, a

@@ -101,6 +101,7 @@ class CountingHandlers(Service):
         add_increments(session, self._lock_units(session), increments_of(events))
 
     @subscribe("membership.prospect_asked.v1")
+    @subscribe("membership.prospect_ask_voided.v1")
     def count_asks(self, session: Session, events: list[Event[schemas.AskData]]) -> None:
         history = self._lock_units(session)
         add_increments(session, history, apply_asks(session, events))

@@ -1,10 +1,11 @@
 """Counts prospects when they are first asked to join."""
 
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import String, select
+from sqlalchemy import JSON, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
@@ -13,35 +14,41 @@ from services.metrics.counters.models import Increment
 from services.metrics.counting.schemas import AskData
 
 MEASURE = "prospects_asked"
+VOIDED = "membership.prospect_ask_voided.v1"
 
 
 class CountedAsk(Base):
+    """`asks` maps "day unit" to the number of a prospect's asks, less the voided ones."""
+
     __tablename__ = "counted_ask"
 
     prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
-    asked_on: Mapped[date]
-    unit: Mapped[str] = mapped_column(String(64))
+    asks: Mapped[dict[str, int]] = mapped_column(JSON)
+
+    def increments(self, amount: int) -> list[Increment]:
+        """Return an increment on the day of the first ask, if there is one."""
+        first = min((key for key, count in self.asks.items() if count > 0), default=None)
+        if first is None:
+            return []
+        day, unit = first.split(" ", 1)
+        return [Increment(unit, MEASURE, date.fromisoformat(day), amount)]
 
 
 def apply_asks(session: Session, events: Sequence[Event[AskData]]) -> list[Increment]:
-    """Store the date each prospect was first asked to join, and return the increments."""
-    first: dict[UUID, tuple[date, str]] = {}
+    """Store asks and voided asks, which may arrive in any order, and return the increments."""
+    changes: dict[UUID, Counter[str]] = defaultdict(Counter)
     for event in events:
-        ask = event.data.asked_on, event.data.unit
-        prospect_id = event.data.prospect_id
-        first[prospect_id] = min(ask, first.get(prospect_id, ask))
-    rows = [
-        {"prospect_id": prospect_id, "asked_on": day, "unit": unit}
-        for prospect_id, (day, unit) in first.items()
-    ]
-    new = insert_ignore(session, CountedAsk, rows, "prospect_id")
-    increments = [Increment(unit, MEASURE, day, 1) for day, unit in map(first.__getitem__, new)]
-    query = select(CountedAsk).where(CountedAsk.prospect_id.in_(first.keys() - new))
-    for stored in session.scalars(query.order_by(CountedAsk.prospect_id).with_for_update()):
-        day, unit = first[stored.prospect_id]
-        if (day, unit) < (stored.asked_on, stored.unit):
-            increments.append(Increment(stored.unit, MEASURE, stored.asked_on, -1))
-            increments.append(Increment(unit, MEASURE, day, 1))
-            stored.asked_on, stored.unit = day, unit
+        data, change = event.data, -1 if event.type == VOIDED else 1
+        changes[data.prospect_id][f"{data.asked_on} {data.unit}"] += change
+    rows = [{"prospect_id": prospect_id, "asks": {}} for prospect_id in sorted(changes)]
+    insert_ignore(session, CountedAsk, rows, "prospect_id")
+    increments = []
+    query = select(CountedAsk).where(CountedAsk.prospect_id.in_(changes))
+    for stored in session.scalars(query.order_by(CountedAsk.prospect_id).with_for_update()).all():
+        increments += stored.increments(-1)
+        asks = changes[stored.prospect_id]
+        asks.update(stored.asks)
+        stored.asks = dict(asks)
+        increments += stored.increments(1)
     session.flush()
     return increments

@@ -8,6 +8,7 @@ from infra.http import Created, batch, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
 from infra.service import Service
 from infra.validation.batch_results import BatchResponse
+from services.training.obligations.models import Obligation
 from services.training.offers import schemas, use_cases
 from services.training.records.models import Offer
 
@@ -70,3 +71,17 @@ class OfferRoutes(Service):
             reaches = partial(self.caller.reaches, self.units.tree(session))
             offer, _ = use_cases.withdraw_offer(session, reaches, offer_id)
         return offer
+
+    @route(
+        "POST",
+        "/members/<uuid:member_id>/offers/withdraw",
+        "training:offer",
+        response=schemas.KindWithdrawalResponse,
+    )
+    def withdraw_member_offers(
+        self, member_id: UUID, body: schemas.KindWithdrawalRequest
+    ) -> Obligation:
+        """Withdraw every offer that fulfils a member's latest obligation of one kind."""
+        with self.database.transaction() as session:
+            reaches = partial(self.caller.reaches, self.units.tree(session))
+            return use_cases.withdraw_offers(session, reaches, member_id, body.kind)

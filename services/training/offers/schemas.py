@@ -42,3 +42,15 @@ class UnitOfferResponse:
 @dataclass(frozen=True, kw_only=True)
 class WithdrawalRequest:
     pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class KindWithdrawalRequest:
+    kind: Annotated[str, Word(*OBLIGATION_KINDS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class KindWithdrawalResponse(KindWithdrawalRequest):
+    """`offered_on` is null, unless a completed course still fulfils the obligation."""
+
+    offered_on: date | None

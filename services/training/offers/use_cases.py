@@ -17,7 +17,7 @@ from infra.chunks import in_chunks
 from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome, create_all
 from infra.database.queries import get_row, is_within, rows_by_id
-from infra.errors import Conflict, invalid
+from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
@@ -138,6 +138,25 @@ def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[
     session.flush()
     recompute_obligations(session, obligations)
     return offer, True
+
+
+def withdraw_offers(session: Session, reaches: Reaches, member_id: UUID, kind: str) -> Obligation:
+    """Withdraw the offers for the member's latest obligation of a kind, and return it."""
+    member_id = lock_known_members(session, [member_id])[member_id]
+    owed = [each for each in lock_obligations(session, [member_id])[member_id] if each.kind == kind]
+    if not owed:
+        raise NotFound("This kind of training is not owed to the member.")
+    latest = owed[-1]
+    check_reach(reaches, [latest])
+    query = select(Offer).where(
+        Offer.member_id == member_id, Offer.kind == kind, Offer.withdrawn_at.is_(None)
+    )
+    for offer in session.scalars(query).all():
+        if latest in _obligations_of_offer(offer, owed):
+            offer.withdrawn_at = clock.now()
+    session.flush()
+    recompute_obligations(session, owed)
+    return latest
 
 
 def erase_offer_details(session: Session, members: Collection[UUID]) -> None:

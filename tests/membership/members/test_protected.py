@@ -39,7 +39,15 @@ def send_from(membership: Running, unit: str, path: str, body: Any = None) -> An
     )
 
 
-@pytest.mark.parametrize("path", ["/welcome?limit=500", "/lapsing?limit=500", "/members/search"])
+@pytest.mark.parametrize(
+    "path",
+    [
+        "/welcome?limit=500",
+        "/lapsing?limit=500",
+        "/call-list?list=fees&limit=500",
+        "/members/search",
+    ],
+)
 def test_lists_and_search_hide_protected_member_from_other_units(
     membership: Running, vera: Row, path: str
 ) -> None:

@@ -9,10 +9,10 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from infra.validation.schema import load
-from services.membership.fee_calls.queries import list_lapsing
-from services.membership.fee_calls.schemas import LapsingQuery
 from services.membership.journeys.new_members import list_new_members
 from services.membership.journeys.schemas import WelcomeQuery
+from services.membership.member_calls.queries import list_lapsing
+from services.membership.member_calls.schemas import LapsingQuery
 from services.membership.members.queries import list_members
 from services.membership.members.schemas import MembersQuery
 from services.membership.personal_data.vault import Vault

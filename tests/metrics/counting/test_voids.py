@@ -1,5 +1,6 @@
 """Tests that voided events no longer count, regardless of event order."""
 
+from datetime import date
 from itertools import permutations
 
 import pytest
@@ -66,6 +67,31 @@ def test_officers_are_counted_separately_after_merge_is_voided(
     deliver(metrics, *list(permutations(facts))[order])
 
     assert [leader_split(metrics, unit) for unit in ("SE", "1001")] == [{"due": 2}, {"due": 1}]
+
+
+@pytest.mark.parametrize("order", range(6))
+def test_voided_first_ask_moves_the_count_to_the_next(metrics: Metrics, order: int) -> None:
+    first = {"prospect_id": str(ANNA), "unit": "1001", "asked_on": str(DAYS[0])}
+    second = {**first, "asked_on": str(DAYS[2])}
+    facts = [("prospect_asked", first), ("prospect_ask_voided", first), ("prospect_asked", second)]
+
+    def asked_by(day: date) -> int:
+        return counted(metrics, ("prospects_asked",), day).get(("SE", "prospects_asked"), 0)
+
+    for fact in list(permutations(facts))[order]:
+        deliver(metrics, fact)
+    assert (asked_by(DAYS[1]), asked_by(DAYS[5])) == (0, 1)
+
+    deliver(metrics, ("prospect_ask_voided", second))
+    assert asked_by(DAYS[5]) == 0
+
+
+def test_mentorship_ended_on_its_first_day_never_counts(metrics: Metrics) -> None:
+    day = {"unit": "1001", "started_on": str(DAYS[1]), "ended_on": str(DAYS[1])}
+    deliver(metrics, ("mentorship_started", day), ("mentorship_ended", day))
+
+    for until in DAYS:
+        assert not any(counted(metrics, ("mentorships",), until).values())
 
 
 def test_resumed_mentorship_counts_as_active(metrics: Metrics) -> None:

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.errors import Forbidden, NotFound
 from infra.organisation.tree import Tree
 from services.training.obligations.deadline_run import mark_overdue
-from services.training.offers.use_cases import withdraw_offer
+from services.training.offers.use_cases import withdraw_offer, withdraw_offers
 from tests.training import factories
 from tests.training.factories import (
     EDUCATION,
@@ -41,6 +41,17 @@ def test_withdrawing_offer_reopens_obligation_and_publishes_event(session: Sessi
     assert (name, data["version"], data["status"]) == ("obligation_reopened", 3, "open")
     assert "offered_on" not in data
     assert "on_time" not in data
+
+
+def test_withdrawal_by_kind_takes_back_every_offer(session: Session) -> None:
+    deliver(session, [joined(JOINED)])
+    for day in (2, 3):
+        offer_training(session, date(2026, 2, day))
+    offer_training(session, date(2026, 2, 2), kind=INTRODUCTION)
+
+    assert withdraw_offers(session, lambda unit: True, MEMBER, EDUCATION).offered_on is None
+    assert obligation_statuses(session) == {EDUCATION: "open", INTRODUCTION: "met"}
+    assert published(session, EDUCATION)[-1][0] == "obligation_reopened"
 
 
 def test_withdrawal_is_idempotent(session: Session) -> None:

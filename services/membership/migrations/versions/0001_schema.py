@@ -83,7 +83,7 @@ def upgrade() -> None:
     op.create_index(
         "member_by_payment",
         "member",
-        ["status", "paid_until", "id"],
+        ["status", "paid_until", "id", "unit", "protected"],
         **where("paid_until IS NOT NULL"),
     )
     op.create_index("member_by_status", "member", ["status", "joined_on", "id"])
@@ -214,13 +214,19 @@ def upgrade() -> None:
         sa.Column("count", sa.Integer, nullable=False),
     )
     op.create_table(
-        "fee_call",
-        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
-        sa.Column("paid_until", sa.Date, nullable=False),
+        "member_call",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
+        sa.Column("paid_until", sa.Date),
         sa.Column("called_on", sa.Date, nullable=False),
         sa.Column("answer", sa.String(20), nullable=False),
         sa.Column("call_again_on", sa.Date),
+        sa.Column("recorded_at", sa.DateTime(timezone=True), nullable=False),
+        sa.Column("voided", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("sender", sa.LargeBinary),
     )
+    op.create_index("ix_member_call_member_id", "member_call", ["member_id"])
+    op.create_index("ix_member_call_call_again_on", "member_call", ["call_again_on"])
     op.create_table(
         "follow_up",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -429,6 +435,8 @@ def upgrade() -> None:
         sa.Column("asked_on", sa.Date, nullable=False),
         sa.Column("by", sa.String(64), nullable=False),
         sa.Column("answer", sa.String(10)),
+        sa.Column("recorded_at", sa.DateTime(timezone=True), nullable=False),
+        sa.Column("voided", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("sender", sa.LargeBinary),
     )
     op.create_index("ask_by_prospect", "prospect_ask", ["prospect_id"])

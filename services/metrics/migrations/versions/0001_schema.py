@@ -38,8 +38,7 @@ def upgrade() -> None:
     op.create_table(
         "counted_ask",
         sa.Column("prospect_id", sa.Uuid, primary_key=True),
-        sa.Column("asked_on", sa.Date, nullable=False),
-        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("asks", sa.JSON, nullable=False),
     )
     op.create_table(
         "counted_assignment",

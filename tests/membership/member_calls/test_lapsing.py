@@ -11,9 +11,9 @@ from infra.database import Database
 from infra.database.paging import Page
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
-from services.membership.fee_calls.queries import list_lapsing
-from services.membership.fee_calls.schemas import LapsingQuery
 from services.membership.lifecycle.use_cases import end_membership, rejoin_member
+from services.membership.member_calls.queries import list_lapsing
+from services.membership.member_calls.schemas import LapsingQuery
 from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest, MemberRequest, RejoinRequest
 from services.membership.personal_data.vault import Vault

@@ -1,0 +1,1 @@
+"""The welcome officer's lists of people to call: prospects, new members and lapsing fees."""

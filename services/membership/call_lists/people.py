@@ -1,0 +1,110 @@
+"""Describes the people on a list, with a fixed number of queries."""
+
+from collections.abc import Collection, Iterator, Sequence
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Tree
+from infra.validation.schema import UNSET, from_attributes
+from services.membership.assignments.models import Assignment
+from services.membership.call_lists import schemas
+from services.membership.call_lists.queries import last_fee_day
+from services.membership.interest_form.queries import wishes_of
+from services.membership.journeys.queries import journey_steps
+from services.membership.member_calls.queries import latest_calls
+from services.membership.members.member_view import MemberView
+from services.membership.members.models import Member
+from services.membership.mentorships.models import Mentorship
+from services.membership.personal_data.contacts import ContactResponse, contact_of
+from services.membership.prospects.contacts import latest_asks
+from services.membership.prospects.models import Prospect
+
+
+def describe_people(
+    view: MemberView, tree: Tree, ids: Sequence[UUID], what: str
+) -> list[schemas.PersonToCall]:
+    """Describe members and prospects in the order of `ids`, and log the access as `what`."""
+    view.log(ids, what)
+    people = {each.id: each for each in (*_prospects(view, tree, ids), *_members(view, tree, ids))}
+    return [people[each] for each in ids]
+
+
+def _prospects(view: MemberView, tree: Tree, ids: Sequence[UUID]) -> Iterator[schemas.PersonToCall]:
+    wishes, asks = wishes_of(view.session, ids), latest_asks(view.session, ids)
+    for prospect in view.session.scalars(select(Prospect).where(Prospect.id.in_(ids))).all():
+        call = None
+        if ask := asks.get(prospect.id):
+            answer = ask.answer or "no_reply"
+            call = schemas.LatestCall(id=ask.id, called_on=ask.asked_on, answer=answer)
+        details = from_attributes(
+            schemas.ProspectToCall,
+            prospect,
+            declined=prospect.status == "declined",
+            wishes=wishes[prospect.id],
+        )
+        yield schemas.PersonToCall(
+            id=prospect.id,
+            unit=prospect.unit,
+            branch_name=_branch_name(tree, prospect.unit),
+            call=call,
+            prospect=details,
+            member=None,
+            contact=_contact(view, prospect.personal),
+        )
+
+
+def _members(view: MemberView, tree: Tree, ids: Sequence[UUID]) -> Iterator[schemas.PersonToCall]:
+    session = view.session
+    steps, calls = journey_steps(session, ids), latest_calls(session, ids)
+    tasks, mentorships = _first_tasks(session, ids), _mentorships(session, ids)
+    for member in session.scalars(select(Member).where(Member.id.in_(ids))).all():
+        call = calls.get(member.id)
+        lapses = member.paid_until is not None and member.paid_until <= last_fee_day()
+        details = schemas.MemberToCall(
+            joined_on=member.joined_on,
+            left=member.status != "member",
+            fee_due_on=member.paid_until if lapses else None,
+            introduction=steps[member.id].introduction,
+            education=steps[member.id].education,
+            task=tasks.get(member.id),
+            mentorship=mentorships.get(member.id),
+        )
+        yield schemas.PersonToCall(
+            id=member.id,
+            unit=member.unit,
+            branch_name=_branch_name(tree, member.unit),
+            call=from_attributes(schemas.LatestCall, call) if call else None,
+            prospect=None,
+            member=details,
+            contact=_contact(view, member.personal),
+        )
+
+
+def _first_tasks(session: Session, ids: Collection[UUID]) -> dict[UUID, schemas.FirstTask]:
+    query = select(Assignment).where(
+        Assignment.member_id.in_(ids), Assignment.role == "local", Assignment.ended_on.is_(None)
+    )
+    tasks = session.scalars(query.order_by(Assignment.started_on.desc(), Assignment.id))
+    return {task.member_id: from_attributes(schemas.FirstTask, task) for task in tasks}
+
+
+def _mentorships(session: Session, ids: Collection[UUID]) -> dict[UUID, schemas.OpenMentorship]:
+    query = select(Mentorship).where(Mentorship.mentee_id.in_(ids), Mentorship.ended_on.is_(None))
+    return {
+        each.mentee_id: from_attributes(schemas.OpenMentorship, each)
+        for each in session.scalars(query)
+    }
+
+
+def _contact(view: MemberView, personal: bytes | None) -> ContactResponse:
+    contact: ContactResponse = UNSET
+    if view.vault is not None:
+        contact = contact_of(view.vault.decrypt(personal or b""))
+    return contact
+
+
+def _branch_name(tree: Tree, unit: str) -> str:
+    nodes = map(tree.check_known, tree.path(unit))
+    return next((node for node in nodes if node.kind == "branch"), tree.check_known(unit)).name

@@ -1,1 +1,0 @@
-"""Phone calls to members whose fee is about to expire, and their answers."""

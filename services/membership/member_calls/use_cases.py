@@ -1,0 +1,52 @@
+from collections.abc import Mapping
+from uuid import UUID
+
+from sqlalchemy import delete, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.idempotent_create import create_one, matches_request
+from infra.errors import Conflict
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.schema import from_attributes
+from services.membership.member_calls.models import MemberCall, next_call
+from services.membership.member_calls.schemas import MemberCallRequest, MemberCallResponse
+from services.membership.members.models import Member
+from services.membership.personal_data.vault import Vault
+
+
+def record_call(
+    session: Session, member: Member, request: MemberCallRequest
+) -> tuple[MemberCall, bool]:
+    """Store a phone call. Returns (call, created). The caller must have locked the member."""
+    check_not_future("called_on", request.called_on)
+
+    def check() -> None:
+        if member.status != "member":
+            raise Conflict("The person is no longer a member.")
+        check_not_before("called_on", request.called_on, member.joined_on, "the member joined")
+
+    call = MemberCall(
+        **vars(request),
+        member_id=member.id,
+        paid_until=member.paid_until,
+        call_again_on=next_call(request.called_on, request.answer),
+        recorded_at=clock.now(),
+        voided=False,
+    )
+    return create_one(
+        session,
+        call,
+        check=check,
+        is_replay=lambda stored: stored.member_id == member.id and matches_request(stored, request),
+    )
+
+
+def export_calls(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    query = select(MemberCall).where(MemberCall.member_id == member_id)
+    calls = session.scalars(query.order_by(MemberCall.recorded_at))
+    return [vars(from_attributes(MemberCallResponse, call)) for call in calls]
+
+
+def erase_calls(session: Session, member_id: UUID) -> None:
+    session.execute(delete(MemberCall).where(MemberCall.member_id == member_id))

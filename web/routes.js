@@ -22,7 +22,12 @@ export const ROUTES = [
     path: "/calls",
     title: "calls.title",
     scope: "membership:welcome",
-    menu: { icon: "phone", group: "people", isShortcut: true },
+    menu: {
+      icon: "phone",
+      group: "people",
+      isShortcut: true,
+      count: async (unit) => (await import("./calls/counts.js")).count(unit),
+    },
     screen: () => import("./calls/page.js"),
   },
   {

@@ -1,60 +1,72 @@
-/** Discards a flood of requests from the public page at once. */
+/** Discards requests from the public page that are spam. Nothing of them is kept, so it asks first. */
 
-import { textsOf } from "../common/words.js";
-import { html, nothing } from "../lib/lit-html.js";
-import { act, call, office, redraw } from "../office/office.js";
+/** @import { Unit } from "../frame/types.js" */
+/** @import { Person } from "./cells.js" */
+import { get, post } from "../api/client.js";
+import { addressWith } from "../frame/address.js";
+import { redraw } from "../frame/drawing.js";
+import { confirm } from "../parts/dialog.js";
+import { html, nothing } from "../parts/html.js";
+import { button, card, empty, page } from "../parts/layout.js";
+import { load, loadPages, part } from "../parts/loading.js";
+import { act } from "../parts/notice.js";
+import { Table } from "../parts/table.js";
+import { t } from "../texts/text.js";
+import { COLUMNS, nameOf, PURPOSES } from "./cells.js";
+import { readCounts } from "./counts.js";
 
-const text = textsOf({
-  clear_spam: ["Rensa skräp", "Clear spam"],
-  about_spam: ["De här har skrivit på den öppna sidan, och ingen har ringt dem. Markera det som är skräp.", "These people wrote on the public page, and nobody has called them. Select what is spam."],
-  select_all: ["Markera alla", "Select all"],
-  discard_selected: ["Ta bort {count} markerade", "Discard {count} selected"],
-  discard_many: ["Ta bort {count} som skräp? Uppgifterna och anmälningarna till möten försvinner för gott.", "Discard {count} as spam? The details and the sign-ups to meetings are deleted for good."],
-});
-
-/** Fewer are quicker to discard one by one. */
-const MIN_REQUESTS = 6;
-const selected = new Set();
-let isOpen = false;
-
-const detailOf = ({ contact }) => contact?.phone ?? contact?.email ?? "";
-
-export function spamSection(rows) {
-  const requests = rows.filter((row) => row.wishes?.length && !row.last_asked_on);
-  if (requests.length < MIN_REQUESTS) return nothing;
-  requests.sort((one, other) => detailOf(one).localeCompare(detailOf(other)));
-  const toggle = () => {
-    isOpen = !isOpen;
-    select(requests, false);
-  };
-  return html`<section>
-    <button class="quiet" aria-expanded=${isOpen} @click=${toggle}>${text("clear_spam")}</button>
-    ${isOpen ? choices(requests) : nothing}
-  </section>`;
-}
-
-function choices(requests) {
-  const spam = requests.filter(({ id }) => selected.has(id));
-  return html`<p>${text("about_spam")}</p>
-    <div class="row">
-      <button @click=${() => select(requests, true)}>${text("select_all")}</button>
-      <button ?disabled=${office.isBusy || !spam.length} @click=${() => discard(spam)}>${text("discard_selected", { count: spam.length })}</button>
-    </div>
-    ${requests.map((row) => html`<label class="check">
-      <input type="checkbox" .checked=${selected.has(row.id)} @change=${({ target }) => select([row], target.checked)}>
-      ${row.contact?.name} · ${detailOf(row)}
-    </label>`)}`;
-}
-
-function select(rows, isSelected) {
-  for (const { id } of rows) selected[isSelected ? "add" : "delete"](id);
-  redraw();
-}
-
-function discard(spam) {
-  if (!confirm(text("discard_many", { count: spam.length }))) return;
-  act(async () => {
-    for (const { id } of spam) await call(`/membership/prospects/${id}/discard`, {});
-    isOpen = false;
+/** @param {Person[]} people */
+export async function discard(people) {
+  const count = people.length;
+  const title = t("calls.spam_question", { count });
+  if (!(await confirm({ title, consequence: t("calls.spam_consequence"), action: t("calls.spam_one") }))) return;
+  await act(async () => {
+    for (const { id } of people) {
+      await post("/membership/prospects/{prospect_id}/discard", { path: { prospect_id: id }, body: {} });
+    }
+    return { done: t("calls.spam_done", { count }) };
   });
+}
+
+/**
+ * @param {Set<string>} selected
+ * @param {Person[]} people
+ */
+function toolbar(selected, people) {
+  const spam = people.filter(({ id }) => selected.has(id));
+  const selectAll = () => {
+    for (const { id } of people) selected.add(id);
+    redraw();
+  };
+  const label = t("calls.spam_selected", { count: spam.length });
+  return html`<div class="toolbar">
+    ${button(t("calls.spam_select_all"), selectAll)}
+    ${spam.length ? button(label, () => discard(spam), { variant: "primary", isDestructive: true, icon: "trash" }) : nothing}
+  </div>`;
+}
+
+/**
+ * @param {Unit} unit
+ * @param {import("../parts/table.js").Column<Person>[]} who The columns that say who a person is.
+ */
+export function spamScreen(unit, who) {
+  const counts = load(() => readCounts(unit));
+  const requests = loadPages((cursor) =>
+    get("/membership/call-list", { query: { unit: unit.code, list: "requests", cursor }, purpose: PURPOSES.requests }),
+  );
+  const table = new Table({
+    label: t("calls.spam"),
+    key: (/** @type {Person} */ person) => person.id,
+    columns: [...who, COLUMNS.contact, COLUMNS.wishes, COLUMNS.since],
+    empty: empty(t("calls.spam_empty")),
+    selectAs: nameOf,
+  });
+  const back = { label: t("calls.title"), address: addressWith({ list: null }) };
+  const list = () =>
+    part(
+      requests,
+      ({ items, more }) => html`${items.length ? toolbar(table.selected, items) : nothing}
+      ${table.view(items, { more, total: counts.value?.requests })}`,
+    );
+  return () => page({ title: t("calls.spam"), subtitle: t("calls.spam_about"), back }, card({}, list()));
 }

@@ -30,7 +30,7 @@ async function readerSession() {
   if (!token) return null;
   try {
     useToken(token, Number.POSITIVE_INFINITY);
-    return { role: "reader", unit: await getUnit(claimsOf(token).unit), scopes: ["metrics:read"] };
+    return { role: "reader", unit: await getUnit(claimsOf(token).unit), scopes: ["metrics:read"], subject: "" };
   } catch (error) {
     if (!(error instanceof ApiError || error instanceof SyntaxError || error instanceof DOMException)) throw error;
     sessionStorage.removeItem("token");
@@ -46,11 +46,12 @@ async function readerSession() {
 export async function openSession() {
   takeToken();
   try {
-    const { role, unit, unit_name, unit_kind, token } = await renewToken();
+    const { role, unit, unit_name, unit_kind, subject, token } = await renewToken();
     return {
       role: /** @type {Session["role"]} */ (role),
       unit: { code: unit, name: unit_name, kind: /** @type {Unit["kind"]} */ (unit_kind) },
       scopes: claimsOf(token).scope.split(" "),
+      subject,
     };
   } catch (error) {
     if (isAboutSession(error, 401)) return readerSession();

@@ -17,6 +17,8 @@ export interface Session {
   /** The top of what the session reaches. */
   unit: Unit;
   scopes: string[];
+  /** The device's stable id, which its tokens name. */
+  subject: string;
 }
 
 export interface PublicContext {

@@ -1,7 +1,7 @@
 /** The small pieces that screens are made of. */
 
 /** @import { Content, IconName } from "../frame/types.js" */
-import { formatDate, formatNumber } from "../texts/formats.js";
+import { formatDate, formatNumber, formatPhone } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { html, nothing } from "./html.js";
 import { icon } from "./icon.js";
@@ -131,5 +131,5 @@ export const mailLink = (address) =>
   html`<a href="mailto:${encodeURIComponent(address).replace(/%40(?!.*%40)/, "@")}">${address}</a>`;
 
 /** @param {string} number */
-export const phoneLink = (number, text = number) =>
+export const phoneLink = (number, text = formatPhone(number)) =>
   html`<a class="nowrap" href="tel:${encodeURIComponent(number).replace("%2B", "+")}">${text}</a>`;

@@ -72,6 +72,10 @@ export const formatNumber = (value) => numbers.format(value);
 /** `61 %` for 0.61. @param {number} share */
 export const formatShare = (share) => share.toLocaleString(locale, { style: "percent" });
 
+/** `070-174 06 11` for a Swedish mobile number. Other Swedish numbers only get their leading 0. @param {string} number */
+export const formatPhone = (number) =>
+  number.replace(/^\+46/, "0").replace(/^(07\d)(\d{3})(\d\d)(\d\d)$/, "$1-$2 $3 $4");
+
 /** Names are Swedish in both languages, so å, ä and ö come last. */
 export const compareTexts = new Intl.Collator("sv", { numeric: true }).compare;
 

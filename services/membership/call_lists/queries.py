@@ -49,7 +49,7 @@ Statement = Select[*tuple[Any, ...]]
 def list_people(session: Session, tree: Tree, query: CallListQuery) -> Page[UUID]:
     """Return a page of the ids of members and prospects on a list, the most urgent first."""
     statement = _statement(tree, query.unit, query.list).subquery()
-    ascending = query.list not in ("prospects", "done")
+    ascending = query.list in ("newcomers", "fees", "leaving")
     page = page_of_rows(session, select(statement), list(statement.c), query, ascending=ascending)
     return Page([row.id for row in page.items], page.next)
 
@@ -106,6 +106,9 @@ def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
             return _calls(again.is_(None), members)
         case "done":
             return _done(members, prospects)
+        case "requests":
+            is_from_form = Prospect.wish.is_not(None), Prospect.status == "registered"
+            return select(Prospect.consent_at, Prospect.id).where(prospects, *is_from_form)
 
 
 def _calls(next_call: ColumnElement[bool], *members: ColumnElement[bool]) -> Statement:

@@ -12,7 +12,7 @@ from services.membership.members.events import SOURCES
 from services.membership.personal_data.contacts import ContactResponse
 from services.membership.prospects.schemas import Wish
 
-ListName = Literal["prospects", "newcomers", "fees", "leaving", "done"]
+ListName = Literal["prospects", "newcomers", "fees", "leaving", "done", "requests"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -28,6 +28,7 @@ class CallCounts:
 
     `prospects`, `newcomers` and `fees` are due for a call. `leaving` said that they want to leave.
     `done` were called or offered training in the last 30 days, and need no call now.
+    `requests` are the prospects from the public form whom nobody has called, so they can be spam.
     """
 
     prospects: int
@@ -35,6 +36,7 @@ class CallCounts:
     fees: int
     leaving: int
     done: int
+    requests: int
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,12 +53,15 @@ class FirstTask:
     """A member's earliest open local task. `id` is that of the assignment."""
 
     id: UUID
+    unit: UnitCode
     title: str | None
+    started_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
 class OpenMentorship:
     id: UUID
+    unit: UnitCode
     mentor_id: UUID
     started_on: date
 

@@ -74,7 +74,10 @@ def test_newest_unanswered_wish_to_join_is_first(any_database: Database, vault: 
     ask_prospect(any_database, ids[2], TODAY - 5 * DAY)
     prospect(any_database, vault, 0, "join", unit="2404")
 
-    assert lists(any_database, "2403") == {"prospects": ids}
+    assert lists(any_database, "2403") == {
+        "prospects": ids,
+        "requests": [ids[index] for index in (0, 5, 1, 3)],
+    }
 
 
 @pytest.mark.parametrize(("answer", "days"), [("later", 7), (None, 2)])

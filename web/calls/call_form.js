@@ -1,0 +1,140 @@
+/** The form for what came of a call: the answer, and for a new member the offers, a task and a mentor. */
+
+/** @import { Fields, Values } from "../parts/fields.js" */
+/** @import { Person } from "./cells.js" */
+/** @import { Answer, Entry } from "./entries.js" */
+import { post } from "../api/client.js";
+import { newId } from "../api/requests.js";
+import { redraw } from "../frame/drawing.js";
+import { Invalid } from "../parts/errors.js";
+import { Form } from "../parts/form.js";
+import { html, nothing } from "../parts/html.js";
+import { addDays, formatPhone, today } from "../texts/formats.js";
+import { t } from "../texts/text.js";
+import { missingSteps, nameOf } from "./cells.js";
+import { callEntry, mentorEntry, offerEntry, taskEntry } from "./entries.js";
+import { MentorField } from "./mentors.js";
+
+const NEW_MEMBER_DAYS = 366;
+
+/**
+ * @param {Person} person
+ * @returns {Answer[]}
+ */
+function answersFor({ member }) {
+  if (!member) return ["joined", "later", "no_reply", "declined"];
+  /** @type {Answer[]} */
+  const others = ["later", "no_reply", "wants_to_leave"];
+  return member.fee_due_on ? ["will_pay", "reached", ...others] : ["reached", ...others];
+}
+
+/** @param {Person["member"]} member */
+const isNew = (member) => Boolean(member && member.joined_on >= addDays(today(), -NEW_MEMBER_DAYS));
+
+export class CallForm {
+  #answer = "";
+  #mentor;
+  /** The ids are made once, so that a second attempt saves nothing twice. */
+  #ids = { member: newId(), call: newId(), task: newId(), mentor: newId(), introduction: newId(), education: newId() };
+  /** What has been saved so far, by id. @type {Map<string, Entry>} */
+  #saved = new Map();
+  /** Whether an attempt failed after it had saved something. */
+  isHalfSaved = false;
+
+  /**
+   * @param {Person} person
+   * @param {string} caller
+   */
+  constructor(person, caller) {
+    this.person = person;
+    this.caller = caller;
+    this.#mentor = new MentorField(person.id);
+    this.form = new Form({
+      fields: (fields) => this.#fields(fields),
+      save: (values) => (this.#answer === "joined" ? this.#register(values) : this.#save(values)),
+    });
+  }
+
+  undo = async () => {
+    for (const [id, entry] of this.#saved) await entry.remove(id);
+  };
+
+  /** @param {Fields} fields */
+  #fields(fields) {
+    const onChange = (/** @type {string} */ answer) => {
+      this.#answer = answer;
+      this.form.options.submit = t(answer === "joined" ? "calls.register" : "action.save");
+      redraw();
+    };
+    const isWelcome = isNew(this.person.member);
+    const answers = answersFor(this.person).map((value) => ({ value, label: t(`calls.answer.${value}`) }));
+    return html`
+      ${fields.choices("answer", t("calls.what_happened"), answers, { onChange, isOptional: isWelcome })}
+      ${this.#answer === "joined" ? this.#joinFields(fields) : nothing} ${isWelcome ? this.#welcomeFields(fields) : nothing}`;
+  }
+
+  /** @param {Fields} fields */
+  #joinFields(fields) {
+    const { name, phone, email } = this.person.contact ?? {};
+    const number = phone && formatPhone(phone);
+    return html`
+      ${fields.input("name", t("calls.name"), { value: name, maxLength: 200, invalid: t("calls.name_invalid") })}
+      ${fields.input("phone", t("calls.phone"), { value: number, type: "tel", isOptional: true, invalid: t("calls.phone_invalid") })}
+      ${fields.input("email", t("calls.email"), { value: email, type: "email", isOptional: true, invalid: t("form.email") })}
+      <p class="ds-alert" data-color="info">${t("calls.register_about")}</p>`;
+  }
+
+  /** @param {Fields} fields */
+  #welcomeFields(fields) {
+    const { member } = this.person;
+    const steps = missingSteps(this.person).map((value) => ({ value, label: t(`calls.${value}`) }));
+    const task = { isOptional: true, maxLength: 80, hint: t("calls.task_hint"), invalid: t("calls.task_invalid") };
+    return html`
+      ${steps.length ? fields.choices("offers", t("calls.offered"), steps, { values: [], isOptional: true }) : nothing}
+      ${member?.task ? nothing : fields.input("title", t("calls.task"), task)}
+      ${member?.mentorship ? nothing : this.#mentor.view(fields)}`;
+  }
+
+  /** @param {Values} values */
+  async #register(values) {
+    const { id: prospect_id, unit, prospect } = this.person;
+    if (!prospect) return;
+    const contact = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
+    const member = { id: this.#ids.member, unit, joined_on: today(), source: prospect.source, prospect_id };
+    await post("/membership/members", { body: { ...member, ...contact } });
+    return { done: t("calls.registered", { name: contact.name }) };
+  }
+
+  /**
+   * Returns the entries by id. Those that the service can reject come first, so that a rejection saves nothing.
+   * @param {Values} values
+   */
+  #entries(values) {
+    const { person } = this;
+    const [ids, day, title, mentor] = [this.#ids, today(), values.text("title"), this.#mentor.chosen];
+    /** @type {Map<string, Entry>} */
+    const entries = new Map();
+    if (title) entries.set(ids.task, taskEntry(person, { unit: person.unit, title, started_on: day }));
+    if (mentor)
+      entries.set(ids.mentor, mentorEntry(person, { unit: mentor.unit, mentor_id: mentor.member_id, started_on: day }));
+    for (const step of missingSteps(person)) {
+      if (values.all("offers").includes(step)) entries.set(ids[step], offerEntry(person, step, day));
+    }
+    const answer = answersFor(person).find((each) => each === this.#answer);
+    if (answer) entries.set(ids.call, callEntry(person, { called_on: day, answer }, this.caller));
+    return entries;
+  }
+
+  /** @param {Values} values */
+  async #save(values) {
+    const entries = this.#entries(values);
+    if (!entries.size) throw new Invalid({ answer: t("calls.choose_something") });
+    for (const [id, entry] of entries) {
+      await entry.add(id);
+      this.#saved.set(id, entry);
+      this.isHalfSaved = true;
+    }
+    this.isHalfSaved = false;
+    return { done: t("calls.saved", { name: nameOf(this.person) }), undo: this.undo };
+  }
+}

@@ -1,0 +1,131 @@
+/** What the lists say about a person. */
+
+/** @import { Column } from "../parts/table.js" */
+import { get } from "../api/client.js";
+import { redraw } from "../frame/drawing.js";
+import { html, nothing } from "../parts/html.js";
+import { mailLink, phoneLink, tag } from "../parts/layout.js";
+import { formatDay, formatInstant, today } from "../texts/formats.js";
+import { t } from "../texts/text.js";
+import { STEPS } from "./entries.js";
+
+/** @typedef {Membership["PersonToCall"]} Person */
+
+/** People can read these in their access log, so they are Swedish in both languages. */
+export const PURPOSES = {
+  prospects: "Samtal med intresserade",
+  newcomers: "Samtal med nya medlemmar",
+  fees: "Samtal om medlemsavgiften",
+  leaving: "Uppföljning av samtal",
+  done: "Uppföljning av samtal",
+  requests: "Rensning av skräp",
+  search: "Sökning inför ett samtal",
+  mentors: "Val av mentor",
+};
+
+/** @param {Pick<Person, "contact">} person */
+export const nameOf = ({ contact }) => contact?.name ?? t("calls.unnamed");
+
+/** @param {Person} person */
+export const missingSteps = ({ member }) =>
+  STEPS.filter((step) => member?.[step] && !member[step].offered_on && !member[step].completed_on);
+
+/** @param {Person} person */
+export function contactLink({ contact }) {
+  if (contact?.phone) return phoneLink(contact.phone);
+  return contact?.email ? mailLink(contact.email) : html`<span class="soft">${t("calls.no_contact")}</span>`;
+}
+
+/** @param {string} when */
+const day = (when) => html`<span class="nowrap">${formatDay(when)}</span>`;
+
+/** @param {unknown[]} all */
+const tags = (all) => (all.length ? html`<div class="buttons">${all}</div>` : null);
+
+/** @type {Map<string, Campaign["ActivityResponse"] | null>} */
+const meetings = new Map();
+
+/**
+ * Names a meeting once it has been fetched. The list never waits for that, and does without it if it fails.
+ * @param {string} activity_id
+ */
+function describeMeeting(activity_id) {
+  if (!meetings.has(activity_id)) {
+    meetings.set(activity_id, null);
+    get("/campaign/activities/{activity_id}", { path: { activity_id } })
+      .then((meeting) => meetings.set(activity_id, meeting))
+      .then(redraw, () => {});
+  }
+  const meeting = meetings.get(activity_id);
+  if (!meeting) return nothing;
+  const isOver = Date.parse(meeting.ends_at) < Date.now();
+  const key =
+    meeting.status === "cancelled" ? "calls.meeting_cancelled" : isOver ? "calls.meeting_over" : "calls.meeting";
+  return html`<small class="detail">${t(key, { title: meeting.title, time: formatInstant(meeting.starts_at) })}</small>`;
+}
+
+const WISH_COLOURS = /** @type {const} */ ({ join: "success", come: "info", know_more: "neutral" });
+
+/** @param {Person} person */
+function wishes({ prospect }) {
+  if (!prospect) return null;
+  const kinds = new Set(prospect.wishes.map(({ wish }) => wish));
+  if (!kinds.size) kinds.add("know_more");
+  const ids = prospect.wishes.flatMap(({ wish, activity_id: id }) => (wish === "come" && id ? [id] : []));
+  return html`${tags([...kinds].map((wish) => tag(t(`calls.wish.${wish}`), WISH_COLOURS[wish])))}${ids.map(describeMeeting)}`;
+}
+
+/** @param {Person} person */
+function offers(person) {
+  const isLate = (/** @type {string | null | undefined} */ dueOn) => dueOn && dueOn < today();
+  return tags(
+    missingSteps(person).map((step) =>
+      tag(t(`calls.${step}`), isLate(person.member?.[step]?.due_on) ? "warning" : "info"),
+    ),
+  );
+}
+
+/** @param {Person} person */
+function fee({ member }) {
+  const dueOn = member?.fee_due_on;
+  if (!dueOn || member.left) return null;
+  const hasLapsed = dueOn < today();
+  return tag(
+    t(hasLapsed ? "calls.fee_lapsed" : "calls.fee_due", { day: formatDay(dueOn) }),
+    hasLapsed ? "warning" : "info",
+  );
+}
+
+/** @param {Person} person */
+function status({ prospect, member }) {
+  if (prospect) return prospect.declined ? tag(t("calls.status.declined")) : tag(t("calls.status.prospect"), "info");
+  return member?.left ? tag(t("calls.status.left")) : tag(t("calls.status.member"), "success");
+}
+
+/** @param {Person} person */
+function task({ member }) {
+  if (!member?.task && !member?.mentorship) return null;
+  return html`${member.task?.title}${member.mentorship ? html`<small class="detail">${t("calls.has_mentor")}</small>` : nothing}`;
+}
+
+/** @param {Person} person */
+const latest = ({ call }) =>
+  call && html`${t(`calls.answer.${call.answer}`)}<small class="detail">${day(call.called_on)}</small>`;
+
+/** @satisfies {Record<string, Column<Person>>} */
+export const COLUMNS = {
+  name: { label: t("calls.name"), cell: nameOf },
+  branch: { label: t("unit.branch"), cell: (person) => person.branch_name },
+  contact: { label: t("calls.contact"), cell: contactLink },
+  wishes: { label: t("calls.wish"), cell: wishes },
+  since: {
+    label: t("calls.since"),
+    cell: ({ prospect }) => prospect && day(prospect.wishes[0]?.sent_on ?? prospect.registered_on),
+  },
+  joined: { label: t("calls.joined_on"), cell: ({ member }) => member && day(member.joined_on) },
+  offers: { label: t("calls.to_offer"), cell: offers },
+  fee: { label: t("calls.fee"), cell: fee },
+  status: { label: t("calls.status"), cell: status },
+  task: { label: t("calls.task"), cell: task },
+  latest: { label: t("calls.latest"), cell: latest },
+};

@@ -1,0 +1,102 @@
+/** What an officer can record about a person. Each entry can be added, and removed as if it had never been. */
+
+/** @import { Person } from "./cells.js" */
+import { get, post } from "../api/client.js";
+
+/** @typedef {{add: (id: string) => Promise<unknown>, remove: (id: string) => Promise<unknown>}} Entry */
+/** @typedef {Membership["LatestCall"]["answer"]} Answer */
+/** @typedef {keyof typeof KINDS} Step */
+
+const KINDS = /** @type {const} */ ({ introduction: "digital_introduction", education: "member_education" });
+const POLL_MS = 100;
+const MAX_POLLS = 20;
+
+/** @type {Step[]} */
+export const STEPS = ["introduction", "education"];
+
+/**
+ * @param {Person} person
+ * @param {{called_on: string, answer: Answer}} call
+ * @param {string} by Who called.
+ * @returns {Entry}
+ */
+export function callEntry(person, { called_on, answer }, by) {
+  if (person.prospect) {
+    const ask = {
+      asked_on: called_on,
+      by,
+      answer: answer === "later" || answer === "declined" || answer === "joined" ? answer : null,
+    };
+    return {
+      add: (id) =>
+        post("/membership/prospects/{prospect_id}/asks", { path: { prospect_id: person.id }, body: { id, ...ask } }),
+      remove: (id) => post("/membership/asks/{ask_id}/void", { path: { ask_id: id }, body: {} }),
+    };
+  }
+  const call = { called_on, answer: /** @type {Membership["MemberCallRequest"]["answer"]} */ (answer) };
+  return {
+    add: (id) =>
+      post("/membership/members/{member_id}/calls", { path: { member_id: person.id }, body: { id, ...call } }),
+    remove: (id) => post("/membership/member-calls/{call_id}/void", { path: { call_id: id }, body: {} }),
+  };
+}
+
+/**
+ * @param {Person} person
+ * @param {Step} step
+ * @param {string} offered_on
+ * @returns {Entry}
+ */
+export function offerEntry({ id: member_id }, step, offered_on) {
+  const kind = KINDS[step];
+  return {
+    add: async (id) => {
+      await post("/training/offers", { body: { id, member_id, kind, offered_on } });
+      await waitForJourney(member_id, step, true);
+    },
+    remove: async () => {
+      const owed = await post("/training/members/{member_id}/offers/withdraw", { path: { member_id }, body: { kind } });
+      await waitForJourney(member_id, step, Boolean(owed.offered_on));
+    },
+  };
+}
+
+/**
+ * The lists learn of an offer by an event. This waits briefly for it, so that they do not show the old state.
+ * @param {string} member_id
+ * @param {Step} step
+ * @param {boolean} isOffered
+ */
+async function waitForJourney(member_id, step, isOffered) {
+  for (let polls = 0; polls < MAX_POLLS; polls++) {
+    const journey = await get("/membership/members/{member_id}/journey", { path: { member_id } });
+    if (Boolean(journey[step]?.offered_on) === isOffered) return;
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+}
+
+/**
+ * @param {Person} person
+ * @param {{unit: string, title: string | null, started_on: string}} task
+ * @returns {Entry}
+ */
+export const taskEntry = (person, { unit, title, started_on }) => ({
+  add: (id) =>
+    post("/membership/assignments", { body: { id, member_id: person.id, unit, role: "local", title, started_on } }),
+  remove: (id) => post("/membership/assignments/{assignment_id}/void", { path: { assignment_id: id }, body: {} }),
+});
+
+/**
+ * A mentorship that ends on its first day counts on no day.
+ * @param {Person} person
+ * @param {{unit: string, mentor_id: string, started_on: string}} mentorship
+ * @returns {Entry}
+ */
+export const mentorEntry = (person, { unit, mentor_id, started_on }) => ({
+  add: (id) => post("/membership/mentorships", { body: { id, mentor_id, mentee_id: person.id, unit, started_on } }),
+  remove: (id) =>
+    post("/membership/mentorships/{mentorship_id}/end", {
+      path: { mentorship_id: id },
+      body: { ended_on: started_on },
+    }),
+});

@@ -1,0 +1,119 @@
+/** The dialog about one person: how to reach them, what has been recorded, and what came of this call. */
+
+/** @import { Person } from "./cells.js" */
+/** @import { Entry } from "./entries.js" */
+import { newId } from "../api/requests.js";
+import { redraw } from "../frame/drawing.js";
+import { openDialog } from "../parts/dialog.js";
+import { html, nothing } from "../parts/html.js";
+import { button, facts, mailLink, phoneLink, rows } from "../parts/layout.js";
+import { act, report } from "../parts/notice.js";
+import { formatDay } from "../texts/formats.js";
+import { t } from "../texts/text.js";
+import { CallForm } from "./call_form.js";
+import { COLUMNS, nameOf } from "./cells.js";
+import { callEntry, mentorEntry, offerEntry, STEPS, taskEntry } from "./entries.js";
+import { readMentors } from "./mentors.js";
+import { discard } from "./spam.js";
+
+/** @typedef {{id: string, title: string, day: string, entry: Entry}} Recorded */
+
+/**
+ * Returns what has been recorded about a person, and can be removed.
+ * @param {Person} person
+ * @param {string} caller
+ * @param {string | undefined} mentorName
+ */
+function recordedAbout(person, caller, mentorName) {
+  const { call, member } = person;
+  const { task, mentorship } = member ?? {};
+  /** @type {Recorded[]} */
+  const all = [];
+  if (member?.left) return all;
+  if (call)
+    all.push({
+      id: call.id,
+      title: t(`calls.answer.${call.answer}`),
+      day: call.called_on,
+      entry: callEntry(person, call, caller),
+    });
+  for (const step of STEPS) {
+    const { offered_on: day, completed_on: completedOn } = member?.[step] ?? {};
+    const title = t("calls.offer_made", { training: t(`calls.${step}`) });
+    if (day && !completedOn) all.push({ id: step, title, day, entry: offerEntry(person, step, day) });
+  }
+  if (task)
+    all.push({
+      id: task.id,
+      title: `${t("calls.task")}: ${task.title}`,
+      day: task.started_on,
+      entry: taskEntry(person, task),
+    });
+  if (mentorship) {
+    const title = mentorName ? `${t("calls.mentor")}: ${mentorName}` : t("calls.has_mentor");
+    all.push({ id: mentorship.id, title, day: mentorship.started_on, entry: mentorEntry(person, mentorship) });
+  }
+  return all;
+}
+
+/**
+ * @param {Person} person
+ * @param {Recorded} recorded
+ */
+const removeRecorded = (person, { id, title, entry }) =>
+  act(async () => {
+    await entry.remove(id);
+    const againId = newId();
+    return { done: t("calls.removed", { name: nameOf(person), what: title }), undo: () => entry.add(againId) };
+  });
+
+/**
+ * @param {Recorded[]} all
+ * @param {(recorded: Recorded) => unknown} remove
+ */
+function history(all, remove) {
+  const entries = all.map((each) => ({
+    title: each.title,
+    about: formatDay(each.day),
+    end: button(t("calls.remove"), () => remove(each), { variant: "tertiary", about: each.title }),
+  }));
+  return all.length ? html`<section><h3>${t("calls.so_far")}</h3>${rows(entries)}</section>` : nothing;
+}
+
+/** @param {Person} person */
+function details(person) {
+  const { phone, email } = person.contact ?? {};
+  const columns = [COLUMNS.wishes, COLUMNS.joined, COLUMNS.fee];
+  return facts([
+    [t("calls.phone"), phone && phoneLink(phone)],
+    [t("calls.email"), email && mailLink(email)],
+    ...columns.map(({ label, cell }) => /** @type {[string, unknown]} */ ([label, cell(person)])),
+  ]);
+}
+
+/**
+ * @param {Person} person
+ * @param {string} caller The session's subject, which is stored with a call to a prospect.
+ */
+export async function openPerson(person, caller) {
+  const { member, prospect } = person;
+  const call = new CallForm(person, caller);
+  /** @type {string | undefined} */
+  let mentorName;
+  if (member?.mentorship) {
+    const showName = (/** @type {Membership["Mentor"][]} */ mentors) => {
+      mentorName = mentors.find((each) => each.member_id === member.mentorship?.mentor_id)?.contact?.name ?? undefined;
+      redraw();
+    };
+    readMentors(person.id).then(showName, () => {});
+  }
+  await openDialog(nameOf(person), (close) => {
+    const remove = (/** @type {Recorded} */ recorded) => close().then(() => removeRecorded(person, recorded));
+    const spam = () => close().then(() => discard([person]));
+    return html`
+      ${details(person)} ${history(recordedAbout(person, caller, mentorName), remove)}
+      ${member?.left || prospect?.declined ? nothing : call.form.view(close)}
+      ${prospect?.wishes.length ? html`<div>${button(t("calls.spam_one"), spam, { variant: "tertiary", icon: "trash", isDestructive: true })}</div>` : nothing}`;
+  });
+  if (call.isHalfSaved) await report({ done: t("calls.saved_partly", { name: nameOf(person) }), undo: call.undo });
+}

@@ -684,6 +684,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.prospect_ask_voided.v1:
+    address: prospect_ask_voided
+    title: membership.prospect_ask_voided.v1
+    description: Exchange `membership.events`, routing key `prospect_ask_voided`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.prospect_ask_voided.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.prospect_asked.v1:
     address: prospect_asked
     title: membership.prospect_asked.v1
@@ -1515,6 +1532,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.prospect_ask_voided.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.prospect_ask_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_ask_voided.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.prospect_asked.v1:
     action: send
     channel:
@@ -2235,6 +2265,15 @@ operations:
     - name: metrics
     description: Reads `unit`, `wave_id`, `participated`, `rewarding`, `voice_matters`, `influence_local`,
       `influence_regional`, `influence_national`.
+  metrics.count_asks.membership.prospect_ask_voided.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.prospect_ask_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_ask_voided.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `unit`, `prospect_id`, `asked_on`.
   metrics.count_asks.membership.prospect_asked.v1:
     action: receive
     channel:
@@ -4064,6 +4103,43 @@ components:
             influence_local: 1
             influence_regional: 1
             influence_national: 1
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.prospect_ask_voided.v1:
+      name: membership.prospect_ask_voided.v1
+      title: prospect_ask_voided
+      summary: An ask was recorded by mistake. Subscribers should undo one `prospect_asked` of that day.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.prospect_ask_voided.v1
+            dataschema:
+              const: urn:samtal:membership.prospect_ask_voided.v1
+            data:
+              $ref: '#/components/schemas/membership.prospect_ask_voided.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.prospect_ask_voided.v1
+          subject: prospect/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.prospect_ask_voided.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            asked_on: '2026-05-01'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.prospect_asked.v1:
@@ -6699,6 +6775,34 @@ components:
       - influence_local
       - influence_regional
       - influence_national
+    membership.prospect_ask_voided.v1:
+      title: membership.prospect_ask_voided.v1
+      description: An ask was recorded by mistake. Subscribers should undo one `prospect_asked` of that
+        day.
+      x-subject: prospect/{prospect_id}
+      type: object
+      properties:
+        prospect_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        asked_on:
+          type: string
+          format: date
+      required:
+      - prospect_id
+      - unit
+      - asked_on
     membership.prospect_asked.v1:
       title: membership.prospect_asked.v1
       description: A prospect was asked to join the party.

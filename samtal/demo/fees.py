@@ -17,5 +17,6 @@ def calls(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
     present = [each for each in members if each.is_member_on(day) and each.branch.is_tried]
     unpaid = sorted((m for m in present if m.paid_until < day), key=lambda m: m.paid_until)
     for member, (days, answer) in zip(unpaid, CALLS, strict=False):
-        body = {"called_on": day - timedelta(days=days), "answer": answer}
-        yield Fact(day, [Request("membership", f"/members/{member.id}/fee-call", body, "PUT")])
+        called_on = day - timedelta(days=days)
+        body = {"id": plan.id("call", member.id), "called_on": called_on, "answer": answer}
+        yield Fact(day, [Request("membership", f"/members/{member.id}/calls", body)])

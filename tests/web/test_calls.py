@@ -1,0 +1,202 @@
+"""A welcome officer's stories on `/calls`. The rules of the lists are tested in membership."""
+
+import random
+import re
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Locator, Page, Playwright, expect
+
+from infra.clock import now, rfc3339, today
+from tests.attacks.marks import Person, Search, word
+from tests.browser import OPTIONS, WHOLE_BROWSERS, installed
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+
+pytestmark = pytest.mark.long
+
+
+def create(system: System, service: str, path: str, body: dict[str, Any]) -> Any:
+    response = system.call("POST", service, path, body)
+    assert response.ok, response.text
+    return response.json().get("id")
+
+
+def send_form(system: System, unit: str, **changes: Any) -> None:
+    person = {"name": "Linnéa Lindén", "phone": "+46701740631", "wish": "join", "consent": True}
+    body = {"key": uuid4().hex, "unit": unit, **person, **changes}
+    create(system, "membership", "/interest", body)
+
+
+def add_member(system: System, unit: str, name: str, **changes: Any) -> Any:
+    body = {"unit": unit, "source": "digital", "joined_on": str(today()), "name": name}
+    return create(system, "membership", "/members", {**body, **changes})
+
+
+def figures(system: System, unit: str) -> dict[str, Any]:
+    """Return the goals' values and the other counters of a unit's board."""
+    system.settle()
+    board = system.call("GET", "metrics", f"/goals?unit={unit}").json()
+    goals = {goal["key"]: (goal["value"], goal.get("split")) for goal in board["goals"]}
+    return {**goals, **board["counters"]}
+
+
+def row_of(page: Page, name: str) -> Locator:
+    return page.get_by_role("row").filter(has_text=name)
+
+
+def answer(page: Page, name: str, label: str) -> None:
+    page.get_by_role("button", name=f"Vad hände?: {name}").click()
+    page.get_by_label(label).check()
+
+
+def press(page: Page, name: str) -> None:
+    page.get_by_role("button", name=name, exact=True).last.click()
+
+
+def search(page: Page, text: str) -> None:
+    page.get_by_role("searchbox").fill(text)
+    press(page, "Sök")
+
+
+def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: System) -> None:
+    unit, name = "2403", "Linnéa Lindén"
+    starts_at, ends_at = (rfc3339(now() + timedelta(hours=hours)) for hours in (48, 50))
+    meeting = {"unit": unit, "kind": "theme_meeting", "title": "Kafé", "mode": "physical"}
+    times = {"starts_at": starts_at, "ends_at": ends_at}
+    activity_id = create(embedded, "campaign", "/activities", {**meeting, **times})
+    send_form(embedded, unit)
+    send_form(embedded, unit, wish="come", activity_id=activity_id)
+    before = figures(embedded, unit)
+    sign_in(page, embedded, unit=unit)
+    page.goto("/calls")
+    expect(row_of(page, name)).to_contain_text(
+        re.compile("Bli medlem.*Komma på möte.*Kafé", re.DOTALL)
+    )
+    number = page.get_by_role("link", name="070-174 06 31")
+    expect(number).to_have_attribute("href", "tel:+46701740631")
+
+    answer(page, name, "Tackade nej")
+    press(page, "Spara")
+    expect(page.get_by_text("Ingen väntar på dig.")).to_be_visible()
+    assert figures(embedded, unit)["prospects_asked"] == before["prospects_asked"] + 1
+    page.get_by_role("link", name="Klara 1").click()
+    press(page, f"Öppna: {name}")
+    press(page, "Ta bort: Tackade nej")
+    page.get_by_role("link", name="Intresserade 1").click()
+    assert figures(embedded, unit) == before
+
+    answer(page, name, "Blev medlem")
+    press(page, "Registrera medlemmen")
+    page.get_by_role("link", name="Nya medlemmar 1").click()
+    expect(row_of(page, name)).to_be_visible()
+
+
+def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) -> None:
+    unit, name = "2321", "Nour <b>Ny</b>"
+    mentor = add_member(embedded, unit, "Maja Mentor", joined_on="2020-01-01", source="import")
+    role = {"member_id": mentor, "unit": unit, "role": "mentor", "started_on": str(today())}
+    create(embedded, "membership", "/assignments", role)
+    add_member(embedded, unit, name)
+    before = figures(embedded, unit)
+    sign_in(page, embedded, unit=unit)
+    page.goto("/calls?list=newcomers")
+
+    answer(page, name, "Svarade inte")
+    for step in ("Introduktion", "Medlemsutbildning"):
+        page.get_by_label(step).check()
+    press(page, "Välj mentor")
+    page.get_by_role("button", name="Maja Mentor Ledig").click()
+    page.get_by_role("textbox", name="Första uppdrag").fill("Ring 070-174 06 05")
+    press(page, "Spara")
+    expect(page.get_by_text("utan telefonnummer").last).to_be_visible()
+    check(page)
+    page.get_by_role("textbox", name="Första uppdrag").fill("Koka kaffe")
+    press(page, "Spara")
+    expect(page.get_by_text("Ingen väntar på dig.")).to_be_visible()
+    assert figures(embedded, unit)["mentorships"] == before["mentorships"] + 1
+    search(page, "nour")
+    expect(row_of(page, name)).to_contain_text(
+        re.compile("Koka kaffe.*Har mentor.*Svarade", re.DOTALL)
+    )
+
+    press(page, "Ångra")
+    expect(page.get_by_text("Ångrat.")).to_be_visible()
+    press(page, "Visa listan igen")
+    expect(row_of(page, name)).to_contain_text(
+        re.compile("Introduktion.*Medlemsutbildning", re.DOTALL)
+    )
+    assert figures(embedded, unit) == before
+
+
+def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: System) -> None:
+    fee = {"joined_on": "2020-01-01", "source": "import", "paid_until": "2021-01-01"}
+    for name in ("Alex Avgift", "Bo Avgift", "Cia Avgift"):
+        add_member(embedded, "0980", name, **fee)
+    page.route(
+        "**/call-list?*",
+        lambda route: route.continue_(url=route.request.url.replace("limit=50", "limit=2")),
+    )
+    sign_in(page, embedded, unit="gotland")
+    page.goto("/calls?list=fees")
+    expect(page.get_by_text("Visar 2 av 3")).to_be_visible()
+    press(page, "Visa fler")
+    expect(row_of(page, "Gotland")).to_have_count(3)
+
+    answer(page, "Bo Avgift", "Vill lämna")
+    press(page, "Spara")
+    page.get_by_role("link", name="Vill lämna 1").click()
+    expect(row_of(page, "Bo Avgift")).to_be_visible()
+    expect(page.get_by_text("Be den som sköter medlemsregistret")).to_be_visible()
+
+
+def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System) -> None:
+    unit = "2425"
+    for number in range(3):
+        send_form(embedded, unit, name=f"Påhittad {number}", phone=f"+4670174064{number}")
+    send_form(
+        embedded, unit, name="Elak", phone=None, email="a?bcc=evil%40x.se&body=hej@example.org"
+    )
+    send_form(embedded, unit)
+    sign_in(page, embedded, unit=unit)
+    page.goto("/calls")
+    encoded = "mailto:a%3Fbcc%3Devil%2540x.se%26body%3Dhej@example.org"
+    expect(row_of(page, "Elak").get_by_role("link")).to_have_attribute("href", encoded)
+    press(page, "Vad hände?: Elak")
+    press(page, "Ta bort som skräp")
+    expect(page.get_by_text("försvinner för gott")).to_be_visible()
+    press(page, "Ta bort som skräp")
+    expect(page.get_by_text("1 borttagen som skräp.")).to_be_visible()
+
+    page.get_by_role("link", name="Rensa skräp").click()
+    press(page, "Markera alla")
+    page.get_by_role("checkbox", name="Linnéa Lindén").uncheck()
+    check(page)
+    press(page, "Ta bort 3 markerade")
+    press(page, "Ta bort som skräp")
+    expect(page.get_by_role("rowheader")).to_have_text(["Linnéa Lindén"])
+
+
+def test_officers_browser_stores_nothing_about_a_member(
+    playwright: Playwright, embedded: System, tmp_path: Path
+) -> None:
+    unit, chance = "2326", random.Random()
+    person, control = Person(chance), word(chance)
+    create(embedded, "membership", "/members", person.joining(unit))
+    # A whole browser also stores its history, and what was typed into forms.
+    with playwright.chromium.launch_persistent_context(
+        tmp_path, executable_path=installed(WHOLE_BROWSERS), args=OPTIONS, locale="sv-SE"
+    ) as context:
+        page = context.pages[0]
+        page.set_default_timeout(60_000)
+        sign_in(page, embedded, unit=unit)
+        page.goto(f"{embedded.url('access')}/calls")
+        search(page, person.family)
+        press(page, f"Öppna: {person.name}")
+        expect(page.get_by_role("dialog")).to_contain_text(person.name)
+        page.evaluate("word => localStorage.control = word", control)
+    by_file = Search([control, *person.marks()]).in_files(tmp_path)
+    assert set().union(*by_file.values()) == {control}, by_file

@@ -90,7 +90,7 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     assert figures(embedded, unit) == before
 
     answer(page, name, "Blev medlem")
-    press(page, "Registrera medlemmen")
+    press(page, "Registrera")
     page.get_by_role("link", name="Nya medlemmar 1").click()
     expect(row_of(page, name)).to_be_visible()
 
@@ -106,7 +106,7 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     page.goto("/calls?list=newcomers")
 
     answer(page, name, "Svarade inte")
-    for step in ("Introduktion", "Medlemsutbildning"):
+    for step in ("Introduktion", "Utbildning"):
         page.get_by_label(step).check()
     press(page, "Välj mentor")
     page.get_by_role("button", name="Maja Mentor Ledig").click()
@@ -126,9 +126,7 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     press(page, "Ångra")
     expect(page.get_by_text("Ångrat.")).to_be_visible()
     press(page, "Visa listan igen")
-    expect(row_of(page, name)).to_contain_text(
-        re.compile("Introduktion.*Medlemsutbildning", re.DOTALL)
-    )
+    expect(row_of(page, name)).to_contain_text(re.compile("Introduktion.*Utbildning", re.DOTALL))
     assert figures(embedded, unit) == before
 
 

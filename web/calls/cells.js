@@ -1,11 +1,12 @@
 /** What the lists say about a person. */
 
 /** @import { Column } from "../parts/table.js" */
+/** @import { Step } from "./entries.js" */
 import { get } from "../api/client.js";
 import { redraw } from "../frame/drawing.js";
 import { html, nothing } from "../parts/html.js";
 import { mailLink, phoneLink, tag } from "../parts/layout.js";
-import { formatDay, formatInstant, today } from "../texts/formats.js";
+import { formatDate, formatDay, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { STEPS } from "./entries.js";
 
@@ -42,6 +43,9 @@ const day = (when) => html`<span class="nowrap">${formatDay(when)}</span>`;
 /** @param {unknown[]} all */
 const tags = (all) => (all.length ? html`<div class="buttons">${all}</div>` : null);
 
+/** @type {Intl.DateTimeFormatOptions} */
+const MEETING_TIME = { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" };
+
 /** @type {Map<string, Campaign["ActivityResponse"] | null>} */
 const meetings = new Map();
 
@@ -61,7 +65,7 @@ function describeMeeting(activity_id) {
   const isOver = Date.parse(meeting.ends_at) < Date.now();
   const key =
     meeting.status === "cancelled" ? "calls.meeting_cancelled" : isOver ? "calls.meeting_over" : "calls.meeting";
-  return html`<small class="detail">${t(key, { title: meeting.title, time: formatInstant(meeting.starts_at) })}</small>`;
+  return html`<small class="detail">${t(key, { title: meeting.title, time: formatDate(meeting.starts_at, MEETING_TIME) })}</small>`;
 }
 
 const WISH_COLOURS = /** @type {const} */ ({ join: "success", come: "info", know_more: "neutral" });
@@ -77,12 +81,12 @@ function wishes({ prospect }) {
 
 /** @param {Person} person */
 function offers(person) {
-  const isLate = (/** @type {string | null | undefined} */ dueOn) => dueOn && dueOn < today();
-  return tags(
-    missingSteps(person).map((step) =>
-      tag(t(`calls.${step}`), isLate(person.member?.[step]?.due_on) ? "warning" : "info"),
-    ),
-  );
+  const offer = (/** @type {Step} */ step) => {
+    const training = t(`calls.${step}`);
+    const dueOn = person.member?.[step]?.due_on;
+    return dueOn && dueOn < today() ? tag(t("calls.late", { training }), "warning") : tag(training, "info");
+  };
+  return tags(missingSteps(person).map(offer));
 }
 
 /** @param {Person} person */
@@ -126,6 +130,6 @@ export const COLUMNS = {
   offers: { label: t("calls.to_offer"), cell: offers },
   fee: { label: t("calls.fee"), cell: fee },
   status: { label: t("calls.status"), cell: status },
-  task: { label: t("calls.task"), cell: task },
+  task: { label: t("calls.tasks"), cell: task },
   latest: { label: t("calls.latest"), cell: latest },
 };

@@ -108,9 +108,8 @@ export default function calls({ session, unit, query }) {
     const subtitle = value ? t("calls.subtitle", { count: waiting(value), unit: unit.name }) : unit.name;
     const spam = button(t("calls.spam"), addressWith({ list: "requests" }), { icon: "trash", variant: "tertiary" });
     const content = html`${listTabs(search.text ? null : list, value)}${search.box()}${search.text ? search.results(hits) : rows()}`;
-    return page(
-      { title: t("calls.title"), subtitle, actions: list === "prospects" && value?.requests ? spam : null },
-      html`${card({}, content)}<p class="soft">${t("calls.logged")}</p>`,
-    );
+    const foot = html`<div class="heading">
+      <p class="soft">${t("calls.logged")}</p>${list === "prospects" && value?.requests ? spam : nothing}</div>`;
+    return page({ title: t("calls.title"), subtitle }, html`${card({}, content)}${foot}`);
   };
 }

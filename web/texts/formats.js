@@ -72,9 +72,13 @@ export const formatNumber = (value) => numbers.format(value);
 /** `61 %` for 0.61. @param {number} share */
 export const formatShare = (share) => share.toLocaleString(locale, { style: "percent" });
 
-/** `070-174 06 11` for a Swedish mobile number. Other Swedish numbers only get their leading 0. @param {string} number */
-export const formatPhone = (number) =>
-  number.replace(/^\+46/, "0").replace(/^(07\d)(\d{3})(\d\d)(\d\d)$/, "$1-$2 $3 $4");
+const SWEDISH_NUMBER = /^\+46(8|7\d|1[13689]|2[136]|3[1356]|4[0246]|54|6[03]|90|\d{3})(\d{2,3})(\d{2,3})??(\d\d)$/;
+
+/** `070-174 06 11`. A foreign number is left as it is. @param {string} number */
+export function formatPhone(number) {
+  const [, area, ...groups] = SWEDISH_NUMBER.exec(number) ?? [];
+  return area ? `0${area}-${groups.filter(Boolean).join(" ")}` : number;
+}
 
 /** Names are Swedish in both languages, so å, ä and ö come last. */
 export const compareTexts = new Intl.Collator("sv", { numeric: true }).compare;

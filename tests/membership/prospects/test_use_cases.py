@@ -343,8 +343,9 @@ def test_recruitment_contact_stores_only_expected_columns(database: Database, va
     with database.read_only() as session:
         row = session.scalars(select(RecruitmentContact)).one()
         named = {c.name: getattr(row, c.name) for c in RecruitmentContact.__table__.columns}
-    del named["id"], named["sender"]
+    del named["id"], named["sender"], named["recorded_at"]
     assert named == {
+        "voided": False,
         "prospect_id": prospect.id,
         "unit": "1280",
         "asked_on": SPRING,

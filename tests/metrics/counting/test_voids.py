@@ -72,7 +72,7 @@ def test_officers_are_counted_separately_after_merge_is_voided(
 @pytest.mark.parametrize("order", range(6))
 def test_voided_first_ask_moves_the_count_to_the_next(metrics: Metrics, order: int) -> None:
     first = {"prospect_id": str(ANNA), "unit": "1001", "asked_on": str(DAYS[0])}
-    second = {**first, "asked_on": str(DAYS[2])}
+    second = {**first, "asked_on": str(DAYS[4])}
     facts = [("prospect_asked", first), ("prospect_ask_voided", first), ("prospect_asked", second)]
 
     def asked_by(day: date) -> int:

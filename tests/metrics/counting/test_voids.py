@@ -72,7 +72,7 @@ def test_officers_are_counted_separately_after_merge_is_voided(
 @pytest.mark.parametrize("order", range(6))
 def test_voided_first_ask_moves_the_count_to_the_next(metrics: Metrics, order: int) -> None:
     first = {"prospect_id": str(ANNA), "unit": "1001", "asked_on": str(DAYS[0])}
-    second = {**first, "asked_on": str(DAYS[4])}
+    second = {**first, "asked_on": str(DAYS[8])}
     facts = [("prospect_asked", first), ("prospect_ask_voided", first), ("prospect_asked", second)]
 
     def asked_by(day: date) -> int:
@@ -80,10 +80,10 @@ def test_voided_first_ask_moves_the_count_to_the_next(metrics: Metrics, order: i
 
     for fact in list(permutations(facts))[order]:
         deliver(metrics, fact)
-    assert (asked_by(DAYS[1]), asked_by(DAYS[5])) == (0, 1)
+    assert (asked_by(DAYS[1]), asked_by(DAYS[9])) == (0, 1)
 
     deliver(metrics, ("prospect_ask_voided", second))
-    assert asked_by(DAYS[5]) == 0
+    assert asked_by(DAYS[9]) == 0
 
 
 def test_mentorship_ended_on_its_first_day_never_counts(metrics: Metrics) -> None:

@@ -967,6 +967,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "campaign POST /areas/hand-out": _hand_out,
     "campaign POST /areas/take-back": lambda given: {"unit": given.home, "assignee": "v-lost"},
     "campaign POST /areas/{area_id}/release": lambda _: {"reason": "done"},
+    "campaign POST /areas/{area_id}/reopen": lambda _: {},
     "campaign POST /areas/{area_id}/rounds": lambda _: {"round": 2},
     "campaign POST /visits": _visit,
     "campaign POST /visits/batch": lambda given: {"items": [_visit(given)]},

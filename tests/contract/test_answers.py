@@ -139,6 +139,7 @@ REPEATABLE = {
     "campaign POST /tallies/{tally_id}/void",
     "campaign POST /conversations/void",
     "campaign POST /areas/take-back",
+    "campaign POST /areas/{area_id}/reopen",
     "campaign POST /areas/{area_id}/households",
     "campaign PUT /campaigns/{campaign_id}/goals/{unit}",
     "campaign PUT /guides/{word}",
@@ -185,9 +186,10 @@ NOT_REPLAYED = {
     "membership POST /panel/waves/{wave_id}/invitations",
     "membership POST /panel/answers",
     "campaign POST /units/{code}/calendar",
+    "campaign DELETE /areas/{area_id}",
     "training POST /members/{member_id}/calendar",
 }
-"""Routes that are not idempotent: they issue tokens, consume tokens or log access."""
+"""Routes whose second response differs: they issue or consume tokens, log access or delete."""
 
 MORE_SCOPES = {
     "access POST /links": "campaign:report",

@@ -90,7 +90,16 @@ class AreaProgressResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class UnitProgressResponse:
+    """`free`, `assigned` and `done` count the areas by status.
+
+    `doors_left` is the sum over each area's current round.
+    """
+
     unit: UnitCode
     areas: int
+    free: int
+    assigned: int
+    done: int
     households: int
+    doors_left: int
     rounds: list[RoundResponse]

@@ -31,6 +31,7 @@ MIN_REMINDED_DURATION.
 
 MIN_REMINDED_DURATION = timedelta(hours=1)
 RELEASE_REASONS = ("done", "unfinished", "mistake")
+STATUSES = ("free", "assigned", "done")
 ERASED_ASSIGNEE = "forgotten"
 """The placeholder that replaces the id of an erased assignee."""
 

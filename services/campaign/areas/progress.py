@@ -5,15 +5,17 @@ from collections.abc import Iterable
 from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, func, select
+from sqlalchemy import ForeignKey, case, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra import clock
 from infra.database import Base, increment_all
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from services.campaign.areas import household_schemas as schemas
 from services.campaign.areas.households import AreaSummary
-from services.campaign.areas.models import Area
+from services.campaign.areas.models import STATUSES, Area
+from services.campaign.areas.statuses import area_status
 
 COUNTS = ("doors", "reached", "conversations")
 
@@ -36,6 +38,12 @@ class AreaRound(Base):
     reached: Mapped[int]
     conversations: Mapped[int]
     outcomes_deleted: Mapped[bool]
+
+
+IS_CURRENT_ROUND = (AreaRound.area_id == Area.id) & (AreaRound.round == Area.round)
+_UNVISITED = Area.households - func.coalesce(AreaRound.doors, 0)
+DOORS_LEFT = case((_UNVISITED > 0, _UNVISITED), else_=0)
+"""The doors left in an area. The query must outer join `AreaRound` on IS_CURRENT_ROUND."""
 
 
 class RoundProgress(NamedTuple):
@@ -82,7 +90,18 @@ def rounds_of_area(session: Session, area_id: UUID, households: int) -> list[sch
 def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgressResponse:
     """Return the combined progress per round of all areas in the unit's subtree."""
     belongs = is_within(Area.unit, tree, unit)
-    areas = select(func.count(), func.coalesce(func.sum(Area.households), 0)).where(belongs)
+    status = area_status(clock.now()).label("status")
+    areas = (
+        select(status, Area.households, DOORS_LEFT.label("doors_left"))
+        .outerjoin(AreaRound, IS_CURRENT_ROUND)
+        .where(belongs)
+        .subquery()
+    )
+    totals = select(
+        func.coalesce(func.sum(areas.c.households), 0),
+        func.coalesce(func.sum(areas.c.doors_left), 0),
+        *(func.count().filter(areas.c.status == each) for each in STATUSES),
+    )
     sums = [func.sum(getattr(AreaRound, name)) for name in COUNTS]
     rounds = (
         select(AreaRound.round, *sums)
@@ -91,11 +110,15 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
         .group_by(AreaRound.round)
         .order_by(AreaRound.round)
     )
-    area_count, households = session.execute(areas.select_from(Area)).one()
+    households, doors_left, free, assigned, done = session.execute(totals).one()
     return schemas.UnitProgressResponse(
         unit=unit,
-        areas=area_count,
+        areas=free + assigned + done,
+        free=free,
+        assigned=assigned,
+        done=done,
         households=households,
+        doors_left=doors_left,
         rounds=[
             _response(number, households, *counts) for number, *counts in session.execute(rounds)
         ],

@@ -2,44 +2,60 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, is_within, rows_by_id
+from infra.database.queries import is_within, rows_by_id
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
+from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Area, AreaAssignment
-from services.campaign.areas.schemas import AreaResponse, AreasQuery
+from services.campaign.areas.progress import DOORS_LEFT, IS_CURRENT_ROUND, AreaRound
+from services.campaign.areas.schemas import AreaAssignmentResponse, AreaResponse, AreasQuery
+from services.campaign.areas.statuses import area_status
 from services.campaign.campaigns.models import Campaign
 
 
 def list_areas(session: Session, tree: Tree, query: AreasQuery) -> Page[AreaResponse]:
     """Return the areas of a unit and its descendants, oldest first."""
-    statement = select(Area).where(
-        is_within(Area.unit, tree, query.unit), agrees(is_free(clock.now()), query.free)
-    )
+    statement = select(Area).where(is_within(Area.unit, tree, query.unit))
+    if query.status is not None:
+        statement = statement.where(area_status(clock.now()) == query.status)
     areas = page(session, statement, (Area.created_at, Area.id), query, ascending=True)
-    return Page(with_assignments(session, areas.items), areas.next)
+    return Page(describe_areas(session, areas.items), areas.next)
 
 
-def with_assignments(session: Session, areas: Sequence[Area]) -> list[AreaResponse]:
-    """Build the response for each area, including its active assignment if it has one."""
-    query = select(AreaAssignment).where(
-        AreaAssignment.area_id.in_([area.id for area in areas]), is_active(clock.now())
+def describe_areas(session: Session, areas: Sequence[Area]) -> list[AreaResponse]:
+    """Build the response for each area, with its status, progress and active assignment."""
+    now = clock.now()
+    conversations = func.coalesce(AreaRound.conversations, 0)
+    query = (
+        select(Area.id, area_status(now), DOORS_LEFT, conversations, AreaAssignment)
+        .select_from(Area)
+        .outerjoin(AreaRound, IS_CURRENT_ROUND)
+        .outerjoin(AreaAssignment, (AreaAssignment.area_id == Area.id) & is_active(now))
+        .where(Area.id.in_([area.id for area in areas]))
     )
-    assignments = {assignment.area_id: assignment for assignment in session.scalars(query)}
+    names = ("status", "doors_left", "conversations", "assignment")
+    states = {key: dict(zip(names, row, strict=True)) for key, *row in session.execute(query)}
     return [
-        from_attributes(
-            AreaResponse,
-            area,
-            polygon=area.polygon or None,
-            assignment=assignments.get(area.id),
-        )
+        from_attributes(AreaResponse, area, polygon=area.polygon or None, **states[area.id])
         for area in areas
+        # Another request may have deleted the area since it was read.
+        if area.id in states
     ]
+
+
+def list_assignments(
+    session: Session, area_id: UUID, paging: Paging
+) -> Page[AreaAssignmentResponse]:
+    """Return an area's assignments, latest first."""
+    statement = select(AreaAssignment).where(AreaAssignment.area_id == area_id)
+    rows = page(session, statement, (AreaAssignment.assigned_at, AreaAssignment.id), paging)
+    return Page([from_attributes(AreaAssignmentResponse, row) for row in rows.items], rows.next)
 
 
 def campaigns_of(
@@ -63,9 +79,3 @@ def assigned_conflict(assignment: AreaAssignment) -> Conflict:
 def is_active(now: datetime) -> ColumnElement[bool]:
     """Return the SQL condition for assignments that have not ended."""
     return AreaAssignment.ended_at.is_(None) & (AreaAssignment.until > now)
-
-
-def is_free(since: datetime) -> ColumnElement[bool]:
-    """Return the SQL condition for areas with no assignment after the given time."""
-    end = func.coalesce(AreaAssignment.ended_at, AreaAssignment.until)
-    return ~exists().where(AreaAssignment.area_id == Area.id, end > since)

@@ -5,8 +5,9 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page
 from infra.http import MAX_BODY, Created, route
 from infra.service import Service
-from infra.validation.query_strings import UnitQuery
+from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
+from services.campaign.activities.areas import check_area_unused
 from services.campaign.areas import household_schemas, queries, schemas, use_cases
 from services.campaign.areas.assignments import assign_area, release_area
 from services.campaign.areas.households import (
@@ -55,6 +56,33 @@ class AreaRoutes(Service):
             area = self.get_reachable(session, Area, area_id, lock=True)
             use_cases.change_area(session, self.units.tree(session), area, body)
             return _response(session, area)
+
+    @route("DELETE", "/areas/<uuid:area_id>", "campaign:write")
+    def delete_area(self, area_id: UUID) -> schemas.AreaResponse:
+        """Delete an area that was never assigned and is in no activity, and return it."""
+        with self.database.transaction() as session:
+            area = self.get_reachable(session, Area, area_id, lock=True)
+            response = _response(session, area)
+            check_area_unused(session, area_id)
+            use_cases.delete_area(session, area)
+            return response
+
+    @route("POST", "/areas/<uuid:area_id>/reopen", "campaign:write")
+    def reopen_area(self, area_id: UUID, body: schemas.ReopenRequest) -> schemas.AreaResponse:
+        """Hand out an area again in the same round, after a volunteer marked it as done."""
+        with self.database.transaction() as session:
+            area = self.get_reachable(session, Area, area_id, lock=True)
+            use_cases.reopen_area(session, area)
+            return _response(session, area)
+
+    @route("GET", "/areas/<uuid:area_id>/assignments", "campaign:read")
+    def list_area_assignments(
+        self, area_id: UUID, query: Paging
+    ) -> Page[schemas.AreaAssignmentResponse]:
+        """List an area's assignments, latest first."""
+        with self.database.read_only() as session:
+            self._get_area_summary(session, area_id)
+            return queries.list_assignments(session, area_id, query)
 
     @route("POST", "/areas/<uuid:area_id>/rounds", "campaign:write")
     def begin_area_round(self, area_id: UUID, body: schemas.RoundRequest) -> schemas.AreaResponse:
@@ -149,4 +177,4 @@ class AreaRoutes(Service):
 
 
 def _response(session: Session, area: Area) -> schemas.AreaResponse:
-    return queries.with_assignments(session, [area])[0]
+    return queries.describe_areas(session, [area])[0]

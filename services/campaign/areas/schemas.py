@@ -10,7 +10,6 @@ from infra.ids import new_id
 from infra.validation.fields import (
     Count,
     NewId,
-    QueryFlag,
     UnitCode,
     Word,
 )
@@ -18,7 +17,7 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.campaign.areas.events import END_REASONS, MODES
 from services.campaign.areas.household_schemas import RoundResponse
-from services.campaign.areas.models import MAX_ROUNDS, RELEASE_REASONS
+from services.campaign.areas.models import MAX_ROUNDS, RELEASE_REASONS, STATUSES
 from services.campaign.areas.polygons import MAX_POINTS
 from services.campaign.fields import ImpersonalText
 
@@ -102,11 +101,15 @@ class AreaChange:
     """
 
     name: Annotated[str, ImpersonalText()] = UNSET
-    polygon: GeoPolygon = UNSET
+    polygon: GeoPolygon | None = UNSET
     households: Annotated[int, Count(1, MAX_HOUSEHOLDS)] = UNSET
-    entrances: Annotated[list[Entrance], Length(1, MAX_ENTRANCES)] = UNSET
+    entrances: Entrances = UNSET
     campaign_id: UUID | None = UNSET
     mode: Annotated[str, Word(*MODES)] = UNSET
+
+    def __post_init__(self) -> None:
+        if self.entrances == [] and self.households is UNSET:
+            raise ValidationError("Send at least one, or the number of households.", "entrances")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -150,6 +153,14 @@ class ReleaseRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AreaResponse(AreaRequest):
+    """An area. `status`, `doors_left` and `conversations` describe its current round.
+
+    Only a `free` area is handed out. A volunteer can mark an area as `done` with doors left.
+    """
+
+    status: Annotated[str, Word(*STATUSES)]
+    doors_left: int
+    conversations: int
     households: Annotated[int, Count(1)]
     round: Annotated[int, Count(1)]
     created_at: datetime
@@ -163,7 +174,12 @@ class AreaDoneResponse(AreaResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class AreasQuery(UnitPageQuery):
-    free: QueryFlag | None = None
+    status: Annotated[str | None, Word(*STATUSES)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReopenRequest:
+    pass
 
 
 @dataclass(frozen=True, kw_only=True)

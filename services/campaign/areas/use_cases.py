@@ -3,7 +3,7 @@ from dataclasses import asdict
 from typing import Any
 
 from shapely import Polygon, prepare
-from sqlalchemy import select
+from sqlalchemy import delete, exists, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -13,7 +13,7 @@ from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
 from infra.validation.schema import provided_fields
 from services.campaign.areas.entrances import add_doors, change_entrances, count_households
-from services.campaign.areas.models import REQUEST_FIELDS, Area
+from services.campaign.areas.models import REQUEST_FIELDS, Area, AreaAssignment, Household
 from services.campaign.areas.polygons import find_overlap, read_polygon
 from services.campaign.areas.queries import assigned_conflict, current_assignment
 from services.campaign.areas.schemas import AreaChange, AreaRequest, GeoPolygon
@@ -111,8 +111,9 @@ def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -
     if campaign_id not in (None, area.campaign_id):
         check_campaign(session, tree, campaign_id, area.unit)
     if "polygon" in changes:
-        polygon = read_polygon(request.polygon.coordinates)
-        _check_overlap(session, area, polygon)
+        polygon = read_polygon(request.polygon.coordinates) if request.polygon else None
+        if polygon is not None:
+            _check_overlap(session, area, polygon)
         changes |= _map_columns(request.polygon, polygon)
     if "entrances" in changes:
         change_entrances(session, area, changes.pop("entrances"), changes.get("households"))
@@ -120,6 +121,25 @@ def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -
         _check_mode(changes.get("mode", area.mode), area.entrances)
     for name, value in changes.items():
         setattr(area, name, value)
+
+
+def delete_area(session: Session, area: Area) -> None:
+    """Delete an area with its doors. The caller must hold the area's row lock.
+
+    Raises Conflict if the area was ever assigned, because reports refer to its assignments.
+    """
+    if session.scalar(select(exists().where(AreaAssignment.area_id == area.id))):
+        raise Conflict("The area has been assigned, so it cannot be deleted. Change it instead.")
+    session.execute(delete(Household).where(Household.area_id == area.id))
+    session.delete(area)
+
+
+def reopen_area(session: Session, area: Area) -> None:
+    """Remove the `done` mark of the current round. The caller must hold the area's row lock."""
+    done = update(AreaAssignment).filter_by(
+        area_id=area.id, round=area.round, release_reason="done"
+    )
+    session.execute(done.values(release_reason="unfinished"))
 
 
 def begin_round(session: Session, area: Area, number: int) -> None:

@@ -12,7 +12,8 @@ from infra.organisation.tree import Tree
 from services.campaign.activities.models import Activity
 from services.campaign.areas.assignments import assign_area, check_assignment, is_replay
 from services.campaign.areas.models import Area, AreaAssignment
-from services.campaign.areas.queries import current_assignment, is_free
+from services.campaign.areas.queries import current_assignment
+from services.campaign.areas.statuses import IN_CURRENT_ROUND, area_status
 from services.campaign.areas.use_cases import lock_unit
 from services.campaign.hand_outs.schemas import HandOutRequest
 
@@ -64,11 +65,10 @@ def _lock_next_area(
     Areas in an earlier door-knocking round come first. Within a round, areas that have not been
     assigned yet come first. Remaining ties go to the area that was created first.
     """
-    in_round = exists().where(AreaAssignment.area_id == Area.id, AreaAssignment.round == Area.round)
-    is_done = in_round.where(AreaAssignment.release_reason == "done")
+    in_round = exists().where(IN_CURRENT_ROUND)
     query = (
         select(Area)
-        .where(is_eligible, ~is_done, is_free(request.assigned_at or clock.now()))
+        .where(is_eligible, area_status(request.assigned_at or clock.now()) == "free")
         .order_by(Area.round, in_round, Area.created_at, Area.id)
         .limit(1)
         .execution_options(populate_existing=True)

@@ -82,5 +82,12 @@ def test_progress_is_summed_over_unit_and_its_descendants(database: Database) ->
     }
     for unit, (number, total, rounds) in expected.items():
         assert sums(database, unit) == UnitProgressResponse(
-            unit=unit, areas=number, households=total, rounds=rounds
+            unit=unit,
+            areas=number,
+            free=number,
+            assigned=0,
+            done=0,
+            households=total,
+            doors_left=total - sum(each.doors for each in rounds),
+            rounds=rounds,
         )

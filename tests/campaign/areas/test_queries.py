@@ -18,7 +18,7 @@ pytestmark = pytest.mark.frozen(now=NOW)
 
 def list_ids(database: Database, **changes: Any) -> tuple[list[UUID], str | None]:
     """Return the area ids on one page, and the next cursor."""
-    query = replace(AreasQuery(unit="SE", free=None, limit=100, cursor=None), **changes)
+    query = replace(AreasQuery(unit="SE", status=None, limit=100, cursor=None), **changes)
     with database.read_only() as session:
         result = list_areas(session, units.load_tree(session), query)
     return [each.id for each in result.items], result.next
@@ -53,11 +53,11 @@ def test_areas_can_be_filtered_by_availability(
     free, held = make_area(database, 0), make_area(database, 1)
     assign(database, held)
 
-    assert list_ids(database, free=True)[0] == [free]
-    assert list_ids(database, free=False)[0] == [held]
+    assert list_ids(database, status="free")[0] == [free]
+    assert list_ids(database, status="assigned")[0] == [held]
     freeze_clock(monkeypatch, NOW + 3 * HOUR)
-    assert set(list_ids(database, free=True)[0]) == {free, held}
-    assert list_ids(database, free=False)[0] == []
+    assert set(list_ids(database, status="free")[0]) == {free, held}
+    assert list_ids(database, status="assigned")[0] == []
 
 
 def test_areas_and_their_assignments_load_in_two_queries(database: Database) -> None:
@@ -72,7 +72,7 @@ def test_areas_and_their_assignments_load_in_two_queries(database: Database) -> 
     with database.read_only() as session:
         tree = units.load_tree(session)
         statements.clear()
-        query = AreasQuery(unit="1280", free=None, limit=100, cursor=None)
+        query = AreasQuery(unit="1280", status=None, limit=100, cursor=None)
         result = list_areas(session, tree, query).items
 
     holders = [each.assignment.assignee for each in result if each.assignment]

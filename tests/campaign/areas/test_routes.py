@@ -76,7 +76,7 @@ def test_area_can_be_created_assigned_released_and_restarted(campaign: Running) 
     first, again = (post(campaign, "/areas", body) for _ in range(2))
     assigned = [post(campaign, f"{path}/assignments", ask) for _ in range(2)]
     held = get(campaign, path)
-    free = get(campaign, "/areas?unit=1261&free=true")["items"]
+    free = get(campaign, "/areas?unit=1261&status=free")["items"]
     early = post(campaign, f"{path}/rounds", {"round": 2})
     released = [post(campaign, f"{path}/release", {"reason": "done"}) for _ in range(2)]
     begun = [post(campaign, f"{path}/rounds", {"round": 2}) for _ in range(2)]
@@ -84,18 +84,83 @@ def test_area_can_be_created_assigned_released_and_restarted(campaign: Running) 
     assert (first[0], again) == (201, (200, first[1]))
     more: Row = {"exclusive": True, "campaign_id": None, "entrances": [], "mode": "tally"}
     expected = {**body, **more, "round": 1, "created_at": first[1]["created_at"]}
+    expected |= {"status": "free", "doors_left": 200, "conversations": 0}
     assert first[1] == {**expected, "assignment": None}
     assert [status for status, _ in assigned] == [201, 200]
     assignment = assigned[0][1]
     assert assigned[1][1] == assignment
     assert {name: assignment[name] for name in ask} == ask
-    assert held == {**expected, "assignment": assignment, "rounds": []}
+    assert held == {**expected, "status": "assigned", "assignment": assignment, "rounds": []}
     assert free == []
     assert early[0] == 409
     assert [status for status, _ in released] == [200, 200]
     assert released[0][1]["end_reason"] == "released"
     assert begun == [(200, {**expected, "round": 2, "assignment": None})] * 2
-    assert get(campaign, "/areas?unit=1261&free=true")["items"] == [begun[0][1]]
+    assert get(campaign, "/areas?unit=1261&status=free")["items"] == [begun[0][1]]
+
+
+def test_area_left_with_doors_is_done_until_reopened(campaign: Running) -> None:
+    area_id = post_area(campaign, unit="1263", households=40)
+    path = f"/areas/{area_id}"
+
+    def hand_out() -> tuple[int, Row]:
+        return post(campaign, "/areas/hand-out", {"unit": "1263", **assignment_body(mode="tally")})
+
+    def count_areas() -> list[int]:
+        totals = get(campaign, "/areas/progress?unit=1263")
+        return [totals[name] for name in ("free", "assigned", "done", "doors_left")]
+
+    first = hand_out()[1]
+    tally = {"no_answer": 5, "declined": 0, "return_later": 0, "conversation": 3}
+    assert post(campaign, f"{path}/tallies", {"on": str(clock.today()), **tally})[0] == 201
+    assert count_areas() == [0, 1, 0, 32]
+    post(campaign, f"{path}/release", {"reason": "done"})
+
+    (area,) = get(campaign, "/areas?unit=1263&status=done")["items"]
+    assert (area["status"], area["doors_left"], area["conversations"]) == ("done", 32, 3)
+    assert (hand_out()[0], count_areas()) == (409, [0, 0, 1, 32])
+    assert post(campaign, f"{path}/reopen", {}) == (200, {**area, "status": "free"})
+    second = hand_out()[1]
+    history = get(campaign, f"{path}/assignments")["items"]
+    reasons = [(each["id"], each["release_reason"]) for each in history]
+    assert reasons == [(second["id"], None), (first["id"], "unfinished")]
+    post(campaign, f"{path}/tallies", {"on": str(clock.today()), **tally, "no_answer": 35})
+    assert count_areas() == [0, 1, 0, 0]
+
+
+def test_only_an_unused_area_can_be_deleted(campaign: Running) -> None:
+    entrances = [{"label": "12 A", "floors": 2, "doors": 2}]
+    unused, assigned, listed = (post_area(campaign, entrances=entrances) for _ in range(3))
+    post(campaign, f"/areas/{assigned}/assignments", assignment_body())
+    post(campaign, f"/areas/{assigned}/release", {})
+    start = clock.now() + timedelta(days=1)
+    times = {
+        "starts_at": clock.rfc3339(start),
+        "ends_at": clock.rfc3339(start + timedelta(hours=1)),
+    }
+    activity = {"unit": "1280", "kind": "door_knocking", "title": "Kväll", "areas": [listed]}
+    assert post(campaign, "/activities", {**activity, **times})[0] == 201
+
+    for area_id, statuses in ((unused, [200, 404]), (assigned, [409, 200]), (listed, [409, 200])):
+        path = f"/areas/{area_id}"
+        responses = [campaign.call(method, "campaign", path) for method in ("DELETE", "GET")]
+        assert [response.status_code for response in responses] == statuses
+
+
+def test_added_border_and_entrances_can_be_removed_again(campaign: Running) -> None:
+    path = f"/areas/{post_area(campaign, polygon=None)}"
+    before = get(campaign, path)
+    entrances = [{"label": "12 A", "floors": 2, "doors": 2}]
+    change = {"polygon": square(next(COLUMNS)), "entrances": entrances, "mode": "visits"}
+    assert campaign.call("PATCH", "campaign", path, change).json()["households"] == 4
+
+    refused = campaign.call("PATCH", "campaign", path, {"entrances": [], "mode": "tally"})
+    undo = {name: before[name] for name in (*change, "households")}
+    assert campaign.call("PATCH", "campaign", path, undo).ok
+
+    assert set(refused.json()["errors"]) == {"entrances"}
+    assert get(campaign, path) == before
+    assert get(campaign, f"{path}/next")["doors"] == []
 
 
 def test_volunteer_can_report_visits_in_assigned_area(campaign: Running) -> None:

@@ -1,142 +1,170 @@
-/** The form for a new area, and for changes of one: its name, its doors, and its border on a map. */
+/** The form for a new or changed area: its name, its doors, and its border on a map. */
 
-import { newId, Refusal } from "../common/server.js";
-import { textsOf } from "../common/words.js";
-import { html, nothing } from "../lib/lit-html.js";
-import { call, office, onSubmit, redraw } from "../office/office.js";
-import { availability } from "./availability.js";
-
-const text = textsOf({
-  new_area: ["Nytt område", "New area"],
-  change: ["Ändra {name}", "Change {name}"],
-  name: ["Namn", "Name"],
-  name_example: ["Möllevången 2", "Möllevången 2"],
-  address: ["Adress eller trappuppgång", "Address or entrance"],
-  floors: ["Våningar", "Floors"],
-  doors_per_floor: ["Dörrar per våning", "Doors per floor"],
-  remove_entrance: ["Ta bort sista porten", "Remove the last entrance"],
-  add_entrance: ["En port till", "Another entrance"],
-  doors: ["Antal dörrar", "Number of doors"],
-  only_number: ["Skriv bara antalet dörrar", "Write the number of doors only"],
-  addresses: ["Skriv adresser i stället", "Write addresses instead"],
-  by_door: [
-    "Rapportera dörr för dörr, så att nästa kväll fortsätter där den här slutade",
-    "Report door by door, so that the next evening continues where this one ended",
-  ],
-  draw: ["Rita på karta", "Draw on a map"],
-  about_map: ["Du klarar dig utan karta. Den visar bara var området ligger.", "The map is never necessary. It only shows where the area is."],
-  without_map: ["Fortsätt utan karta", "Continue without a map"],
-  no_map: ["Kartan kunde inte hämtas. Spara området utan den, eller ladda om sidan.", "The map could not be loaded. Save the area without it, or reload the page."],
-  entrances: ["Skriv adressen till varje port, utan namn och nummer till någon.", "Write the address of each entrance, without anybody's name or number."],
-  changed_entrances: ["Skriv adresser utan namn och nummer till någon. Våningar och dörrar kan bara ändras innan någon har varit där.", "Write addresses without anybody's name or number. Floors and doors can change only before somebody has been there."],
-  save: ["Spara området", "Save the area"],
-  cancel: ["Avbryt", "Cancel"],
-});
+/** @import { Fields, Values } from "../parts/fields.js" */
+/** @import { Area } from "./status.js" */
+import { get, getAll, patch, post, remove } from "../api/client.js";
+import { ApiError, newId } from "../api/requests.js";
+import { redraw } from "../frame/drawing.js";
+import { Invalid } from "../parts/errors.js";
+import { openForm } from "../parts/form.js";
+import { html, nothing } from "../parts/html.js";
+import { button } from "../parts/layout.js";
+import { t } from "../texts/text.js";
 
 const hasMap = document.querySelector("meta[name=map-tiles]") !== null;
 
-/** The id is that of the next new area, so that saving it again after a lost answer changes nothing. */
-const emptyForm = () => ({ id: newId(), area: null, entrances: [{}], isNumber: false, map: null, hasFailed: false });
-const state = emptyForm();
-
-function update(changes) {
-  Object.assign(state, changes);
-  redraw();
+/**
+ * Opens the form for a new area of the unit, or for changing `area`.
+ * @param {string} unit
+ * @param {Area} [area]
+ */
+export function openAreaForm(unit, area) {
+  const draft = new Draft(unit, area);
+  return openForm({
+    title: area ? t("doors.change_title", { name: area.name }) : t("doors.new_area"),
+    isWide: true,
+    submit: t("doors.save_area"),
+    fields: (fields) => draft.view(fields),
+    save: (values) => draft.save(values).catch((error) => draft.explain(error)),
+  });
 }
 
-/** Fills the form with an area that exists. */
-export function changeArea(area) {
-  const { entrances } = area;
-  update({ ...emptyForm(), area, entrances: entrances.length ? entrances : [{}], isNumber: !entrances.length });
-  document.querySelector("#area h2").focus();
-}
+class Draft {
+  id = newId();
+  /** The map, while it is shown. @type {typeof import("./map.js") | null} */
+  map = null;
+  hasMapFailed = false;
 
-export const areaForm = (areas) => html`<section id="area">
-  <h2 tabindex="-1">${state.area ? text("change", state.area) : text("new_area")}</h2>
-  <form @submit=${onSubmit(save)}>
-    <label>${text("name")}<input name="name" required maxlength="200" placeholder=${text("name_example")} .value=${state.area?.name ?? ""}></label>
-    ${state.isNumber ? numberField() : state.entrances.map(entranceFields)}
-    <div class="row">${doorButtons()}</div>
-    ${state.isNumber ? nothing : modeField()}
-    ${hasMap ? borderSection(areas) : nothing}
-    <div class="row">
-      <button ?disabled=${office.isBusy}>${text("save")}</button>
-      ${state.area ? html`<button type="button" class="quiet" @click=${() => update(emptyForm())}>${text("cancel")}</button>` : nothing}
-    </div>
-  </form>
-</section>`;
+  /**
+   * @param {string} unit
+   * @param {Area} [area]
+   */
+  constructor(unit, area) {
+    this.unit = unit;
+    this.area = area;
+    this.entranceCount = area?.entrances.length || 1;
+    /** Whether the doors are only a number, without addresses. */
+    this.isNumber = area?.entrances.length === 0;
+  }
 
-const numberField = () =>
-  html`<label>${text("doors")}<input name="households" type="number" inputmode="numeric" min="1" max="100000" required .value=${state.area?.households ?? ""}></label>`;
+  /** @param {Partial<Draft>} changes */
+  update(changes) {
+    Object.assign(this, changes);
+    redraw();
+  }
 
-const entranceFields = ({ label = "", floors = "", doors = "" }, index) => html`<div class="fields">
-  <label>${text("address")}<input name="label${index}" required maxlength="100" .value=${label}></label>
-  <label>${text("floors")}<input name="floors${index}" type="number" inputmode="numeric" min="1" max="50" required .value=${floors}></label>
-  <label>${text("doors_per_floor")}<input name="doors${index}" type="number" inputmode="numeric" min="1" max="50" required .value=${doors}></label>
-</div>`;
-
-const modeField = () =>
-  html`<label class="check"><input name="mode" type="checkbox" value="visits" .checked=${state.area?.mode === "visits"}>${text("by_door")}</label>`;
-
-function doorButtons() {
-  const { isNumber, entrances, area } = state;
-  // Without a map, an area is its addresses.
-  const canSwitch = (hasMap || area) && !area?.entrances.length;
-  return html`
-    ${isNumber ? nothing : html`<button type="button" @click=${() => update({ entrances: [...entrances, {}] })}>${text("add_entrance")}</button>`}
-    ${isNumber || entrances.length < 2 ? nothing : html`<button type="button" @click=${() => update({ entrances: entrances.slice(0, -1) })}>${text("remove_entrance")}</button>`}
-    ${canSwitch ? html`<button type="button" class="quiet" @click=${() => update({ isNumber: !isNumber })}>${text(isNumber ? "addresses" : "only_number")}</button>` : nothing}`;
-}
-
-function borderSection(areas) {
-  if (!state.map) {
+  /** @param {Fields} f */
+  view(f) {
+    const { area, isNumber } = this;
+    const name = { value: area?.name, maxLength: 200, hint: t("doors.name_hint"), invalid: t("doors.invalid_text") };
+    const households = { type: "number", min: 1, max: 100_000, value: area?.households };
+    const mode = { value: area?.mode === "visits", hint: t("doors.by_door_hint") };
     return html`
-      <div class="row"><button type="button" @click=${() => openMap(areas)}>${text("draw")}</button><span class="soft">${text("about_map")}</span></div>
-      ${state.hasFailed ? html`<p class="notice bad" role="alert">${text("no_map")}</p>` : nothing}`;
+      ${f.input("name", t("doors.name"), name)}
+      ${isNumber ? f.input("households", t("doors.households"), households) : this.indexes().map((index) => this.entranceFields(f, index))}
+      <div class="buttons">${this.doorButtons()}</div>
+      ${isNumber ? nothing : f.checkbox("mode", t("doors.by_door"), mode)}
+      ${hasMap ? this.borderField(f) : nothing}`;
   }
-  return state.map.mapView(html`<button type="button" class="quiet" @click=${() => update({ map: null })}>${text("without_map")}</button>`);
-}
 
-const withLabel = (area) => ({ ...area, label: `${area.name} · ${availability(area)}` });
+  indexes = () => [...Array(this.entranceCount).keys()];
 
-async function openMap(areas) {
-  const map = await import("./map.js").catch(() => null);
-  update({ map, hasFailed: !map });
-  const neighbours = areas.filter(({ id, polygon }) => polygon && id !== state.area?.id);
-  map?.show(state.area?.polygon, neighbours.map(withLabel));
-}
-
-async function save({ name, households, mode = "tally", ...values }) {
-  const entrances = state.entrances.map((_, index) => ({
-    label: values[`label${index}`],
-    floors: Number(values[`floors${index}`]),
-    doors: Number(values[`doors${index}`]),
-  }));
-  const doors = state.isNumber ? { households: Number(households) } : { entrances, mode };
-  const border = state.map ? { polygon: drawnBorder() } : {};
-  try {
-    await send({ name, ...doors, ...border });
-  } catch (error) {
-    const crossed = error.more?.area_id && (await call(`/campaign/areas/${error.more.area_id}`));
-    if (crossed) state.map.showCrossing(withLabel(crossed));
-    throw error;
+  /**
+   * @param {Fields} f
+   * @param {number} index
+   */
+  entranceFields(f, index) {
+    const { label, floors, doors } = this.area?.entrances[index] ?? {};
+    const count = { type: "number", min: 1, max: 50 };
+    return html`<div class="entrance" role="group" aria-label=${t("doors.entrance_number", { number: index + 1 })}>
+      ${f.input(`entrances.${index}.label`, t("doors.address"), { value: label, maxLength: 100, invalid: t("doors.invalid_text") })}
+      ${f.input(`entrances.${index}.floors`, t("doors.floors"), { ...count, value: floors })}
+      ${f.input(`entrances.${index}.doors`, t("doors.per_floor"), { ...count, value: doors })}
+    </div>`;
   }
-  Object.assign(state, emptyForm());
-}
 
-function drawnBorder() {
-  const polygon = state.map.drawnPolygon();
-  if (!polygon) throw new Refusal("", { status: 422, title: "no border", errors: { polygon: [] } });
-  return polygon;
-}
+  doorButtons() {
+    const { area, isNumber, entranceCount } = this;
+    /** @param {number} step */
+    const change = (step) => () => this.update({ entranceCount: entranceCount + step });
+    // Without a map, only its addresses tell where a new area is.
+    const canSwitch = (hasMap || area) && !area?.entrances.length;
+    const other = t(isNumber ? "doors.use_addresses" : "doors.use_number");
+    return html`
+      ${isNumber ? nothing : button(t("doors.add_entrance"), change(1), { icon: "plus" })}
+      ${isNumber || entranceCount < 2 ? nothing : button(t("doors.remove_entrance"), change(-1), { icon: "minus", variant: "tertiary" })}
+      ${canSwitch ? button(other, () => this.update({ isNumber: !isNumber }), { variant: "tertiary" }) : nothing}`;
+  }
 
-function send(area) {
-  if (state.area) return call(`/campaign/areas/${state.area.id}`, area, { method: "PATCH" });
-  return call("/campaign/areas", { id: state.id, unit: office.session.unit, ...area });
-}
+  /** @param {Fields} f */
+  borderField(f) {
+    const field = f.declare("polygon", t("doors.border"), { invalid: t("doors.invalid_border") });
+    if (this.map) {
+      const close = button(t("doors.without_map"), () => this.update({ map: null }), { variant: "tertiary" });
+      return html`${field.error}${this.map.view(field.id, close)}`;
+    }
+    return html`
+      <div class="buttons">
+        ${button(t("doors.draw"), () => this.openMap(), { icon: "map-pin" })}<span class="soft">${t("doors.map_about")}</span>
+      </div>
+      ${this.hasMapFailed ? html`<p class="ds-alert" data-color="warning" role="alert">${t("doors.no_map")}</p>` : nothing}`;
+  }
 
-/** What to do about a field that was refused. */
-export const areaProblems = {
-  polygon: () => state.map.borderProblem(),
-  entrances: () => text(state.area ? "changed_entrances" : "entrances"),
-};
+  async openMap() {
+    const loading = Promise.all([import("./map.js"), getAll("/campaign/areas", { query: { unit: this.unit } })]);
+    const [map, areas] = await loading.catch(() => /** @type {const} */ ([null, []]));
+    this.update({ map, hasMapFailed: !map });
+    map?.show(
+      this.area?.polygon,
+      areas.filter(({ id }) => id !== this.area?.id),
+    );
+  }
+
+  /**
+   * @param {Values} values
+   * @returns {Campaign["AreaChange"]}
+   */
+  readDoors(values) {
+    if (this.isNumber) return { households: values.number("households") };
+    const entrances = this.indexes().map((index) => ({
+      label: values.text(`entrances.${index}.label`),
+      floors: values.number(`entrances.${index}.floors`),
+      doors: values.number(`entrances.${index}.doors`),
+    }));
+    return { entrances, mode: values.isTicked("mode") ? "visits" : "tally" };
+  }
+
+  /** @param {Values} values */
+  async save(values) {
+    const border = this.map?.drawnPolygon();
+    if (border === null) throw new Invalid({ polygon: t("doors.invalid_border") });
+    const body = { ...this.readDoors(values), name: values.text("name"), polygon: border };
+    const done = t("doors.saved", { name: body.name });
+    const path = { area_id: this.area?.id ?? this.id };
+    if (!this.area) {
+      await post("/campaign/areas", { body: { ...body, id: this.id, unit: this.unit } });
+      return { done, undo: () => remove("/campaign/areas/{area_id}", { path }) };
+    }
+    const { name, households, entrances, mode, polygon } = this.area;
+    const before = { name, households, entrances, mode, polygon };
+    await patch("/campaign/areas/{area_id}", { path, body });
+    return { done, undo: () => patch("/campaign/areas/{area_id}", { path, body: before }) };
+  }
+
+  /**
+   * Raises the error again, as Invalid if it concerns all entrances or a neighbour.
+   * @param {unknown} error
+   */
+  async explain(error) {
+    if (!(error instanceof ApiError)) throw error;
+    if (error.errors.entrances) {
+      throw new Invalid({
+        "entrances.0.floors": t(error.status === 409 ? "doors.doors_in_use" : "doors.too_many_doors"),
+      });
+    }
+    if (typeof error.more.area_id !== "string") throw error;
+    const crossed = await get("/campaign/areas/{area_id}", { path: { area_id: error.more.area_id } });
+    this.map?.showCrossing(crossed);
+    throw new Invalid({ polygon: t("doors.crosses", { name: crossed.name }) });
+  }
+}

@@ -1,34 +1,21 @@
 /** The map on which the border of an area is drawn. It is loaded only when somebody draws. */
 
-import { textsOf } from "../common/words.js";
-import "../lib/leaflet.js";
-import "../lib/leaflet-geoman.js";
-import { html, nothing } from "../lib/lit-html.js";
-import { redraw } from "../office/office.js";
+/** @import { Content } from "../frame/types.js" */
+/** @import { Area } from "./status.js" */
+import { loadStyles, redraw } from "../frame/drawing.js";
+import { html, nothing } from "../parts/html.js";
+import { button } from "../parts/layout.js";
+import { t } from "../texts/text.js";
 
-const text = textsOf({
-  map: ["Karta", "Map"],
-  zoom_in: ["Närmare", "Zoom in"],
-  zoom_out: ["Längre bort", "Zoom out"],
-  how_to_draw: ["Klicka på kartan vid varje hörn. Gränsen fäster vid områdena intill.", "Click on the map at each corner. The border snaps to the areas beside it."],
-  how_to_correct: ["Dra i hörnen för att ändra gränsen, eller rita om den.", "Drag the corners to change the border, or draw it again."],
-  keyboard: [
-    "Med tangentbord: flytta kartan med piltangenterna, zooma med + och −, och sätt hörn i mitten.",
-    "With a keyboard: move the map with the arrow keys, zoom with + and −, and place corners in the centre.",
-  ],
-  corner: ["Sätt hörn i mitten", "Place a corner in the centre"],
-  finish: ["Klar med gränsen", "Border done"],
-  start_over: ["Rita om", "Draw again"],
-  no_border: ["Rita en gräns med minst tre hörn, som inte korsar sig själv, eller fortsätt utan karta.", "Draw a border with at least three corners that does not cross itself, or continue without a map."],
-  crosses: ["Området korsar {name}.", "The area crosses {name}."],
-  no_tiles: ["Kartbilderna kommer inte fram just nu.", "The pictures of the map cannot be loaded right now."],
-});
+// Geoman extends Leaflet, so the order matters. Both define globals and export nothing.
+for (const file of ["leaflet/leaflet.js", "leaflet-geoman/leaflet-geoman.min.js"]) await import(`../lib/${file}`);
+const STYLES = ["../lib/leaflet/leaflet.css", "../lib/leaflet-geoman/leaflet-geoman.css", "map.css"];
+await Promise.all(STYLES.map((file) => loadStyles(new URL(file, import.meta.url))));
 
-const { L } = globalThis;
-// Their corners follow the mouse alone: a keyboard places corners in the centre.
+// Corners follow the mouse alone: a keyboard places corners in the centre.
 L.Marker.mergeOptions({ keyboard: false });
 
-const SWEDEN = [[55.2, 10.8], [69.1, 24.2]];
+const SWEDEN = L.latLngBounds([55.2, 10.8], [69.1, 24.2]);
 const MAX_ZOOM = 19;
 const DECIMALS = 10;
 /** Space for new areas beside what is there, as a share of it. */
@@ -38,89 +25,111 @@ const NEIGHBOUR = { color: "#4a4744", weight: 2, fillOpacity: 0.12 };
 const OWN = { color: "#0b57d0", weight: 4, fillOpacity: 0.15 };
 const CROSSING = { color: "#b3261e", weight: 5 };
 
-const element = document.createElement("div");
-element.className = "map";
+const element = Object.assign(document.createElement("div"), { className: "map" });
 element.setAttribute("role", "application");
+element.setAttribute("aria-label", t("doors.map"));
 
-const neighbours = L.featureGroup();
-const state = { own: null, corners: 0, crossed: null, hasTiles: true };
+/** The other areas' borders, by id. @type {Map<string, L.Polygon>} */
+const neighbours = new Map();
+/** @type {{own: L.Polygon | null, corners: number, hasTiles: boolean}} */
+const state = { own: null, corners: 0, hasTiles: true };
+/** @type {L.Map} */
 let map;
 
-await new Promise((resolve, reject) => {
-  const stylesheet = document.createElement("link");
-  Object.assign(stylesheet, { rel: "stylesheet", href: "/web/areas/map.css", onload: resolve, onerror: reject });
-  document.head.append(stylesheet);
-});
-
-const setting = (name) => document.querySelector(`meta[name=${name}]`).content;
+/** @param {string} name */
+const setting = (name) => document.querySelector(`meta[name=${name}]`)?.getAttribute("content") ?? "";
 
 function createMap() {
   map = L.map(element, { zoomControl: false });
   map.attributionControl.setPrefix(false);
-  L.control.zoom({ zoomInTitle: text("zoom_in"), zoomOutTitle: text("zoom_out") }).addTo(map);
+  L.control.zoom({ zoomInTitle: t("doors.zoom_in"), zoomOutTitle: t("doors.zoom_out") }).addTo(map);
   // Servers with a contract often ask which site their tiles are for.
-  L.tileLayer(setting("map-tiles"), { attribution: setting("map-attribution"), maxZoom: MAX_ZOOM, referrerPolicy: "origin" })
+  L.tileLayer(setting("map-tiles"), {
+    attribution: setting("map-attribution"),
+    maxZoom: MAX_ZOOM,
+    referrerPolicy: "origin",
+  })
     .on("tileerror", () => update({ hasTiles: false }))
     .on("tileload", () => state.hasTiles || update({ hasTiles: true }))
     .addTo(map);
-  neighbours.addTo(map);
-  map.on("pm:drawstart", ({ workingLayer }) => workingLayer.on("pm:vertexadded", () => update({ corners: state.corners + 1 })));
-  map.on("pm:create", ({ layer }) => correct(layer));
-  map.on("zoomend", () => neighbours.eachLayer(showLabel));
+  map.on("pm:drawstart", ({ workingLayer }) =>
+    workingLayer.on("pm:vertexadded", () => update({ corners: state.corners + 1 })),
+  );
+  map.on("pm:create", ({ layer }) => layer instanceof L.Polygon && edit(layer));
+  map.on("zoomend", showLabels);
 }
 
+/** @param {Partial<typeof state>} changes */
 function update(changes) {
   Object.assign(state, changes);
   redraw();
 }
 
-/** Shows the border of an area, or begins to draw one. The map must be on the page. */
+/** A GeoJSON ring repeats its first point, which Leaflet drops. @param {Campaign["GeoPolygon"]} polygon */
+const pointsOf = ({ coordinates }) => L.GeoJSON.coordsToLatLngs(coordinates, 1);
+
+/**
+ * Shows the border of an area among the others, or begins to draw one. The map must be on the page.
+ * @param {Area["polygon"] | undefined} polygon
+ * @param {Area[]} areas
+ */
 export function show(polygon, areas) {
   if (!map) createMap();
   map.invalidateSize();
-  neighbours.clearLayers();
+  for (const layer of [...neighbours.values(), state.own]) layer?.remove();
+  neighbours.clear();
   areas.forEach(addNeighbour);
-  state.own?.remove();
-  const own = polygon && L.geoJSON(polygon).getLayers()[0];
-  const bounds = (own ?? neighbours).getBounds();
-  showAll(bounds.isValid() ? bounds.pad(MARGIN) : SWEDEN);
-  if (own) correct(own.addTo(map));
+  const own = polygon && L.polygon(pointsOf(polygon));
+  showAll(own ? [own] : [...neighbours.values()]);
+  if (own) edit(own.addTo(map));
   else draw();
+  element.scrollIntoView({ block: "center" });
 }
 
-function addNeighbour({ id, polygon, label }) {
-  const layer = L.geoJSON(polygon, { ...NEIGHBOUR, interactive: false }).getLayers()[0];
-  layer.areaId = id;
-  // As a text: a name is no HTML.
-  layer.bindTooltip(Object.assign(document.createElement("span"), { textContent: label }), { permanent: true, direction: "center" });
-  return layer.addTo(neighbours);
+/** @param {Area} area */
+function addNeighbour({ id, name, status, polygon }) {
+  if (!polygon || neighbours.has(id)) return;
+  // An element, because Leaflet would read a string as HTML.
+  const label = Object.assign(document.createElement("span"), {
+    textContent: `${name} (${t(`doors.status.${status}`)})`,
+  });
+  const layer = L.polygon(pointsOf(polygon), { ...NEIGHBOUR, interactive: false });
+  neighbours.set(id, layer.bindTooltip(label, { permanent: true, direction: "center" }).addTo(map));
 }
 
-function showAll(bounds) {
-  map.fitBounds(bounds, { animate: false });
-  neighbours.eachLayer(showLabel);
+/** @param {L.Polygon[]} layers */
+function showAll(layers) {
+  map.fitBounds(layers.length ? L.featureGroup(layers).getBounds().pad(MARGIN) : SWEDEN, { animate: false });
+  showLabels();
 }
 
 /** Labels of areas that are small on the screen would cover each other. */
-function showLabel(layer) {
-  const bounds = layer.getBounds();
-  const width = map.latLngToContainerPoint(bounds.getNorthEast()).x - map.latLngToContainerPoint(bounds.getSouthWest()).x;
-  if (width < MIN_LABELLED_PIXELS) layer.closeTooltip();
-  else layer.openTooltip();
+function showLabels() {
+  for (const layer of neighbours.values()) {
+    const bounds = layer.getBounds();
+    const width =
+      map.latLngToContainerPoint(bounds.getNorthEast()).x - map.latLngToContainerPoint(bounds.getSouthWest()).x;
+    if (width < MIN_LABELLED_PIXELS) layer.closeTooltip();
+    else layer.openTooltip();
+  }
 }
 
 function draw() {
   state.own?.remove();
-  update({ own: null, corners: 0, crossed: null });
+  update({ own: null, corners: 0 });
+  hideCrossing();
   map.pm.disableDraw();
-  map.pm.enableDraw("Polygon", { tooltips: false, finishOn: "finish", templineStyle: OWN, hintlineStyle: OWN, pathOptions: OWN });
+  // Geoman finishes on any event of the map, though its types list only some.
+  const finishOn = /** @type {"snap"} */ ("finish");
+  map.pm.enableDraw("Polygon", { tooltips: false, finishOn, templineStyle: OWN, hintlineStyle: OWN, pathOptions: OWN });
 }
 
-function correct(layer) {
+/** @param {L.Polygon} layer */
+function edit(layer) {
   map.pm.disableDraw();
   layer.pm.enable({ removeLayerBelowMinVertexCount: false });
   layer.on("pm:edit", hideCrossing);
-  state.own = layer;
+  update({ own: layer });
   hideCrossing();
 }
 
@@ -130,43 +139,46 @@ function addCorner() {
   map.fire("mousemove", { latlng }).fire("click", { latlng });
 }
 
-/** The border as GeoJSON, or null if it has fewer than three corners. */
+/**
+ * Returns the border, or null if it has fewer than three corners.
+ * @returns {Campaign["GeoPolygon"] | null}
+ */
 export function drawnPolygon() {
   map.fire("finish");
-  return state.own && state.own.toGeoJSON(DECIMALS).geometry;
+  const geometry = state.own?.toGeoJSON(DECIMALS).geometry;
+  return geometry?.type === "Polygon" ? { type: "Polygon", coordinates: geometry.coordinates } : null;
 }
 
-/** Outlines the area and the one that it crosses, until the border changes. */
+/** Outlines the area and the one that it crosses, until the border changes. @param {Area} area */
 export function showCrossing(area) {
   hideCrossing();
-  const known = neighbours.getLayers().find((layer) => layer.areaId === area.id);
-  const crossed = (known ?? addNeighbour(area)).setStyle(CROSSING).bringToFront();
-  state.own.setStyle(CROSSING);
-  showAll(crossed.getBounds().extend(state.own.getBounds()).pad(MARGIN));
-  update({ crossed: area });
+  addNeighbour(area);
+  const layers = [state.own, neighbours.get(area.id)?.bringToFront()].flatMap((layer) => layer ?? []);
+  for (const layer of layers) layer.setStyle(CROSSING);
+  showAll(layers);
 }
 
 function hideCrossing() {
-  neighbours.setStyle(NEIGHBOUR);
-  state.own.setStyle(OWN);
-  update({ crossed: null });
+  for (const layer of neighbours.values()) layer.setStyle(NEIGHBOUR);
+  state.own?.setStyle(OWN);
 }
 
-/** What to do about a border that was refused. */
-export const borderProblem = () => (state.crossed ? text("crosses", state.crossed) : text("no_border"));
-
-/** The map with its buttons, and one to go on without it. */
-export function mapView(closeButton) {
-  element.setAttribute("aria-label", text("map"));
+/**
+ * The map with its buttons. `id` is that of the form's field.
+ * @param {string} id
+ * @param {Content} closeButton
+ */
+export function view(id, closeButton) {
+  element.id = id;
+  const { own, corners, hasTiles } = state;
   return html`
-    <p>${state.own ? text("how_to_correct") : html`${text("how_to_draw")} <span class="soft">${text("keyboard")}</span>`}</p>
-    ${state.crossed ? html`<p class="notice bad">${text("crosses", state.crossed)}</p>` : nothing}
-    ${state.hasTiles ? nothing : html`<p class="notice bad" role="status">${text("no_tiles")}</p>`}
+    <p>${own ? t("doors.how_to_edit") : html`${t("doors.how_to_draw")} <span class="soft">${t("doors.keyboard")}</span>`}</p>
+    ${hasTiles ? nothing : html`<p class="ds-alert" data-color="warning" role="status">${t("doors.no_tiles")}</p>`}
     ${element}
-    <div class="row">
-      ${state.own ? nothing : html`<button type="button" @click=${addCorner}>${text("corner")}</button>`}
-      ${state.own || state.corners < 3 ? nothing : html`<button type="button" @click=${() => map.fire("finish")}>${text("finish")}</button>`}
-      ${state.own || state.corners ? html`<button type="button" @click=${draw}>${text("start_over")}</button>` : nothing}
+    <div class="buttons">
+      ${own ? nothing : button(t("doors.corner"), addCorner)}
+      ${own || corners < 3 ? nothing : button(t("doors.finish"), () => map.fire("finish"), { icon: "check" })}
+      ${own || corners ? button(t("doors.start_over"), draw) : nothing}
       ${closeButton}
     </div>`;
 }

@@ -1,130 +1,118 @@
-/** The page for areas: an evening at the doors, who has which area, and new areas. */
+/** The door-knocking of a unit: tonight's evening, and the areas. */
 
-import { newId } from "../common/server.js";
-import { formatEnd, textsOf } from "../common/words.js";
-import { html, nothing } from "../lib/lit-html.js";
-import { act, call, callAll, longList, office, onSubmit, open, reload } from "../office/office.js";
-import { accessAddress, shared } from "../office/share.js";
-import { areaForm, areaProblems, changeArea } from "./area_form.js";
-import { availability } from "./availability.js";
+/** @import { Screen, Unit } from "../frame/types.js" */
+/** @import { Area } from "./status.js" */
+import { get } from "../api/client.js";
+import { addressWith } from "../frame/address.js";
+import { loadStyles } from "../frame/drawing.js";
+import { html, nothing } from "../parts/html.js";
+import { bar, button, card, empty, page, tabs } from "../parts/layout.js";
+import { load, loadPages, part, reloadAll } from "../parts/loading.js";
+import { Table } from "../parts/table.js";
+import { unitName } from "../parts/unit_name.js";
+import { formatNumber } from "../texts/formats.js";
+import { t } from "../texts/text.js";
+import { openAreaForm } from "./area_form.js";
+import { Evening } from "./evening.js";
+import { figures } from "./figures.js";
+import { phoneName } from "./phone_name.js";
+import { areaLink, reopen, statusTag, takeBack } from "./status.js";
 
-const text = textsOf({
-  start_evening: ["Starta kvällen", "Start the evening"],
-  about_evening: ["Alla som skannar koden får ett eget område.", "Everybody who scans the code gets an area of their own."],
-  until: ["Slutar klockan", "Ends at"],
-  phones: ["Högsta antal telefoner", "Maximum number of phones"],
-  no_free_area: ["Inget område är ledigt. Ta tillbaka ett eller lägg till ett nytt.", "No area is free. Take one back or add a new one."],
-  new_code: ["Visa en ny kod", "Show a new code"],
-  evening: ["Kvällen", "The evening"],
-  evening_until: ["Kvällen slutar {time}", "The evening ends {time}"],
-  no_phones: ["Ingen har skannat koden än.", "Nobody has scanned the code yet."],
-  phone: ["Telefon {number}", "Phone {number}"],
-  without_area: ["har inget område", "has no area"],
-  areas: ["Områden", "Areas"],
-  no_areas: ["Skriv adresserna till det första området.", "Write the addresses of the first area."],
-  round: ["omgång {round}", "round {round}"],
-  change: ["Ändra", "Change"],
-  doors: ["{count} dörrar", "{count} doors"],
-  doors_done: ["{doors} dörrar och {conversations} samtal i omgång {round}", "{doors} doors and {conversations} conversations in round {round}"],
-  take_back: ["Ta tillbaka", "Take back"],
-  next_round: ["Börja nästa omgång", "Begin the next round"],
-});
+await loadStyles(new URL("doors.css", import.meta.url));
 
-const FOLLOW_MS = 20_000;
-const state = { areas: [], progress: null, devices: [], evening: null, key: null };
+const STATUSES = /** @type {const} */ (["free", "assigned", "done"]);
+const REFRESH_MS = 20_000;
 
-async function load({ unit }) {
-  state.areas = (await callAll(`/campaign/areas?unit=${unit}`)).items;
-  state.progress = await call(`/campaign/areas/progress?unit=${unit}`);
-  const links = (await callAll(`/access/links?unit=${unit}&open=true`)).items;
-  const isEvening = (link) => link.unit === unit && link.role === "volunteer" && link.devices > 1;
-  const evenings = new Set(links.filter(isEvening).map((link) => link.id));
-  state.evening = links.find(isEvening);
-  const devices = evenings.size ? (await callAll(`/access/sessions?unit=${unit}`)).items : [];
-  state.devices = devices.filter((device) => evenings.has(device.link_id) && device.state === "open");
+/** @type {Screen} */
+export default function doors({ unit, query }) {
+  const status = STATUSES.find((each) => each === query.get("status"));
+  const totals = load(() => get("/campaign/areas/progress", { query: { unit: unit.code } }));
+  const areas = loadPages((cursor) => get("/campaign/areas", { query: { unit: unit.code, status, cursor } }));
+  const evening = new Evening(unit);
+  const table = areaTable(unit, status);
+  setInterval(() => evening.isOn && !document.hidden && reloadAll(), REFRESH_MS);
+
+  return () => {
+    const sums = totals.value;
+    const isFirst = sums?.areas === 0 && !evening.isOn;
+    const actions = [
+      button(t("doors.new_area"), () => openAreaForm(unit.code), {
+        icon: "plus",
+        variant: isFirst ? "primary" : "secondary",
+      }),
+      evening.button(isFirst ? "secondary" : "primary", sums),
+    ];
+    const list = part(areas, ({ items, more }) => table.view(items, { more, total: sums?.[status ?? "areas"] }));
+    return page(
+      { title: t("doors.title"), subtitle: unit.name, actions },
+      html`${sums?.areas ? totalsCard(sums) : nothing} ${evening.view(sums)}
+        ${card({ title: t("doors.areas") }, html`${sums?.areas === 0 ? nothing : statusTabs(status, sums)}${list}`)}`,
+    );
+  };
 }
 
-const view = () => html`${state.evening ? eveningSection(state.evening) : startForm()} ${areasSection()} ${areaForm(state.areas)}`;
-
-const hasFreeArea = () => state.areas.some((area) => !area.assignment);
-
-const startForm = () => html`<section>
-  <h1>${text("start_evening")}</h1>
-  <p>${text(hasFreeArea() ? "about_evening" : "no_free_area")}</p>
-  <form @submit=${onSubmit(startEvening)}>
-    <div class="fields">
-      <label>${text("until")}<input name="until" type="time" required .value=${"21:00"}></label>
-      <label>${text("phones")}<input name="devices" type="number" inputmode="numeric" min="2" max="500" required .value=${"50"}></label>
-    </div>
-    <button class="primary" ?disabled=${office.isBusy}>${text("start_evening")}</button>
-  </form>
-</section>`;
-
-const MAX_PHONES = 50;
-
-function startEvening({ until, devices }) {
-  const [hours, minutes] = until.split(":");
-  const end = new Date();
-  end.setHours(hours, minutes, 0, 0);
-  if (end <= new Date()) end.setDate(end.getDate() + 1);
-  return addCode(end.toISOString(), Number(devices));
+/** @param {Campaign["UnitProgressResponse"]} totals */
+function totalsCard({ households, doors_left, rounds }) {
+  /** @param {"doors" | "conversations"} name */
+  const sum = (name) => rounds.reduce((total, round) => total + round[name], 0);
+  return card({}, figures({ households, doors_left, doors: sum("doors"), conversations: sum("conversations") }));
 }
 
-/** A code can be shown only while this page is open: nobody stores it. */
-async function addCode(until, devices = MAX_PHONES) {
-  const link = { id: newId(), role: "volunteer", unit: office.session.unit, until, devices };
-  state.key = (await call("/access/links", { ...link, label: text("evening") })).key;
+/**
+ * @param {Area["status"] | undefined} current
+ * @param {Campaign["UnitProgressResponse"] | undefined} totals
+ */
+const statusTabs = (current, totals) =>
+  tabs(
+    t("doors.areas"),
+    [undefined, ...STATUSES].map((status) => ({
+      label: t(`doors.tab.${status ?? "all"}`),
+      address: addressWith({ status }),
+      isCurrent: status === current,
+      count: totals?.[status ?? "areas"],
+    })),
+  );
+
+/** @param {Area} area */
+function rowButton(area) {
+  const look = /** @type {const} */ ({ variant: "tertiary", about: area.name });
+  if (area.assignment) return button(t("doors.take_back"), () => takeBack(area), look);
+  return area.status === "done" && area.doors_left ? button(t("doors.reopen"), () => reopen(area), look) : nothing;
 }
 
-const eveningSection = ({ until }) => html`<section>
-  <h1>${text("evening_until", { time: formatEnd(until) })}</h1>
-  ${state.key ? shared(accessAddress(state.key)) : html`<button @click=${() => act(() => addCode(until))}>${text("new_code")}</button>`}
-  ${hasFreeArea() ? nothing : html`<p class="notice bad">${text("no_free_area")}</p>`}
-  ${state.progress ? progressLine(state.progress) : nothing}
-  ${state.devices.length ? longList("phones", state.devices, deviceRow) : html`<p>${text("no_phones")}</p>`}
-</section>`;
+/** @param {Area} area */
+const statusCell = (area) =>
+  html`${statusTag(area)} ${area.assignment ? html`<span class="soft nowrap">${phoneName(area.assignment.assignee)}</span>` : nothing}`;
 
-function progressLine({ rounds }) {
-  const latest = rounds.at(-1);
-  return latest ? html`<p role="status">${text("doors_done", latest)}</p>` : nothing;
+/** @param {Area} area */
+const doorsCell = ({ doors_left, households }) => html`<span class="doors-left">${bar(1 - doors_left / households)}
+  <span>${formatNumber(doors_left)} <span class="soft">${t("doors.of", { count: households })}</span></span></span>`;
+
+/**
+ * @param {Unit} unit
+ * @param {Area["status"] | undefined} status
+ * @returns {Table<Area>}
+ */
+function areaTable(unit, status) {
+  /** @param {Area} area */
+  const nameCell = (area) =>
+    html`${areaLink(area)}${area.unit === unit.code ? nothing : html`<small class="detail">${unitName(area.unit)}</small>`}`;
+  return new Table({
+    label: t("doors.areas"),
+    key: (area) => area.id,
+    empty: empty(t(`doors.empty.${status ?? "all"}`)),
+    columns: [
+      { label: t("doors.area"), cell: nameCell, sortBy: (area) => area.name },
+      { label: t("doors.status"), cell: statusCell, sortBy: (area) => STATUSES.indexOf(area.status) },
+      { label: t("doors.doors_left"), cell: doorsCell, sortBy: (area) => area.doors_left },
+      {
+        label: t("doors.conversations"),
+        cell: (area) => formatNumber(area.conversations),
+        sortBy: (area) => area.conversations,
+        isNumber: true,
+      },
+      { label: t("doors.round"), cell: (area) => area.round, sortBy: (area) => area.round, isNumber: true },
+      { cell: rowButton },
+    ],
+  });
 }
-
-function deviceRow({ subject }, index) {
-  const area = state.areas.find((each) => each.assignment?.assignee === subject);
-  return html`<li class="head">
-    <div>${text("phone", { number: state.devices.length - index })} · ${area ? area.name : text("without_area")}</div>
-    ${area ? takeBackButton(area) : nothing}
-  </li>`;
-}
-
-const takeBackButton = (area) => html`<button @click=${() => act(() => takeBack(area))}>${text("take_back")}</button>`;
-
-const takeBack = ({ id, assignment }) => call(`/campaign/areas/${id}/release`, { assignment_id: assignment.id });
-
-const areasSection = () => html`<section>
-  <h2>${text("areas")}</h2>
-  ${state.areas.length ? longList("areas", state.areas, areaRow) : html`<p>${text("no_areas")}</p>`}
-</section>`;
-
-function areaRow(area) {
-  const { name, households, round, assignment } = area;
-  return html`<li class="head wraps">
-    <div><strong>${name}</strong><br><span class="soft">${availability(area)} · ${text("doors", { count: households })} · ${text("round", { round })}</span></div>
-    <div class="row">
-      <button class="quiet" aria-label=${`${text("change")} ${name}`} @click=${() => changeArea(area)}>${text("change")}</button>
-      ${assignment ? takeBackButton(area) : html`<button class="quiet" @click=${() => act(() => beginRound(area))}>${text("next_round")}</button>`}
-    </div>
-  </li>`;
-}
-
-const beginRound = ({ id, round }) => call(`/campaign/areas/${id}/rounds`, { round: round + 1 });
-
-const problems = {
-  until: ["Välj en tid inom ett dygn.", "Choose a time within a day."],
-  name: ["Skriv områdets namn, utan namn och nummer till någon.", "Write the name of the area, without anybody's name or number."],
-  ...areaProblems,
-  round: ["Någon har redan börjat nästa omgång.", "Somebody has begun the next round already."],
-};
-
-await open({ name: "areas", load, view, problems });
-setInterval(() => state.evening && !document.hidden && !office.isBusy && reload(), FOLLOW_MS);

@@ -57,6 +57,7 @@ class LinksQuery(UnitPageQuery):
     """
 
     open: QueryFlag | None = None
+    role: Annotated[str | None, Word(*ROLES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

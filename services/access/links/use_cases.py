@@ -131,6 +131,8 @@ def list_links(session: Session, tree: Tree, query: LinksQuery) -> Page[Link]:
     """Return a page of the links of a unit and its descendants, newest first."""
     statement = select(Link).where(is_within(Link.unit, tree, query.unit))
     statement = statement.where(agrees(gives_access(), query.open))
+    if query.role is not None:
+        statement = statement.where(Link.role == query.role)
     return page(session, statement, (Link.created_at, Link.id), query)
 
 

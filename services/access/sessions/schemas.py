@@ -9,6 +9,7 @@ from infra.errors import Forbidden
 from infra.validation.fields import Text, Word
 from infra.validation.query_strings import UnitPageQuery
 from services.access.links.schemas import DeviceRequest
+from services.access.roles import ROLES
 from services.access.sessions.cookies import SESSION
 
 
@@ -83,7 +84,7 @@ class DeviceResponse:
 
     id: UUID
     link_id: UUID
-    role: str
+    role: Annotated[str, Word(*ROLES)]
     unit: str
     label: str | None
     subject: str

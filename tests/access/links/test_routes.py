@@ -21,6 +21,12 @@ def test_link_key_is_returned_only_in_first_response(embedded: System, new_link:
     assert (again.status_code, again.json()) == (200, {**link, "key": None})
 
 
+def test_links_can_be_listed_by_role(embedded: System, new_link: NewLink) -> None:
+    evening, _ = new_link(unit="0767"), new_link(unit="0767", role="leader")
+    links = embedded.call("GET", "access", "/links?unit=0767&role=volunteer").json()["items"]
+    assert [link["id"] for link in links] == [evening["id"]]
+
+
 def test_preview_does_not_use_up_link(embedded: System, device: Device, new_link: NewLink) -> None:
     key = new_link()["key"]
     for _ in range(3):

@@ -100,14 +100,14 @@ def test_area_can_be_created_assigned_released_and_restarted(campaign: Running) 
 
 
 def test_area_left_with_doors_is_done_until_reopened(campaign: Running) -> None:
-    area_id = post_area(campaign, unit="1263", households=40)
+    area_id = post_area(campaign, unit="1270", households=40)
     path = f"/areas/{area_id}"
 
     def hand_out() -> tuple[int, Row]:
-        return post(campaign, "/areas/hand-out", {"unit": "1263", **assignment_body(mode="tally")})
+        return post(campaign, "/areas/hand-out", {"unit": "1270", **assignment_body(mode="tally")})
 
     def count_areas() -> list[int]:
-        totals = get(campaign, "/areas/progress?unit=1263")
+        totals = get(campaign, "/areas/progress?unit=1270")
         return [totals[name] for name in ("free", "assigned", "done", "doors_left")]
 
     first = hand_out()[1]
@@ -116,7 +116,7 @@ def test_area_left_with_doors_is_done_until_reopened(campaign: Running) -> None:
     assert count_areas() == [0, 1, 0, 32]
     post(campaign, f"{path}/release", {"reason": "done"})
 
-    (area,) = get(campaign, "/areas?unit=1263&status=done")["items"]
+    (area,) = get(campaign, "/areas?unit=1270&status=done")["items"]
     assert (area["status"], area["doors_left"], area["conversations"]) == ("done", 32, 3)
     assert (hand_out()[0], count_areas()) == (409, [0, 0, 1, 32])
     assert post(campaign, f"{path}/reopen", {}) == (200, {**area, "status": "free"})
@@ -139,7 +139,7 @@ def test_only_an_unused_area_can_be_deleted(campaign: Running) -> None:
         "ends_at": clock.rfc3339(start + timedelta(hours=1)),
     }
     activity = {"unit": "1280", "kind": "door_knocking", "title": "Kväll", "areas": [listed]}
-    assert post(campaign, "/activities", {**activity, **times})[0] == 201
+    assert post(campaign, "/activities", {**activity, **times, "mode": "physical"})[0] == 201
 
     for area_id, statuses in ((unused, [200, 404]), (assigned, [409, 200]), (listed, [409, 200])):
         path = f"/areas/{area_id}"
@@ -212,7 +212,7 @@ def test_patch_updates_area_name_and_households(campaign: Running) -> None:
     path = f"/areas/{body['id']}"
     changed = campaign.call("PATCH", "campaign", path, {"name": "Herrgården", "households": 9})
 
-    assert changed.json() == {**area, "name": "Herrgården", "households": 9}
+    assert changed.json() == {**area, "name": "Herrgården", "households": 9, "doors_left": 9}
     assert campaign.call("PATCH", "campaign", path, {}).json() == changed.json()
     assert post(campaign, "/areas", body) == (200, changed.json())
     assert campaign.call("PATCH", "campaign", path, {"unit": "1281"}).status_code == 422

@@ -1,6 +1,6 @@
 """Areas drawn on a map: the border snaps to the neighbours, and crosses none of them."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 from uuid import uuid4
 
@@ -11,11 +11,10 @@ from playwright.sync_api import Locator, Page, expect
 from tests import fork_server
 from tests.campaign.factories.areas import square
 from tests.conftest import System
-from tests.web.conftest import check
-from tests.web.test_officers import sign_in
+from tests.web.conftest import check, sign_in
+from tests.web.test_doors import row_of
 from tests.web.tiles import tile_server
 
-NewLink = Callable[..., dict[str, Any]]
 CORNERS = ".map .marker-icon:not(.marker-icon-middle, .cursor-marker)"
 CROSSING = '.map path[stroke="#b3261e"]'
 
@@ -31,14 +30,19 @@ def embedded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
         running.close()
 
 
-def test_only_the_page_with_the_map_may_load_its_tiles(embedded: System) -> None:
+def test_only_pages_with_the_map_may_load_tiles(embedded: System) -> None:
     def images(path: str) -> str:
         page = requests.get(embedded.url("access") + path, timeout=90)
-        return page.headers["Content-Security-Policy"].split("; ")[3]
+        return next(
+            rule
+            for rule in page.headers["Content-Security-Policy"].split("; ")
+            if rule.startswith("img-src")
+        )
 
     tiles = embedded.running["access"].env["SAMTAL_MAP_TILES"].partition("/{z}")[0]
-    assert images("/omraden") == f"img-src 'self' {tiles} data:"
-    for path in ("/plan", "/ute", "/web/areas/page.js"):
+    for path in ("/doors", f"/doors/areas/{uuid4()}"):
+        assert images(path) == f"img-src 'self' {tiles} data:"
+    for path in ("/plan", "/ute", "/web/doors/page.js"):
         assert images(path) == "img-src 'self' data:"
 
 
@@ -55,9 +59,10 @@ def stored_areas(system: System, unit: str) -> dict[str, dict[str, Any]]:
     return {area["name"]: area for area in areas}
 
 
-def open_map(page: Page, system: System, link: dict[str, Any]) -> None:
-    sign_in(page, system, link)
-    page.goto(f"{system.url('access')}/omraden")
+def open_map(page: Page, system: System, unit: str) -> None:
+    sign_in(page, system, unit=unit)
+    page.goto("/doors")
+    page.get_by_role("button", name="Nytt område").click()
     draw = page.get_by_role("button", name="Rita på karta")
     expect(draw).to_be_visible()
     files = "performance.getEntriesByType('resource').map((file) => file.name).join()"
@@ -67,12 +72,11 @@ def open_map(page: Page, system: System, link: dict[str, Any]) -> None:
 
 
 def expect_doors(page: Page, area: str, doors: str) -> None:
-    expect(page.get_by_role("listitem").filter(has_text=area)).to_contain_text(doors)
+    expect(row_of(page, "Områden", area)).to_contain_text(doors)
 
 
 def box_of(locator: Locator) -> tuple[float, float, float, float]:
     """West, north, east and south, in pixels of the screen."""
-    # The bar of the pages must not cover the map.
     scroll = "(map) => map.scrollIntoView({block: 'center'})"
     locator.page.locator(".map").evaluate(scroll)
     box = locator.bounding_box()
@@ -89,16 +93,14 @@ def drag(page: Page, corner: int, x: float, y: float) -> None:
 
 
 @pytest.mark.long
-def test_a_border_that_crosses_a_neighbour_is_corrected_and_snaps_to_it(
-    page: Page, embedded: System, new_link: NewLink
+def test_crossing_border_is_corrected_and_snaps_to_its_neighbour(
+    page: Page, embedded: System
 ) -> None:
     unit = "1280"
     neighbour = create_area(embedded, unit, polygon=square())
-    refused_by_policy: list[str] = []
-    page.on("console", lambda line: "Policy" in line.text and refused_by_policy.append(line.text))
     page.set_viewport_size({"width": 1000, "height": 900})
-    open_map(page, embedded, new_link(role="leader", unit=unit))
-    expect(page.locator(".map").get_by_text("Möllevången 2 · Ledigt")).to_be_visible()
+    open_map(page, embedded, unit)
+    expect(page.locator(".map").get_by_text("Möllevången 2 (Ledigt)")).to_be_visible()
     page.get_by_label("Namn").fill("Möllevången 3")
     page.get_by_role("button", name="Skriv bara antalet dörrar").click()
     page.get_by_label("Antal dörrar").fill("40")
@@ -111,7 +113,6 @@ def test_a_border_that_crosses_a_neighbour_is_corrected_and_snaps_to_it(
 
     expect(page.get_by_role("alert")).to_contain_text("Området korsar Möllevången 2.")
     expect(page.locator(CROSSING)).to_have_count(2)
-    assert refused_by_policy == []
     check(page)
     assert set(stored_areas(embedded, unit)) == {"Möllevången 2"}
 
@@ -119,23 +120,19 @@ def test_a_border_that_crosses_a_neighbour_is_corrected_and_snaps_to_it(
     drag(page, 0, east + 5, north + 5)
     drag(page, 3, east + 5, south - 5)
     page.get_by_role("button", name="Spara området").click()
-    expect_doors(page, "Möllevången 3", "40 dörrar")
+    expect_doors(page, "Möllevången 3", "40 av 40")
     (ring,) = stored_areas(embedded, unit)["Möllevången 3"]["polygon"]["coordinates"]
     (ring_beside,) = neighbour["polygon"]["coordinates"]
     assert [point for point in ring_beside[1:3] if point in ring] == ring_beside[1:3]
 
 
 @pytest.mark.long
-def test_a_keyboard_draws_too_and_a_border_can_be_corrected_later(
-    page: Page, embedded: System, new_link: NewLink
-) -> None:
+def test_keyboard_draws_a_border_that_is_corrected_later(page: Page, embedded: System) -> None:
     unit = "1281"
     create_area(embedded, unit, polygon=square(5))
-    open_map(page, embedded, new_link(role="leader", unit=unit))
+    open_map(page, embedded, unit)
     page.emulate_media(color_scheme="dark")
-    page.get_by_role("button", name="English").click()
     check(page)
-    page.get_by_role("button", name="Svenska").click()
     page.get_by_label("Namn").fill("Norra Fäladen")
     for label, value in (("Adress", "Storgatan 1"), ("Våningar", "3"), ("Dörrar per", "4")):
         page.get_by_label(label).fill(value)
@@ -149,9 +146,10 @@ def test_a_keyboard_draws_too_and_a_border_can_be_corrected_later(
     page.get_by_role("button", name="Klar med gränsen").press("Enter")
     expect(page.get_by_text("Dra i hörnen")).to_be_visible()
     page.get_by_role("button", name="Spara området").press("Enter")
-    expect_doors(page, "Norra Fäladen", "12 dörrar")
+    expect_doors(page, "Norra Fäladen", "12 av 12")
 
-    page.get_by_role("button", name="Ändra Norra Fäladen").click()
+    page.get_by_role("link", name="Norra Fäladen").click()
+    page.get_by_role("button", name="Ändra").click()
     expect(page.get_by_label("Adress")).to_have_value("Storgatan 1")
     page.get_by_label("Våningar").fill("5")
     page.get_by_label("Rapportera dörr för dörr").check()
@@ -160,7 +158,7 @@ def test_a_keyboard_draws_too_and_a_border_can_be_corrected_later(
     west, _, _, south = box_of(page.locator(CORNERS).first)
     drag(page, 0, west - 20, south)
     page.get_by_role("button", name="Spara området").click()
-    expect_doors(page, "Norra Fäladen", "20 dörrar")
+    expect(page.get_by_text("20 av 20")).to_be_visible()
     after = stored_areas(embedded, unit)["Norra Fäladen"]
     assert after["mode"] == "visits"
     assert after["polygon"]["coordinates"][0][1:-1] == before["coordinates"][0][1:-1]

@@ -1,0 +1,85 @@
+"""Access is given and withdrawn. A phone's reports can be voided and its areas freed."""
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.access.conftest import Device
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.web.test_doors import click, row_of, take_area
+
+UNIT = "0763"
+"""Tingsryd, a branch that no other test uses."""
+
+
+def report_and_take_area(system: System, key: str) -> None:
+    area = {"unit": UNIT, "name": "Byn", "households": 9}
+    assert system.call("POST", "campaign", "/areas", area).ok
+    report = {"unit": UNIT, "arena": "door", "held_on": str(today()), "count": 100}
+    token = take_area(system, key)["token"]
+    assert system.call("POST", "campaign", "/conversations", report, token).ok
+
+
+def count_conversations_and_free_areas(system: System) -> tuple[int, int]:
+    system.settle()
+    goal = system.call("GET", "metrics", f"/goals/conversations?unit={UNIT}").json()
+    areas = system.call("GET", "campaign", f"/areas?unit={UNIT}&status=free").json()
+    return goal["value"], len(areas["items"])
+
+
+@pytest.mark.long
+def test_withdrawal_voids_reports_and_frees_areas(
+    page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
+) -> None:
+    key = new_link(unit=UNIT, devices=3)["key"]
+    for _ in range(3):
+        report_and_take_area(embedded, key)
+    sign_in(page, embedded, unit="kronoberg")
+    page.route(
+        "**/access/sessions?*",
+        lambda route: route.continue_(url=route.request.url.replace("limit=500", "limit=2")),
+    )
+    page.goto("/behorighet")
+    expect(page.locator("h1")).to_have_text("Behörighet")
+    expect(row_of(page, "Telefoner och datorer", "Kronoberg")).to_contain_text("Ledare")
+    phones = row_of(page, "Telefoner och datorer", "Tingsryd")
+    expect(phones).to_have_count(3)
+    dialog = page.get_by_role("dialog")
+    click(phones.first, "Stäng av")
+    dialog.get_by_label("Stryk rapporterna").check()
+    check(page)
+    click(dialog, "Bekräfta")
+    expect(page.get_by_text("Strukna rapporter: 1. Frigjorda områden: 1.")).to_be_visible()
+    assert count_conversations_and_free_areas(embedded) == (200, 1)
+    click(phones.first, "Städa upp")
+    dialog.get_by_label("Stryk rapporterna").check()
+    dialog.get_by_label("Alla 3 telefoner").check()
+    click(dialog, "Bekräfta")
+    expect(page.get_by_text("Strukna rapporter: 2. Frigjorda områden: 2.")).to_be_visible()
+    assert count_conversations_and_free_areas(embedded) == (0, 3)
+
+
+@pytest.mark.long
+def test_leader_gives_an_officer_access_and_withdraws_it(page: Page, embedded: System) -> None:
+    person = {"unit": "0764", "joined_on": str(today()), "source": "digital", "name": "Kim Öst"}
+    member = embedded.call("POST", "membership", "/members", person).json()
+    post = {"member_id": member["id"], "role": "welcome_officer", "started_on": str(today())}
+    embedded.call("POST", "membership", "/assignments", {**post, "unit": "0764"}).raise_for_status()
+    embedded.settle()
+    sign_in(page, embedded, unit="0764")
+    page.goto("/behorighet")
+    dialog, officer = page.get_by_role("dialog"), Device(embedded)
+
+    click(row_of(page, "Ansvariga", "Alvesta"), "Gör länk: Kim Öst")
+    assert officer.open(dialog.get_by_role("textbox").input_value().partition("#k=")[2]).ok
+    page.goto("/behorighet")
+    expect(row_of(page, "Ansvariga", "Kim Öst")).to_contain_text("Har behörighet")
+    click(page, "Stäng av: Kim Öst")
+    click(dialog, "Stäng av")
+
+    expect(page.get_by_text("Kim Öst, Alvesta är avstängd.")).to_be_visible()
+    assert officer.post("/access/token").status_code == 403

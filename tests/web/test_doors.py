@@ -1,0 +1,157 @@
+"""An officer prepares areas, holds an evening, and follows it up."""
+
+from typing import Any
+
+import pytest
+from playwright.sync_api import Browser, Locator, Page, expect
+
+from infra.clock import today
+from tests.access.conftest import Device
+from tests.conftest import System
+from tests.web.conftest import check, new_page, sign_in
+
+pytestmark = pytest.mark.long
+
+
+def click(within: Page | Locator, name: str) -> None:
+    within.get_by_role("button", name=name).click()
+
+
+def row_of(page: Page, table: str, text: str) -> Locator:
+    return page.get_by_role("table", name=table).get_by_role("row").filter(has_text=text)
+
+
+def take_area(system: System, key: str) -> dict[str, Any]:
+    """Open a link on a new phone and ask for an area. Returns the session and its assignment."""
+    phone = Device(system)
+    phone.open(key)
+    session = phone.token()
+    body = {"unit": session["unit"], "assignee": session["subject"], "until": session["until"]}
+    response = system.call("POST", "campaign", "/areas/hand-out", body, session["token"])
+    assert response.ok, response.text
+    return {**session, **response.json()}
+
+
+def test_area_is_created_changed_and_deleted_with_undo(page: Page, embedded: System) -> None:
+    name, dialog = "<b>Norra</b> torget", page.get_by_role("dialog")
+    sign_in(page, embedded, unit="0760")
+    page.goto("/doors")
+    expect(page.get_by_text("Här finns inga områden än")).to_be_visible()
+
+    def fill(address: str) -> None:
+        click(page, "Nytt område")
+        for label, value in (
+            ("Namn", name),
+            ("Adress", address),
+            ("Våningar", "3"),
+            ("per vå", "4"),
+        ):
+            dialog.get_by_label(label).fill(value)
+        click(dialog, "Spara området")
+
+    fill("Ring 070-174 06 05")
+    expect(dialog.get_by_label("Adress")).to_have_attribute("aria-invalid", "true")
+    expect(dialog.get_by_role("button", name="Rita på karta")).to_have_count(0)
+    check(page)
+    dialog.get_by_label("Adress").fill("Storgatan 1")
+    click(dialog, "Spara området")
+    expect(row_of(page, "Områden", name)).to_contain_text("12 av 12")
+    click(page, "Ångra")
+    expect(page.get_by_text("Här finns inga områden än")).to_be_visible()
+
+    fill("Storgatan 1")
+    page.get_by_role("link", name=name).click()
+    click(page, "Ändra")
+    dialog.get_by_label("Våningar").fill("2")
+    click(dialog, "Spara området")
+    expect(page.get_by_text("8 av 8")).to_be_visible()
+    click(page, "Ångra")
+    expect(page.get_by_text("12 av 12")).to_be_visible()
+    click(page, "Ta bort")
+    click(dialog, "Ta bort")
+    expect(page.get_by_text("Här finns inga områden än")).to_be_visible()
+    page.go_back()
+    expect(page.locator("h1")).to_have_text("Området finns inte")
+
+
+def start_evening(page: Page) -> str:
+    """Start an evening, close its code with Back, and return the code's address."""
+    dialog = page.get_by_role("dialog")
+    click(page, "Starta kvällen")
+    click(dialog, "Starta kvällen")
+    expect(dialog.get_by_role("img", name="Kod med länken")).to_be_in_viewport()
+    address = dialog.get_by_role("textbox").input_value()
+    page.go_back()
+    expect(dialog).to_have_count(0)
+    expect(page.get_by_role("heading", name="Kvällen slutar")).to_contain_text("21:00")
+    return address
+
+
+def test_evening_hands_out_areas_that_the_officer_follows(
+    browser: Browser, page: Page, embedded: System
+) -> None:
+    unit, dialog = "0761", page.get_by_role("dialog")
+    area = {"unit": unit, "name": "Byn", "households": 40}
+    path = f"/areas/{embedded.call('POST', 'campaign', '/areas', area).json()['id']}"
+    sign_in(page, embedded, unit=unit)
+    page.goto("/doors")
+    address = start_evening(page)
+
+    with new_page(browser, embedded) as phone:
+        phone.goto(address)
+        click(phone, "Börja")
+        expect(phone.get_by_text("0 av 40 dörrar")).to_be_visible()
+    page.reload()
+    name = row_of(page, "Kvällens telefoner", "Byn").get_by_role("rowheader").inner_text()
+    check(page)
+    page.goto("/behorighet")
+    expect(row_of(page, "Telefoner och datorer", name)).to_contain_text("Byn")
+    page.go_back()
+    click(row_of(page, "Kvällens telefoner", name), "Ta tillbaka")
+    click(dialog, "Ta tillbaka")
+    expect(row_of(page, "Kvällens telefoner", name)).to_contain_text("Har inget område")
+
+    key = address.partition("#k=")[2]
+    token = take_area(embedded, key)["token"]
+    tally = {
+        "on": str(today()),
+        "no_answer": 8,
+        "declined": 0,
+        "return_later": 0,
+        "conversation": 0,
+    }
+    assert embedded.call("POST", "campaign", f"{path}/tallies", tally, token).ok
+    assert embedded.call("POST", "campaign", f"{path}/release", {"reason": "done"}, token).ok
+    page.get_by_role("link", name="Klara").click()
+    expect(page.get_by_text("Inget område är ledigt")).to_be_visible()
+    expect(row_of(page, "Områden", "Klart")).to_contain_text("32 av 40")
+    click(page, "Dela ut igen")
+    click(dialog, "Dela ut igen")
+    expect(page.get_by_text("Byn är ledigt.")).to_be_visible()
+    take_area(embedded, key)
+
+    click(page, "Avsluta kvällen")
+    click(dialog, "Avsluta kvällen")
+    expect(page.get_by_role("button", name="Starta kvällen")).to_be_visible()
+    page.goto(f"/doors{path}")
+    expect(row_of(page, "Historik", name)).to_contain_text("Togs tillbaka")
+    click(page, "Börja nästa omgång")
+    click(dialog, "Börja nästa omgång")
+    expect(page.get_by_text("40 av 40")).to_be_visible()
+    check(page)
+
+
+def test_district_reaches_all_areas_with_their_branches(page: Page, embedded: System) -> None:
+    for number in range(3):
+        area = {"unit": "2303", "name": f"Område {number}", "households": 10}
+        assert embedded.call("POST", "campaign", "/areas", area).ok
+    sign_in(page, embedded, unit="jamtland")
+    page.route(
+        "**/campaign/areas?*",
+        lambda route: route.continue_(url=route.request.url.replace("limit=500", "") + "&limit=2"),
+    )
+    page.goto("/doors")
+
+    expect(page.get_by_text("Visar 2 av 3")).to_be_visible()
+    click(page, "Visa fler")
+    expect(row_of(page, "Områden", "Ragunda")).to_have_count(3)

@@ -1,0 +1,9 @@
+import { t } from "../texts/text.js";
+
+/**
+ * Names a volunteer's phone after the end of its subject, so the name is the same on every screen and evening.
+ * Other tools can assign an area to any reference, which is then shown as it is.
+ * @param {string} subject
+ */
+export const phoneName = (subject) =>
+  /^[\da-f-]{36}$/.test(subject) ? t("doors.phone_name", { code: subject.slice(-4).toUpperCase() }) : subject;

@@ -287,6 +287,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if op.is_list and not op.in_path]
     assert lists
     given.device()
+    given.follow_up()
     for op in lists:
         query = {"limit": "500"} if "limit" in op.query else {}
         response = api.send(op, query=query)

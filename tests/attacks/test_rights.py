@@ -15,7 +15,6 @@ from tests.contract.client import Answer
 from tests.contract.given import Given
 
 OPEN = {
-    "/",
     "/health/live",
     "/health/ready",
     "/prometheus",
@@ -153,8 +152,11 @@ def test_routes_use_only_known_scopes(api: Api) -> None:
 def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> None:
     for op in api.operations:
         area, _, right = (op.scope or "").partition(":")
+        if op.path.startswith("/unit-tree"):
+            # Access names the units for everybody who can read their goals.
+            assert op.scope == "metrics:read"
         # Any member may report harassment, so that route needs only the read scope.
-        if area in SERVICES and place(op) != "POST /harassment-reports":
+        elif area in SERVICES and place(op) != "POST /harassment-reports":
             assert area == op.service, str(op)
             assert right != ("write" if op.method == "GET" else "read"), str(op)
 

@@ -9,9 +9,9 @@ from html import escape
 from pathlib import Path
 from typing import cast
 
-from infra.api.results import Raw
 from infra.config import MapTiles
 from infra.errors import NotFound
+from infra.http import Raw
 
 POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; "

@@ -33,7 +33,9 @@ def visited(page: Page) -> str:
 @pytest.mark.long
 def test_officer_signs_in_and_chooses_a_post(page: Page, site: Site) -> None:
     home = site.url("access")
-    page.goto(f"{home}/calls")
+    for screen in (f"{home}/calls", f"{home}/"):  # They have their own tests.
+        page.route(screen, lambda route: route.fulfill(content_type="text/html", body=""))
+    page.goto(f"{home}/start?next=/calls")
     expect(page.get_by_role("button", name=SIGN_IN)).to_be_visible()
     check(page)
     page.get_by_role("button", name=SIGN_IN).click()
@@ -42,7 +44,7 @@ def test_officer_signs_in_and_chooses_a_post(page: Page, site: Site) -> None:
     check(page)
     page.get_by_role("button", name="Medlemsansvarig i Malmö").click()
     page.wait_for_url(f"{home}/calls")
-    page.context.clear_cookies(path="/access")
+    page.context.clear_cookies()
     page.goto(f"{home}/start")
 
     page.get_by_role("button", name=SIGN_IN).click()
@@ -78,7 +80,7 @@ def test_other_host_name_leads_to_the_public_address(page: Page, site: Site) -> 
 
 def test_party_account_is_not_offered_without_a_provider(browser: Browser, site: Site) -> None:
     page = browser.new_page(locale="sv-SE")
-    answer = {"address": None, "posts": []}
+    answer: dict[str, object] = {"address": None, "posts": []}
     page.route("**/access/sign-in", lambda route: route.fulfill(json=answer))
     page.goto(f"{site.url('access')}/start")
     expect(page.get_by_role("button", name="Öppna")).to_be_visible()

@@ -140,7 +140,10 @@ function createLink({ id, role, unit, contact }) {
       const { until } = await renewToken();
       const link = await post("/access/links", { body: { role, unit, until, assignment_id: id } });
       const name = contact?.name ?? t(`role.${role}`);
-      openDialog(name, () => html`<p>${t("access.link_about")}</p>${sharedLink(`${location.origin}/#k=${link.key}`)}`);
+      openDialog(
+        name,
+        () => html`<p>${t("access.link_about")}</p>${sharedLink(`${location.origin}/start#k=${link.key}`)}`,
+      );
       const undo = () => post("/access/links/{link_id}/revoke", { path: { link_id: link.id }, body: {} });
       return { done: t("access.created", { name }), undo };
     },

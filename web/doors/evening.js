@@ -130,7 +130,7 @@ export class Evening {
   #showCode = () =>
     openDialog(
       t("doors.code_title"),
-      () => html`<p>${t("doors.code_about")}</p>${sharedLink(`${location.origin}/#k=${this.#created?.key}`)}`,
+      () => html`<p>${t("doors.code_about")}</p>${sharedLink(`${location.origin}/start#k=${this.#created?.key}`)}`,
     );
 
   async #end() {

@@ -45,6 +45,7 @@ SHARED_SYSTEMS = {
     "embedded": re.compile(
         r"tests/access/(?!party_accounts)"
         r"|tests/contract/test_clients"
+        r"|tests/web/(?!test_(goals|party_accounts)\.py)"
         r"|tests/infra/http/test_(docs_page|http)\.py"
         r"|tests/membership/interest_form/test_routes"
         r"|tests/samtal/(test_board|webhook/test_cli)\.py"

@@ -50,6 +50,8 @@ BY_A_TOKEN_OF_ITS_OWN = {
 FROM_ANY_UNIT = {
     "GET /units",
     "GET /units/{code}",
+    "GET /unit-tree",
+    "GET /unit-tree/{code}",
     "GET /vocabulary",
     "GET /harassment-contacts",
     "GET /harassment-reports",

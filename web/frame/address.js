@@ -10,6 +10,9 @@ export function keepUnit(code) {
   keptUnit = code;
 }
 
+/** @param {string} code */
+export const isKept = (code) => code === keptUnit;
+
 /**
  * Returns the address of a screen, with the chosen unit. Null leaves a value out.
  * @param {string} path

@@ -11,7 +11,7 @@ import { ROUTES } from "../routes.js";
 import { formatNumber } from "../texts/formats.js";
 import { language, switchLanguage } from "../texts/language.js";
 import { t } from "../texts/text.js";
-import { addressOf } from "./address.js";
+import { addressOf, isKept } from "./address.js";
 import { mark, nameIn, organisation } from "./organisation.js";
 import { canOpen, signOut } from "./session.js";
 
@@ -120,7 +120,7 @@ const skipToContent = (/** @type {Event} */ event) => {
  * @param {OfficerRoute} route
  */
 export function officerFrame(session, unit, route) {
-  const entries = menuEntries(session, unit, route);
+  const entries = menuEntries(session, isKept(unit.code) ? unit : session.unit, route);
   return (/** @type {() => Content} */ view) => () =>
     html`
     <div class="office">

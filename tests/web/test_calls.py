@@ -14,6 +14,7 @@ from infra.clock import now, rfc3339, today
 from tests.attacks.marks import Person, Search, word
 from tests.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.conftest import System
+from tests.process import eventually
 from tests.web.conftest import check, sign_in
 
 pytestmark = pytest.mark.long
@@ -96,11 +97,13 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
 
 
 def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) -> None:
-    unit, name = "2321", "Nour <b>Ny</b>"
+    unit, name = "1765", "Nour <b>Ny</b>"
     mentor = add_member(embedded, unit, "Maja Mentor", joined_on="2020-01-01", source="import")
     role = {"member_id": mentor, "unit": unit, "role": "mentor", "started_on": str(today())}
     create(embedded, "membership", "/assignments", role)
     add_member(embedded, unit, name)
+    # The mentor's role fulfils a commitment, which a job publishes later.
+    eventually(lambda: figures(embedded, unit)["commitments_fulfilled"][0], "the role is counted")
     before = figures(embedded, unit)
     sign_in(page, embedded, unit=unit)
     page.goto("/calls?list=newcomers")
@@ -181,7 +184,7 @@ def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System
 def test_officers_browser_stores_nothing_about_a_member(
     playwright: Playwright, embedded: System, tmp_path: Path
 ) -> None:
-    unit, chance = "2326", random.Random()
+    unit, chance = "1766", random.Random()
     person, control = Person(chance), word(chance)
     create(embedded, "membership", "/members", person.joining(unit))
     # A whole browser also stores its history, and what was typed into forms.

@@ -34,7 +34,9 @@ export const missingSteps = ({ member }) =>
 /** @param {Person} person */
 export function contactLink({ contact }) {
   if (contact?.phone) return phoneLink(contact.phone);
-  return contact?.email ? mailLink(contact.email) : html`<span class="soft">${t("calls.no_contact")}</span>`;
+  return contact?.email
+    ? html`<span .style=${"overflow-wrap: anywhere"}>${mailLink(contact.email)}</span>`
+    : html`<span class="soft">${t("calls.no_contact")}</span>`;
 }
 
 /** @param {string} when */

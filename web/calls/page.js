@@ -38,14 +38,17 @@ const whoColumns = ({ kind }) =>
  */
 function peopleTable({ unit, caller, list, label, none }) {
   const action = t(list === "done" || list === "leaving" ? "calls.open" : "calls.what_happened");
+  /** @type {Column<Person>[]} */
+  const who = whoColumns(unit);
   // After a tap on the number, the question is waiting when the call ends.
   const dial = (/** @type {Person} */ person) => (/** @type {Event} */ event) =>
     event.target instanceof HTMLAnchorElement && openPerson(person, caller);
   /** @type {Column<Person>[]} */
   const columns = [
-    ...whoColumns(unit),
+    ...who,
     { ...COLUMNS.contact, cell: (person) => html`<span @click=${dial(person)}>${contactLink(person)}</span>` },
-    ...OWN_COLUMNS[list],
+    // There is no room for both the branch and the day of joining.
+    ...OWN_COLUMNS[list].filter((column) => column !== COLUMNS.joined || !who.includes(COLUMNS.branch)),
     COLUMNS.latest,
     {
       cell: (person) =>

@@ -307,7 +307,7 @@ export default {
   "calls.public_page": "Show the public page",
   "calls.logged": "Each time a name is shown here, it is noted with the person.",
   "calls.search": "Search",
-  "calls.search_label": "Search name, telephone or e-mail",
+  "calls.search_label": "Name, phone or e-mail",
   "calls.search_clear": "Show the list again",
   "calls.search_short": "Type at least two letters, or the whole number or e-mail address.",
   "calls.search_none": "Nobody in {unit} fits. Try the start of the name.",

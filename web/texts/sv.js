@@ -308,7 +308,7 @@ export default {
   "calls.public_page": "Visa den öppna sidan",
   "calls.logged": "Varje gång ett namn visas här noteras det hos personen.",
   "calls.search": "Sök",
-  "calls.search_label": "Sök namn, telefon eller e-post",
+  "calls.search_label": "Namn, telefon eller e-post",
   "calls.search_clear": "Visa listan igen",
   "calls.search_short": "Skriv minst två bokstäver, eller hela numret eller e-postadressen.",
   "calls.search_none": "Ingen i {unit} passar. Prova början av namnet.",

@@ -2886,7 +2886,7 @@ components:
     campaign.attendance_voided.v1:
       name: campaign.attendance_voided.v1
       title: attendance_voided
-      summary: A member's attendance was recorded by mistake. The event cancels one `activity_attended`.
+      summary: A member's attendance was recorded by mistake, or twice for members who are now merged.
       contentType: application/json
       payload:
         allOf:
@@ -5417,7 +5417,8 @@ components:
       - reason
     campaign.attendance_voided.v1:
       title: campaign.attendance_voided.v1
-      description: A member's attendance was recorded by mistake. The event cancels one `activity_attended`.
+      description: A member's attendance was recorded by mistake, or twice for members who are now merged.
+        The event cancels one `activity_attended` of the member, or of a member merged into them.
       x-subject: activity/{activity_id}
       type: object
       properties:

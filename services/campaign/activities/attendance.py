@@ -11,6 +11,7 @@ from infra.database import Base, insert_ignore
 from infra.errors import invalid
 from infra.events import outbox
 from infra.validation.schema import from_attributes
+from services.campaign.activities.conference_years import reserve_conference_year
 from services.campaign.activities.events import ActivityAttended, ActivityReopened, AttendanceVoided
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
@@ -76,6 +77,8 @@ def void_attendance(session: Session, activity: Activity) -> None:
     outbox.append(session, from_attributes(ActivityReopened, activity, activity_id=activity.id))
     _publish_attendees(session, AttendanceVoided, activity, member_ids)
     activity.held_on = clock.day_of(activity.starts_at)
+    if activity.kind == "conference":
+        reserve_conference_year(session, activity.id, activity.held_on)
 
 
 def _publish_attendees(
@@ -110,7 +113,7 @@ def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
 def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> None:
     """Move a merged member's attendance to the surviving member, `into_id`.
 
-    If both members attended the same activity, its attendee count decreases by one.
+    If both members attended the same activity, one of the two attendances is voided.
     """
     is_theirs = Attendance.member_id == member_id
     of_other = select(Attendance.activity_id).where(Attendance.member_id == into_id)
@@ -120,4 +123,5 @@ def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> Non
         session.execute(delete(Attendance).where(is_theirs, Attendance.activity_id == activity_id))
         activity.members -= 1
         publish_activity(session, activity, corrected=True)
+        _publish_attendees(session, AttendanceVoided, activity, [into_id])
     session.execute(update(Attendance).where(is_theirs).values(member_id=into_id))

@@ -85,4 +85,7 @@ class ActivityAttended(CampaignFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class AttendanceVoided(ActivityAttended, subject="activity/{activity_id}"):
-    """A member's attendance was recorded by mistake. The event cancels one `activity_attended`."""
+    """A member's attendance was recorded by mistake, or twice for members who are now merged.
+
+    The event cancels one `activity_attended` of the member, or of a member merged into them.
+    """

@@ -172,6 +172,8 @@ def _check_areas(session: Session, tree: Tree, activity: Activity) -> None:
         Area.id.in_([UUID(area_id) for area_id in activity.areas]),
         Area.unit.in_(tree.subtree(activity.unit)),
     )
+    # The lock keeps the areas from being deleted before the activity is stored.
+    query = query.order_by(Area.id).with_for_update(read=True, key_share=True)
     if len(session.scalars(query).all()) < len(activity.areas):
         raise invalid(
             "areas", "The unit, with those below it, has no such area. `GET /areas` lists them."

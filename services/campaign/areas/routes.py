@@ -7,7 +7,7 @@ from infra.http import MAX_BODY, Created, route
 from infra.service import Service
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
-from services.campaign.activities.areas import check_area_unused
+from services.campaign.activities.areas import unlist_area
 from services.campaign.areas import household_schemas, queries, schemas, use_cases
 from services.campaign.areas.assignments import assign_area, release_area
 from services.campaign.areas.households import (
@@ -59,11 +59,11 @@ class AreaRoutes(Service):
 
     @route("DELETE", "/areas/<uuid:area_id>", "campaign:write")
     def delete_area(self, area_id: UUID) -> schemas.AreaResponse:
-        """Delete an area that was never assigned and is in no activity, and return it."""
+        """Delete an area that was never assigned and is in no planned activity, and return it."""
         with self.database.transaction() as session:
             area = self.get_reachable(session, Area, area_id, lock=True)
             response = _response(session, area)
-            check_area_unused(session, area_id)
+            unlist_area(session, area_id)
             use_cases.delete_area(session, area)
             return response
 

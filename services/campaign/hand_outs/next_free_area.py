@@ -42,7 +42,7 @@ def hand_out_area_of_activity(
     if not activity.areas:
         raise invalid("activity_id", "The activity has no areas. Add some to it first.")
     if activity.status == "cancelled":
-        raise Conflict("The activity was cancelled. Plan a new one.")
+        raise Conflict("The activity was cancelled. Restore it first.")
     check_assignment(tree, activity.unit, request.assigned_at, request.until)
     is_of_activity = Area.id.in_([UUID(area_id) for area_id in activity.areas])
     area = _lock_next_area(session, is_of_activity, request)

@@ -70,7 +70,7 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
         query = select(Signup).where(of_both, Signup.activity_id == activity_id)
         for later in session.scalars(query.order_by(Signup.number).offset(1)).all():
             later.status = "cancelled"
-        if activity.status == "planned":
+        if activity.status != "held":
             fill_free_places(session, activity)
     of_member = update(Signup).where(Signup.member_id == member_id)
     session.execute(of_member.values(member_id=into_id, cancelled_by_leave=False))
@@ -98,8 +98,8 @@ def _lock_upcoming(
 ) -> Iterator[tuple[Activity, list[Signup]]]:
     """Lock each upcoming activity that has sign-ups matching the SQL condition.
 
-    Yields the activity and its matching sign-ups. An activity is upcoming if it is planned and has
-    not ended.
+    Yields the activity and its matching sign-ups. An activity is upcoming if it is not held and
+    has not ended.
     """
     upcoming = select(Activity.id).where(
         Activity.id.in_(select(Signup.activity_id).where(condition)),

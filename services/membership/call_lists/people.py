@@ -23,17 +23,25 @@ from services.membership.prospects.models import Prospect
 
 
 def describe_people(
-    view: MemberView, tree: Tree, ids: Sequence[UUID], what: str
+    view: MemberView, tree: Tree, unit: str, ids: Sequence[UUID], what: str
 ) -> list[schemas.PersonToCall]:
-    """Describe members and prospects in the order of `ids`, and log the access as `what`."""
+    """Describe a unit's members and prospects in the order of `ids`, and log it as `what`.
+
+    Callers choose ids, so a prospect can have the id of a member whom the caller may not see.
+    """
     view.log(ids, what)
-    people = {each.id: each for each in (*_prospects(view, tree, ids), *_members(view, tree, ids))}
-    return [people[each] for each in ids]
+    found = (*_prospects(view, tree, unit, ids), *_members(view, tree, unit, ids))
+    people = {each.id: each for each in found}
+    return [people[each] for each in ids if each in people]
 
 
-def _prospects(view: MemberView, tree: Tree, ids: Sequence[UUID]) -> Iterator[schemas.PersonToCall]:
+def _prospects(
+    view: MemberView, tree: Tree, unit: str, ids: Sequence[UUID]
+) -> Iterator[schemas.PersonToCall]:
     wishes, asks = wishes_of(view.session, ids), latest_asks(view.session, ids)
     for prospect in view.session.scalars(select(Prospect).where(Prospect.id.in_(ids))).all():
+        if not tree.within(prospect.unit, unit):
+            continue
         call = None
         if ask := asks.get(prospect.id):
             answer = ask.answer or "no_reply"
@@ -55,11 +63,15 @@ def _prospects(view: MemberView, tree: Tree, ids: Sequence[UUID]) -> Iterator[sc
         )
 
 
-def _members(view: MemberView, tree: Tree, ids: Sequence[UUID]) -> Iterator[schemas.PersonToCall]:
+def _members(
+    view: MemberView, tree: Tree, unit: str, ids: Sequence[UUID]
+) -> Iterator[schemas.PersonToCall]:
     session = view.session
     steps, calls = journey_steps(session, ids), latest_calls(session, ids)
     tasks, mentorships = _first_tasks(session, ids), _mentorships(session, ids)
     for member in session.scalars(select(Member).where(Member.id.in_(ids))).all():
+        if member.is_hidden or not tree.within(member.unit, unit):
+            continue
         call = calls.get(member.id)
         lapses = member.paid_until is not None and member.paid_until <= last_fee_day()
         details = schemas.MemberToCall(

@@ -24,7 +24,7 @@ class CallListRoutes(PersonalDataRoutesBase):
         with self.open_view(headers.purpose, CONTACTS_SCOPE) as view:
             tree = self.authorise_unit(view.session, query.unit)
             page = queries.list_people(view.session, tree, query)
-            return Page(describe_people(view, tree, page.items, "list"), page.next)
+            return Page(describe_people(view, tree, query.unit, page.items, "list"), page.next)
 
     @route("GET", "/call-list/counts", "membership:read")
     def get_call_counts(self, query: UnitQuery) -> schemas.CallCounts:
@@ -49,7 +49,7 @@ class CallListRoutes(PersonalDataRoutesBase):
             ids = [each.id for each in prospects[:MAX_FOUND]]
             ids += [each.id for each in members[:MAX_FOUND]]
             return schemas.FoundPeople(
-                items=describe_people(view, tree, ids, "search"),
+                items=describe_people(view, tree, unit, ids, "search"),
                 truncated=len(prospects) + len(members) > len(ids),
             )
 

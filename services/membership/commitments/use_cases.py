@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database import insert_ignore
+from infra.database import advisory_lock, insert_ignore
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.commitments import (
@@ -22,6 +22,9 @@ from services.membership.commitments.fulfilment import fulfilled_by_facts
 from services.membership.commitments.models import NOT_YEARLY, Commitment
 from services.membership.commitments.schemas import CommitmentResponse, CommitmentsQuery
 
+FULFILMENTS_LOCK = 20191231
+"""Keeps a fulfilment from being voided while another request records or replays it."""
+
 
 def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: date) -> Commitment:
     """Record that a unit fulfilled a commitment.
@@ -31,6 +34,7 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
     """
     kind = get_commitment_kind(key)
     year = day.year if kind.yearly else NOT_YEARLY
+    advisory_lock(session, FULFILMENTS_LOCK, shared=True)
     if session.get(Commitment, (unit, key, year)) is None:
         _check(tree, kind, unit, day)
         commitment = Commitment(unit=unit, key=key, year=year, fulfilled_on=day)
@@ -47,7 +51,8 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
 def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
     """Undo the fulfilment that a unit recorded for `day`. Does nothing if there is no record."""
     year = day.year if get_commitment_kind(key).yearly else NOT_YEARLY
-    stored = session.get(Commitment, (unit, key, year), with_for_update=True)
+    advisory_lock(session, FULFILMENTS_LOCK)
+    stored = session.get(Commitment, (unit, key, year))
     if stored is None:
         return
     if stored.fulfilled_on != day:

@@ -17,6 +17,7 @@ from services.membership.duplicates.schemas import DifferentRequest
 from services.membership.journeys.use_cases import merge_journeys
 from services.membership.lifecycle.memberships import published_memberships
 from services.membership.lifecycle.use_cases import end_assignments_and_mentorships
+from services.membership.member_calls.use_cases import reassign_calls
 from services.membership.members.events import MemberMerged
 from services.membership.members.field_rules import (
     combine,
@@ -44,6 +45,7 @@ REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_assignments,
     reassign_mentorships,
     reassign_consents,
+    reassign_calls,
     merge_journeys,
 )
 """Each function moves one feature's rows from the merged member to the target."""

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base
 from services.membership.assignments.models import Assignment
+from services.membership.member_calls.models import MemberCall
 from services.membership.members.field_rules import mergeable_values
 from services.membership.members.models import Member
 from services.membership.mentorships.models import Mentorship
@@ -22,6 +23,7 @@ REFERENCES = {
     "assignments": Assignment.member_id,
     "mentors": Mentorship.mentor_id,
     "mentees": Mentorship.mentee_id,
+    "calls": MemberCall.member_id,
 }
 """The foreign keys that a merge moves from the merged member to the target."""
 

@@ -133,7 +133,7 @@ def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
 def _return_references(
     session: Session, member: Member, target: Member, details: Mapping[str, Any]
 ) -> None:
-    """Move assignments, mentorships and the prospect record back to the restored member."""
+    """Move assignments, mentorships, calls and the prospect record back to the restored member."""
     for name, column in REFERENCES.items():
         ids = [UUID(each) for each in details[name]]
         query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)

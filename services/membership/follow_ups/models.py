@@ -17,7 +17,7 @@ class FollowUp(Base):
 
     `text` is encrypted. `digest` is a hash of the create request, used to detect replays.
 
-    `counted_for` is the district whose commitment the agreement counts towards, if any.
+    `counted_for` is the unit above, if the agreement was made from above.
     """
 
     __tablename__ = "follow_up"

@@ -70,7 +70,7 @@ class FollowUpRoutes(MembershipRoutesBase):
     ) -> schemas.FollowUpResponse:
         """Void a follow-up that was a mistake, and delete its text.
 
-        If it counts for a district, the caller needs access to that district.
+        If it was made from above, the caller needs access to the unit `counted_for`.
         """
         vault = self.open_vault()
         with self.database.transaction() as session:

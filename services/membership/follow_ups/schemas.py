@@ -40,8 +40,8 @@ class FollowUpRequest:
 class FollowUpResponse(FollowUpRequest):
     """An agreement to support a unit.
 
-    `counted_for` is the district whose commitment it counts towards, if any. `voided` marks an
-    agreement that was entered by mistake. Lists omit voided agreements.
+    `counted_for` is the unit above, if the agreement was made from above. For a district, it
+    counts towards a commitment. `voided` marks a mistake. Lists omit voided agreements.
     """
 
     ended_on: date | None

@@ -22,7 +22,7 @@ def create_follow_up(
     follow_up = FollowUp(**vars(request), voided=False, digest=vault.digest("follow_up", values))
     follow_up.text = None if request.text is None else vault.encrypt({"text": request.text})
     unit = tree.get(request.unit)
-    if unit and unit.kind == "branch" and unit.parent is not None and reaches(unit.parent):
+    if unit and unit.parent is not None and reaches(unit.parent):
         follow_up.counted_for = unit.parent
 
     def check() -> None:

@@ -72,16 +72,25 @@ def apply_attendance(
 ) -> None:
     """Count attendance by day, and store the day of each member's first activity.
 
-    Pass `change=-1` to undo attendance. Unknown member ids are skipped.
+    Pass `change=-1` to undo attendance. Unknown member ids are skipped. Events about a merged
+    member count for the surviving member.
     """
-    query = select(Member.id).where(Member.id.in_({event.data.member_id for event in events}))
-    members = set(session.scalars(query))
+    current_ids = _current_ids(session, {event.data.member_id for event in events})
     counts = Counter(
-        (event.data.member_id, "activity", event.data.held_on)
+        (current_ids[event.data.member_id], "activity", event.data.held_on)
         for event in events
-        if event.data.member_id in members
+        if event.data.member_id in current_ids
     )
     _count_completions(session, counts, change)
+
+
+def _current_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
+    """Map the known members to their ids after merges. Merging them waits for the commit."""
+    query = select(Member.id, Member.merged_into).where(Member.id.in_(members)).order_by(Member.id)
+    rows = session.execute(query.with_for_update(read=True, key_share=True)).all()
+    targets = {row.merged_into for row in rows if row.merged_into}
+    survivors = _current_ids(session, targets) if targets else {}
+    return {row.id: survivors.get(row.merged_into, row.id) for row in rows}
 
 
 def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> None:

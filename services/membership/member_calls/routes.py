@@ -29,7 +29,7 @@ class MemberCallRoutes(MembershipRoutesBase):
     def void_member_call(self, call_id: UUID, body: VoidRequest) -> MemberCall:
         """Void a call that was recorded by mistake. The call before it applies again."""
         with self.database.transaction() as session:
-            call = get_row(session, MemberCall, call_id)
-            self.get_reachable(session, Member, call.member_id, lock=True)
+            call = get_row(session, MemberCall, call_id, lock=True)
+            self.get_reachable(session, Member, call.member_id)
             call.voided = True
         return call

@@ -1,7 +1,7 @@
 from collections.abc import Mapping
 from uuid import UUID
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -50,3 +50,8 @@ def export_calls(session: Session, _: Vault, member_id: UUID) -> list[Mapping[st
 
 def erase_calls(session: Session, member_id: UUID) -> None:
     session.execute(delete(MemberCall).where(MemberCall.member_id == member_id))
+
+
+def reassign_calls(session: Session, from_id: UUID, into_id: UUID) -> None:
+    of_member = update(MemberCall).where(MemberCall.member_id == from_id)
+    session.execute(of_member.values(member_id=into_id))

@@ -90,8 +90,12 @@ def void_ask(session: Session, prospect: Prospect, ask: RecruitmentContact) -> N
     prospect.heard_on = max(filter(None, days))
     if ask.answer == "declined" and prospect.declined_on == ask.asked_on:
         prospect.declined_on = None
+    if prospect.declined_on is None and prospect.answer == "declined":
+        prospect.declined_on = prospect.last_asked_on
     if prospect.declined_on is None:
         prospect.status = "asked" if asks else "registered"
+    else:
+        prospect.status = "declined"
     outbox.append(session, from_attributes(ProspectAskVoided, ask))
 
 

@@ -143,7 +143,11 @@ def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[
 def withdraw_offers(session: Session, reaches: Reaches, member_id: UUID, kind: str) -> Obligation:
     """Withdraw the offers for the member's latest obligation of a kind, and return it."""
     member_id = lock_known_members(session, [member_id])[member_id]
-    owed = [each for each in lock_obligations(session, [member_id])[member_id] if each.kind == kind]
+    obligations = lock_obligations(session, [member_id])[member_id]
+    if obligations:
+        # Otherwise the error would tell another unit whether the member holds an elected post.
+        check_reach(reaches, obligations)
+    owed = [each for each in obligations if each.kind == kind]
     if not owed:
         raise NotFound("This kind of training is not owed to the member.")
     latest = owed[-1]

@@ -5,19 +5,26 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Conflict
 from infra.organisation.units import load_tree
-from services.campaign.activities.attendance import attended_ids, void_attendance
+from services.campaign.activities.attendance import (
+    attended_ids,
+    reassign_attendance,
+    void_attendance,
+)
+from services.campaign.activities.conference_years import ConferenceYear
 from services.campaign.activities.queries import list_activities
 from services.campaign.activities.schemas import ActivitiesQuery, OrganiserQuery
 from services.campaign.activities.signups import count_signups, withdraw_public_signup
 from services.campaign.activities.stages import StageCounts, count_stages
 from services.campaign.activities.use_cases import cancel_activity, restore_activity
+from services.campaign.member_events.signups import reassign_signups
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
-from tests.campaign.factories.organisation import ANNA
+from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_events
 from tests.conftest import System
 from tests.process import eventually
@@ -124,3 +131,41 @@ def test_corrections_and_undo_leave_every_counter_exact(embedded: System) -> Non
         eventually(lambda: figures() == (1, 1, 1, 12, True), "the meeting counts once")
         call("campaign", f"{path}/void", {})
         eventually(lambda: figures() == (0, 0, 0, 0, False), "the meeting no longer counts")
+
+
+@frozen
+def test_merge_voids_one_of_two_attendances(session: Session) -> None:
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA, BO)
+
+    reassign_attendance(session, BO, ANNA)
+    void_attendance(session, activity)
+
+    names = [name for name, _ in published_events(session)]
+    assert names.count("attendance_voided") == names.count("activity_attended") == 2
+
+
+@frozen
+def test_seat_freed_by_merge_is_filled_while_cancelled(session: Session) -> None:
+    activity = make_activity(session, limit=2)
+    for member_id in (ANNA, BO):
+        sign_up(session, activity, member_id=member_id)
+    waiting = sign_up(session, activity, prospect_id=uuid4())
+    cancel_activity(session, activity, "weather")
+
+    reassign_signups(session, BO, ANNA)
+    restore_activity(session, activity)
+
+    assert waiting.status == "signed_up"
+
+
+@frozen
+def test_voided_conference_returns_to_its_planned_year(session: Session) -> None:
+    start = datetime(2025, 12, 31, 12, tzinfo=UTC)
+    times = {"starts_at": start, "ends_at": start + timedelta(days=1)}
+    conference = make_activity(session, unit="SE", kind="conference", **times)
+    attend(session, conference, held_on=date(2026, 1, 1))
+
+    void_attendance(session, conference)
+
+    assert session.scalars(select(ConferenceYear.year)).all() == [2025]

@@ -139,12 +139,17 @@ def test_only_an_unused_area_can_be_deleted(campaign: Running) -> None:
         "ends_at": clock.rfc3339(start + timedelta(hours=1)),
     }
     activity = {"unit": "1280", "kind": "door_knocking", "title": "Kväll", "areas": [listed]}
-    assert post(campaign, "/activities", {**activity, **times, "mode": "physical"})[0] == 201
+    _, planned = post(campaign, "/activities", {**activity, **times, "mode": "physical"})
 
     for area_id, statuses in ((unused, [200, 404]), (assigned, [409, 200]), (listed, [409, 200])):
         path = f"/areas/{area_id}"
         responses = [campaign.call(method, "campaign", path) for method in ("DELETE", "GET")]
         assert [response.status_code for response in responses] == statuses
+
+    path = f"/activities/{planned['id']}"
+    post(campaign, f"{path}/cancel", {"reason": "mistake"})
+    assert campaign.call("DELETE", "campaign", f"/areas/{listed}").status_code == 200
+    assert post(campaign, f"{path}/restore", {})[1]["areas"] == []
 
 
 def test_added_border_and_entrances_can_be_removed_again(campaign: Running) -> None:

@@ -65,7 +65,7 @@ def test_two_merged_members_are_counted_as_one_attendee(session: Session) -> Non
 
     assert attendee_ids(session) == {BO}
     assert (both.members, both.version, one.members, one.version) == (1, 3, 1, 2)
-    assert published_names(session)[events_before:] == ["activity_held"]
+    assert published_names(session)[events_before:] == ["activity_held", "attendance_voided"]
 
 
 def test_attendance_reported_after_merge_is_credited_to_surviving_member(session: Session) -> None:

@@ -169,3 +169,14 @@ def test_mentor_without_a_mentee_is_first(any_database: Database, vault: Vault) 
         mentors = list_mentors(session, ["1280"])
         assert [(each.member_id, each.mentees) for each in mentors] == [(free, 0), (busy, 1)]
         assert list_mentors(session, ["1281"]) == []
+
+
+def test_voided_ask_lets_a_backdated_refusal_apply(database: Database, vault: Vault) -> None:
+    prospect_id = prospect(database, vault, 40)
+    mistake, _ = ask_prospect(database, prospect_id, TODAY, answer="later")
+    ask_prospect(database, prospect_id, TODAY - DAY, answer="declined")
+
+    void(database, mistake)
+
+    stored = stored_prospect(database, prospect_id)
+    assert (stored.status, stored.declined_on) == ("declined", TODAY - DAY)

@@ -40,3 +40,16 @@ def test_search_says_when_more_people_match(membership: Running) -> None:
 
     found = send(membership, "/call-list/search", "Söka", {"name": "Bo"})
     assert (len(found["items"]), found["truncated"]) == (50, True)
+
+
+def test_prospect_with_a_members_id_reveals_no_member(membership: Running) -> None:
+    body = {"unit": "0180", "source": "digital", "joined_on": str(clock.today())}
+    _, member = post(membership, "/members", {**body, "name": "Hemlig Provsson"})
+    body = {"unit": "1282", "consent_at": clock.rfc3339(clock.now()), "source": "union"}
+    assert post(membership, "/prospects", {**body, "id": member["id"], "name": "Lur"})[0] == 201
+
+    listed = send(membership, "/call-list?unit=1282", "Ringa")
+    found = send(membership, "/call-list/search", "Söka", {"unit": "1282", "name": "Lur"})
+
+    for (person,) in (listed["items"], found["items"]):
+        assert (person["contact"]["name"], person["member"]) == ("Lur", None)

@@ -365,11 +365,12 @@ def test_follow_up_is_created_listed_and_ended_over_http(membership: Running) ->
     assert post("reopen", {}).status_code == 409
 
 
-def test_branch_cannot_void_what_counts_for_its_district(membership: Running) -> None:
-    token = membership.token("membership:appoint", "1281")
+@pytest.mark.parametrize("unit", ["1281", "skane"])
+def test_unit_cannot_void_an_agreement_made_from_above(membership: Running, unit: str) -> None:
+    token = membership.token("membership:appoint", unit)
     statuses = []
     for creator in (None, token):
-        made = membership.call("POST", "membership", "/follow-ups", body(unit="1281"), creator)
+        made = membership.call("POST", "membership", "/follow-ups", body(unit=unit), creator)
         path = f"/follow-ups/{made.json()['id']}/void"
         statuses.append(membership.call("POST", "membership", path, {}, token).status_code)
 

@@ -5,10 +5,12 @@ from datetime import date
 from itertools import permutations
 from uuid import UUID, uuid4
 
+import pytest
 from sqlalchemy import func, select, update
 
 from infra.database import Database
 from infra.database.queries import get_row
+from services.membership.duplicates.merge import merge_members
 from services.membership.journeys.models import Journey, OwedTraining
 from services.membership.journeys.queries import describe_journey, journey_steps
 from services.membership.journeys.schemas import AttendedData
@@ -29,7 +31,8 @@ from tests.membership.factories.journeys import (
     obligation_opened,
     training_event,
 )
-from tests.membership.factories.members import Row, seed_member
+from tests.membership.factories.members import Row, create_members, seed_member
+from tests.membership.member_calls.test_lapsing import paid_request
 
 OFFERED = date(2024, 5, 20)
 DONE = date(2024, 7, 1)
@@ -143,6 +146,30 @@ def test_attendance_by_unknown_member_creates_no_journey(database: Database) -> 
         apply_attendance(session, [attended])
 
     assert rows(database) == 0
+
+
+@pytest.mark.parametrize("before_merge", range(4))
+def test_attendance_counts_alike_before_and_after_a_merge(
+    any_database: Database, vault: Vault, before_merge: int
+) -> None:
+    def attend(member_id: UUID, change: int) -> None:
+        data = AttendedData(member_id=member_id, held_on=DONE)
+        with any_database.transaction() as session:
+            event = training_event("campaign.activity_attended.v1", data)
+            apply_attendance(session, [event], change)
+
+    merged, kept = create_members(any_database, vault, paid_request(3), paid_request(3))
+    changes = [(kept, 1), (merged, 1), (merged, -1)]
+    for change in changes[:before_merge]:
+        attend(*change)
+    with any_database.transaction() as session:
+        merge_members(session, vault, merged, kept, lambda _: None)
+    for change in changes[before_merge:]:
+        attend(*change)
+
+    assert steps(any_database, kept)["first_activity_on"] == DONE
+    attend(kept, -1)
+    assert steps(any_database, kept)["first_activity_on"] is None
 
 
 def test_journey_keeps_earliest_course_and_activity_dates(database: Database, vault: Vault) -> None:

@@ -8,6 +8,9 @@ import pytest
 from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid
+from infra.organisation.units import load_tree
+from services.membership.duplicates.merge import merge_members
+from services.membership.duplicates.void import void_merge
 from services.membership.lifecycle.use_cases import end_membership
 from services.membership.member_calls.models import MemberCall
 from services.membership.member_calls.queries import latest_calls
@@ -61,3 +64,15 @@ def test_calls_can_be_exported_and_erased(database: Database, vault: Vault) -> N
         assert row == {"id": call.id, **answer, "voided": False}
         erase_calls(session, member_id)
         assert export_calls(session, vault, member_id) == []
+
+
+def test_calls_follow_a_merge_and_its_undo(database: Database, vault: Vault) -> None:
+    member_id, into_id = create_members(database, vault, paid_request(3), paid_request(3))
+    call_member(database, member_id, "wants_to_leave")
+
+    with database.transaction() as session:
+        merge_members(session, vault, member_id, into_id, lambda _: None)
+        assert list(latest_calls(session, [member_id, into_id])) == [into_id]
+    with database.transaction() as session:
+        void_merge(session, load_tree(session), vault, member_id, lambda _: None)
+        assert list(latest_calls(session, [member_id, into_id])) == [member_id]

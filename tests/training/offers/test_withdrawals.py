@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 from infra.errors import Forbidden, NotFound
 from infra.organisation.tree import Tree
 from services.training.obligations.deadline_run import mark_overdue
+from services.training.obligations.deadlines import LEADERS
 from services.training.offers.use_cases import withdraw_offer, withdraw_offers
 from tests.training import factories
 from tests.training.factories import (
@@ -52,6 +53,14 @@ def test_withdrawal_by_kind_takes_back_every_offer(session: Session) -> None:
     assert withdraw_offers(session, lambda unit: True, MEMBER, EDUCATION).offered_on is None
     assert obligation_statuses(session) == {EDUCATION: "open", INTRODUCTION: "met"}
     assert published(session, EDUCATION)[-1][0] == "obligation_reopened"
+
+
+@pytest.mark.parametrize("kind", [EDUCATION, LEADERS])
+def test_other_unit_cannot_learn_what_is_owed(session: Session, kind: str) -> None:
+    deliver(session, [joined(JOINED)])
+
+    with pytest.raises(Forbidden):
+        withdraw_offers(session, lambda unit: False, MEMBER, kind)
 
 
 def test_withdrawal_is_idempotent(session: Session) -> None:

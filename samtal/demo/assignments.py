@@ -204,7 +204,10 @@ def _first_tasks(plan: Plan, new: Pool) -> Iterator[Assignment]:
 def _new(plan: Plan, rng: Random, member: Member, role: str, unit: str, **post: str) -> Assignment:
     """Return an assignment that starts 14 to 120 days after the member joined.
 
-    The goal board shows the median time from joining to an assignment.
+    The goal board shows the median time from joining to an assignment. Members of long standing
+    were appointed at one of the two last annual meetings before the demo period.
     """
     started_on = member.joined_on + timedelta(days=rng.randint(14, 120))
+    annual_meeting = date(plan.first_year - 1 - started_on.month % 2, 3, started_on.day)
+    started_on = max(started_on, annual_meeting)
     return Assignment(plan.id(role, unit, member.id), member, unit, role, started_on, post)

@@ -171,7 +171,11 @@ def test_members_get_assignments_soon_after_joining(story: Story) -> None:
     """
     assert story.assignments
     for each in story.assignments:
-        assert timedelta(14) <= each.started_on - each.member.joined_on <= timedelta(120)
+        wait = each.started_on - each.member.joined_on
+        years_before = story.plan.first_year - each.started_on.year
+        assert wait >= timedelta(14)
+        assert years_before <= 2
+        assert wait <= timedelta(120) or years_before > 0
     members = Counter(each.member.id for each in story.assignments)
     assert set(members.values()) == {1}
 

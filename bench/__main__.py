@@ -9,7 +9,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from bench import counting, election, growth, importing, latency, page, posting
+from bench import counting, election, growth, importing, latency, page, posting, screens
 from bench.results import Results, Row
 from infra import clock
 from tests.process import PROJECT
@@ -24,6 +24,7 @@ PARTS = {
     "latency": latency,
     "import": importing,
     "page": page,
+    "screens": screens,
     "election": election,
     "growth": growth,
 }

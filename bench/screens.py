@@ -1,0 +1,135 @@
+"""Measures how soon every screen shows its content, in a party of full size and in the demo.
+
+If BENCH_DEMOS names a folder, the played demos are kept there and used again.
+"""
+
+import os
+import shutil
+import sys
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from statistics import median
+from uuid import uuid4
+
+from playwright.sync_api import Browser, Page
+
+from bench.results import Results, Row, limit_row
+from infra.config import SERVICES
+from infra.security.secrets import stored_data_keys
+from samtal.demo.plan import DEFAULT_SCALE
+from tests import browser, process
+from tests.process import Running
+
+SCALES = {"full": 1, "default": DEFAULT_SCALE}
+LARGEST_BRANCH = "0180"
+LEADERS = {"party": "SE", "district": "skane", "largest branch": LARGEST_BRANCH}
+SCREENS = (
+    *("/", "/goals", "/goals?goal=members_total"),
+    *("/calls", "/calls?list=newcomers", "/calls?list=fees", "/calls?list=done"),
+    *("/meetings", "/meetings?list=held", "/doors", "/plan"),
+    *("/units", "/units?list=agreements", "/behorighet", "/settings", "/mot-oss"),
+)
+DETAILS = {"/meetings": "/activities", "/doors/areas": "/areas"}
+"""The screens of one thing, and the campaign service's lists of those things."""
+
+SHOWN = """new MutationObserver((_, observer) => {
+  if (!document.querySelector("h1") || document.querySelector(".loading")) return;
+  observer.disconnect();
+  const outcome = document.querySelector(".failure, main a[href='/']") ? "failed" : "shown";
+  requestAnimationFrame(() => console.log(`content ${outcome} ${performance.now()}`));
+}).observe(document, { childList: true, subtree: true })"""
+"""A script that logs the time when the screen has its heading, and no part of it is loading.
+
+A link to the start page is the way out of a screen that refuses to open.
+"""
+
+
+def measure(home: Path) -> Results:
+    """Return the milliseconds of a first and a later visit, by size, leader and screen."""
+    demos = Path(os.environ.get("BENCH_DEMOS") or home / "demos")
+    results: Results = {}
+    for size, scale in SCALES.items():
+        if not (demos / size).exists():
+            play_demo(home / "played", scale)
+            shutil.move(home / "played", demos / size)
+        shutil.copytree(demos / size, home / size)
+        keys = ",".join(stored_data_keys(home / size)) or process.DATA_KEY
+        running = process.start(SERVICES, home / size, {"SAMTAL_DATA_KEY": keys})
+        try:
+            with browser.launched() as chromium:
+                results[size] = {
+                    leader: visit_screens(chromium, running, unit)
+                    for leader, unit in LEADERS.items()
+                }
+        finally:
+            running.close()
+    return results
+
+
+def play_demo(home: Path, scale: float) -> None:
+    running = process.start(SERVICES, home)
+    try:
+        process.samtal(["demo", "--scale", str(scale), "--exit"], home, running.env, seconds=7200)
+        running.stop()
+    finally:
+        running.close()
+
+
+def list_screens(running: Running, unit: str) -> dict[str, str]:
+    """Return the addresses that the unit's leader can open, by name."""
+    screens = {path: path for path in SCREENS if path != "/settings" or unit == "SE"}
+    screens["/units/{code}"] = f"/units/{unit}"
+    screens["/mot-oss/{unit}"] = f"/mot-oss/{LARGEST_BRANCH}"
+    for screen, path in DETAILS.items():
+        for item in running.call("GET", "campaign", f"{path}?unit={unit}&limit=1").json()["items"]:
+            screens[f"{screen}/{{id}}"] = f"{screen}/{item['id']}"
+    return screens
+
+
+def visit_screens(chromium: Browser, running: Running, unit: str) -> dict[str, list[int]]:
+    """Open each screen twice. The first visit starts with an empty browser cache."""
+    page = chromium.new_context(base_url=running.url("access"), locale="sv-SE").new_page()
+    page.add_init_script(SHOWN)
+    sign_in(page, running, unit)
+    devtools = page.context.new_cdp_session(page)
+    times = {}
+    for name, address in list_screens(running, unit).items():
+        devtools.send("Network.clearBrowserCache")
+        times[name] = [time_shown(page, address) for _ in range(2)]
+        print(f"  {unit} {name}: {times[name]}", file=sys.stderr)
+    page.context.close()
+    return times
+
+
+def sign_in(page: Page, running: Running, unit: str) -> None:
+    until = datetime.now(UTC) + timedelta(hours=5)
+    body = {"role": "leader", "unit": unit, "until": until.isoformat()}
+    key = running.call("POST", "access", "/links", body).json()["key"]
+    response = page.request.post("/access/sessions", data={"key": key, "id": str(uuid4())})
+    if not response.ok:
+        raise AssertionError(response.text())
+
+
+def time_shown(page: Page, address: str) -> int:
+    """Milliseconds from the start of the navigation until the whole content is drawn."""
+    with page.expect_console_message(lambda line: line.text.startswith("content ")) as message:
+        page.goto(address, wait_until="commit")
+    _, outcome, milliseconds = message.value.text.split()
+    if outcome != "shown":
+        raise AssertionError(f"{address}: {page.inner_text('main')}")
+    return round(float(milliseconds))
+
+
+def rows(results: Results) -> Iterator[Row]:
+    for leader in LEADERS:
+        for number, visit in enumerate(("first visit", "later visit")):
+            full, default = (
+                {name: times[number] for name, times in results[size][leader].items()}
+                for size in SCALES
+            )
+            slowest = max(full, key=full.__getitem__)
+            screen = "…" if number else f"the slowest screen for the {leader}'s leader:"
+            row = limit_row(f"{screen} {visit} (`{slowest}`)", full[slowest], 1000, "ms")
+            beside = f"median {median(full.values()):,.0f}; small demo {max(default.values()):,}"
+            yield row._replace(result=f"{row.result} ({beside})")

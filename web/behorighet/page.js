@@ -2,13 +2,13 @@
 
 /** @import { Screen } from "../frame/types.js" */
 /** @import { Resource } from "../parts/loading.js" */
-import { getAll, post } from "../api/client.js";
+import { get, getAll, post } from "../api/client.js";
 import { renewToken } from "../api/requests.js";
 import { phoneName } from "../doors/phone_name.js";
 import { openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, empty, page, tag } from "../parts/layout.js";
-import { load, part } from "../parts/loading.js";
+import { load, loadPages, part } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
 import { sharedLink } from "../parts/share.js";
 import { Table } from "../parts/table.js";
@@ -32,23 +32,30 @@ async function readPosts(unit) {
   return (await Promise.all(lists)).flat();
 }
 
+/** @param {string} unit */
+async function readOfficersDevices(unit) {
+  return (await Promise.all(POSTS.map((role) => getAll("/access/sessions", { query: { unit, role } })))).flat();
+}
+
 /** @type {Screen} */
 export default function access({ session, unit }) {
   const isLeader = session.role === "leader";
   const query = { unit: unit.code };
-  const devices = load(() => getAll("/access/sessions", { query }));
+  // In an election week, the party has thousands of phones.
+  const devices = loadPages((cursor) => get("/access/sessions", { query: { ...query, limit: 100, cursor } }));
+  const officersDevices = load(async () => (isLeader ? readOfficersDevices(unit.code) : []));
   const links = load(async () => (isLeader ? getAll("/access/links", { query: { ...query, open: true } }) : []));
   const posts = load(async () => (isLeader ? readPosts(unit.code) : []));
   const areas = load(() => getAll("/campaign/areas", { query: { ...query, status: "assigned" } }));
   const deviceList = deviceTable({ isLeader, posts, areas, own: load(renewToken) });
-  const postList = postTable(devices, links);
+  const postList = postTable(officersDevices, links);
 
   const officers = () => html`<p>${t("access.officers_about")}</p>
     ${part(posts, (list) => postList.view(list))}<p class="soft">${t("access.leaders_about")}</p>`;
   return () =>
     page(
       { title: t("access.title"), subtitle: unit.name },
-      html`${card({ title: t("access.devices") }, html`<p>${t("access.lost")}</p>${part(devices, (list) => deviceList.view(list))}`)}
+      html`${card({ title: t("access.devices") }, html`<p>${t("access.lost")}</p>${part(devices, ({ items, more }) => deviceList.view(items, { more }))}`)}
         ${isLeader ? card({ title: t("access.officers") }, officers()) : nothing}`,
     );
 }

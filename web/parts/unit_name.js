@@ -1,8 +1,28 @@
+import { get } from "../api/client.js";
 import { redraw } from "../frame/drawing.js";
 import { getUnit } from "../frame/session.js";
 
 /** @type {Map<string, string>} */
 const names = new Map();
+
+/** One request names all branches, which most rows of a long list belong to. @type {Promise<void> | undefined} */
+let branches;
+
+async function loadBranches() {
+  const { items } = await get("/access/branches", { token: null }).catch(() => ({ items: [] }));
+  for (const { code, name } of items) names.set(code, name);
+  redraw();
+}
+
+/** @param {string} code */
+async function loadName(code) {
+  branches ??= loadBranches();
+  await branches;
+  if (names.get(code)) return;
+  const { name } = await getUnit(code).catch(() => ({ name: code }));
+  names.set(code, name);
+  redraw();
+}
 
 /**
  * Returns a unit's name for a template. It is empty until the name has loaded, and the code if that fails.
@@ -11,10 +31,7 @@ const names = new Map();
 export function unitName(code) {
   if (!names.has(code)) {
     names.set(code, "");
-    getUnit(code)
-      .then(({ name }) => names.set(code, name))
-      .catch(() => names.set(code, code))
-      .then(redraw);
+    loadName(code);
   }
   return names.get(code) ?? "";
 }

@@ -73,6 +73,7 @@ class TokenResponse(SessionResponse):
 @dataclass(frozen=True, kw_only=True)
 class DevicesQuery(UnitPageQuery):
     link_id: UUID | None = None
+    role: Annotated[str | None, Word(*ROLES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -166,6 +166,8 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
     )
     if query.link_id is not None:
         statement = statement.where(Link.id == query.link_id)
+    if query.role is not None:
+        statement = statement.where(Link.role == query.role)
     rows = page_of_rows(session, statement, (device.opened_at, device.id), query)
     return Page([from_attributes(DeviceResponse, row) for row in rows.items], rows.next)
 

@@ -44,7 +44,9 @@ def test_officer_loses_access_when_assignment_ends(
     assert (claims["sub"], claims["unit"]) == (post["member_id"], UNIT)
     assert claims["scope"] == ROLES["welcome_officer"]
     devices = f"/sessions?unit={UNIT}&link_id={link['id']}"
-    assert len(embedded.call("GET", "access", devices).json()["items"]) == 1
+    for role, count in (("welcome_officer", 1), ("volunteer", 0)):
+        listed = embedded.call("GET", "access", f"{devices}&role={role}").json()["items"]
+        assert len(listed) == count
     path = f"/assignments/{post['id']}/end"
     assert embedded.call("POST", "membership", path, {"ended_on": str(today())}).ok
     eventually(lambda: device.post("/access/token").status_code == 403, "the access ends")

@@ -71,13 +71,16 @@ def test_unknown_and_mangled_addresses_lead_on(page: Page, embedded: System) -> 
     sign_in(page, embedded)
     page.goto("/Meetings/).")
     expect(page.locator("h1")).to_have_text("Möten")
-    for address in ("/nowhere", "/meetings?unit=nowhere", "/campaign/nowhere"):
+    page.goto("/meetings?unit=1280).")
+    expect(page.locator("h1")).to_have_text("Möten")
+    for address in ("/doors/areas/progress", "/meetings?unit=nowhere", "/campaign/nowhere"):
         page.goto(address)
         expect(page.locator("h1")).to_have_text("Sidan finns inte")
     page.get_by_role("link", name="Till startsidan").click()
     expect(page.locator("h1")).to_have_text("Översikt")
-    page.goto("/settings")
-    expect(page.locator("h1")).to_have_text("Du har inte behörighet till den här sidan")
+    for address in ("/settings", "/meetings?unit=1286"):
+        page.goto(address)
+        expect(page.locator("h1")).to_have_text("Du har inte behörighet till den här sidan")
 
 
 def test_chosen_unit_follows_the_menu_until_sign_out(page: Page, embedded: System) -> None:
@@ -92,7 +95,11 @@ def test_chosen_unit_follows_the_menu_until_sign_out(page: Page, embedded: Syste
     page.wait_for_url("/meetings?unit=1286")
     page.get_by_role("button", name="Mer", exact=True).click()
     expect(page.get_by_role("dialog").get_by_role("link", name="Inställningar")).to_have_count(0)
+    other_tab = page.context.new_page()
+    other_tab.goto("/")
+    wait_until_loaded(other_tab)
     page.get_by_role("button", name="Logga ut").click()
     page.wait_for_url("/start")
+    other_tab.wait_for_url("/start")
     page.goto("/meetings")
     page.wait_for_url("/start?next=%2Fmeetings")

@@ -11,7 +11,7 @@ from tests.web.conftest import check, wait_until_loaded
 SCREEN = """async () => {
   const web = (name) => import(new URL(`../${name}.js`, document.scripts[0].src));
   const names = ["api/client", "frame/drawing", "frame/frame", "parts/form", "parts/html",
-    "parts/layout", "parts/table", "texts/formats"];
+    "parts/dialog", "parts/layout", "parts/table", "texts/formats"];
   Object.assign(window, ...(await Promise.all(names.map(web))));
   const people = ["Örjan", "Åsa", "Zara", ...Array.from({ length: 57 }, (_, n) => `Ada ${n}`)];
   window.table = new Table({ label: "People", key: String, selectAs: String, empty: "",
@@ -43,6 +43,7 @@ def test_table_pages_sorts_and_keeps_its_selection(screen: Page) -> None:
     screen.get_by_label("Välj Åsa").check()
     screen.get_by_role("button", name="Namn").click()
     screen.get_by_role("button", name="Visa fler").click()
+    expect(screen.locator("tbody tr").nth(50)).to_be_focused()
     assert names.all_inner_texts()[-4:] == ["Ada 56", "Zara", "Åsa", "Örjan"]
     expect(screen.get_by_label("Välj Åsa")).to_be_checked()
     assert screen.evaluate("[...table.selected]") == ["Åsa"]
@@ -63,6 +64,9 @@ def test_rejected_form_keeps_its_input_and_can_be_undone(screen: Page) -> None:
     save.click()
     expect(screen.get_by_role("alert")).to_contain_text("Inget svar från servern")
     expect(name).to_have_value("Åsa")
+    screen.route("/saved", lambda route: route.fulfill(status=409, json={"status": 409}))
+    save.click()
+    expect(screen.get_by_role("alert")).to_contain_text("första försök verkar ha sparats")
     bodies: list[object] = []
 
     def accept(route: Route) -> None:
@@ -84,6 +88,11 @@ def test_back_and_escape_close_only_the_dialog(screen: Page) -> None:
         leave()
         expect(screen.locator("dialog")).to_have_count(0)
         expect(opener).to_be_focused()
+        screen.go_forward()
+    # Two presses of Escape can come before the history has moved.
+    screen.evaluate("void (openDialog('A', () => ''), openDialog('B', () => ''))")
+    screen.evaluate("document.querySelectorAll('dialog').forEach((each) => each.close())")
+    expect(screen.locator("dialog")).to_have_count(0)
 
 
 def test_times_are_stockholms_on_every_day(screen: Page) -> None:

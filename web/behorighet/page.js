@@ -4,12 +4,12 @@
 /** @import { Resource } from "../parts/loading.js" */
 import { get, getAll, post } from "../api/client.js";
 import { renewToken } from "../api/requests.js";
-import { phoneName } from "../doors/phone_name.js";
 import { openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, empty, page, tag } from "../parts/layout.js";
 import { load, loadPages, part } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
+import { phoneName } from "../parts/phone_name.js";
 import { sharedLink } from "../parts/share.js";
 import { Table } from "../parts/table.js";
 import { unitName } from "../parts/unit_name.js";

@@ -3,11 +3,10 @@
 /** @import { Values } from "../parts/fields.js" */
 /** @import { Device } from "./page.js" */
 import { getAll, post } from "../api/client.js";
-import { phoneName } from "../doors/phone_name.js";
-import { confirm } from "../parts/dialog.js";
 import { openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
-import { act } from "../parts/notice.js";
+import { act, askAndAct } from "../parts/notice.js";
+import { phoneName } from "../parts/phone_name.js";
 import { addDays, dayOf, formatDay, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 
@@ -21,12 +20,13 @@ const revoke = ({ id }) => post("/access/sessions/{session_id}/revoke", { path: 
  */
 export async function withdrawOfficer(device, name, isOwn) {
   const consequence = `${isOwn ? t("access.own_warning") : ""} ${t("access.officer_consequence")}`;
-  if (!(await confirm({ title: t("access.withdraw_title", { name }), consequence, action: t("access.withdraw") })))
-    return;
-  await act(async () => {
-    await revoke(device);
-    return { done: t("access.withdrawn", { name }) };
-  });
+  await askAndAct(
+    { title: t("access.withdraw_title", { name }), consequence, action: t("access.withdraw") },
+    async () => {
+      await revoke(device);
+      return { done: t("access.withdrawn", { name }) };
+    },
+  );
 }
 
 /**

@@ -35,7 +35,7 @@ export class MentorField {
     const about = (/** @type {Membership["Mentor"]} */ { mentees: count }) =>
       count ? t("calls.mentees", { count }) : t("calls.mentor_free");
     const label = t("calls.mentor_search");
-    this.chosen = await pick({ title: t("calls.mentor_choose"), label, search, name: nameOf, about });
+    this.chosen = (await pick({ title: t("calls.mentor_choose"), label, search, name: nameOf, about })) ?? this.chosen;
     redraw();
   }
 

@@ -5,11 +5,10 @@
 import { get, post } from "../api/client.js";
 import { addressWith } from "../frame/address.js";
 import { redraw } from "../frame/drawing.js";
-import { confirm } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, empty, page } from "../parts/layout.js";
 import { load, loadPages, part } from "../parts/loading.js";
-import { act } from "../parts/notice.js";
+import { askAndAct } from "../parts/notice.js";
 import { Table } from "../parts/table.js";
 import { t } from "../texts/text.js";
 import { COLUMNS, nameOf, PURPOSES } from "./cells.js";
@@ -19,8 +18,7 @@ import { readCounts } from "./counts.js";
 export async function discard(people) {
   const count = people.length;
   const title = t("calls.spam_question", { count });
-  if (!(await confirm({ title, consequence: t("calls.spam_consequence"), action: t("calls.spam_one") }))) return;
-  await act(async () => {
+  await askAndAct({ title, consequence: t("calls.spam_consequence"), action: t("calls.spam_one") }, async () => {
     for (const { id } of people) {
       await post("/membership/prospects/{prospect_id}/discard", { path: { prospect_id: id }, body: {} });
     }

@@ -6,18 +6,17 @@ import { get, getAll, remove } from "../api/client.js";
 import { ApiError } from "../api/requests.js";
 import { addressOf } from "../frame/address.js";
 import { loadStyles } from "../frame/drawing.js";
-import { confirm } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, deadEnd, empty, facts, page, rows } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
-import { act, leaveFor } from "../parts/notice.js";
+import { askAndAct, leaveFor } from "../parts/notice.js";
+import { phoneName } from "../parts/phone_name.js";
 import { Table } from "../parts/table.js";
 import { unitName } from "../parts/unit_name.js";
 import { formatInstant, formatNumber } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { openAreaForm } from "./area_form.js";
 import { figures } from "./figures.js";
-import { phoneName } from "./phone_name.js";
 import { beginRound, formatNear, reopen, statusTag, takeBack } from "./status.js";
 
 await loadStyles(new URL("doors.css", import.meta.url));
@@ -141,8 +140,8 @@ async function deleteArea({ id, name }) {
     consequence: t("doors.delete_about"),
     action: t("doors.delete"),
   };
-  if (!(await confirm(question))) return;
-  await act(
+  await askAndAct(
+    question,
     async () => {
       await remove("/campaign/areas/{area_id}", { path: { area_id: id } });
       await leaveFor(addressOf("/doors"), t("doors.deleted"));

@@ -6,7 +6,7 @@ import { get, getAll, patch, post, remove } from "../api/client.js";
 import { ApiError, newId } from "../api/requests.js";
 import { redraw } from "../frame/drawing.js";
 import { Invalid } from "../parts/errors.js";
-import { openForm } from "../parts/form.js";
+import { difference, openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { button } from "../parts/layout.js";
 import { t } from "../texts/text.js";
@@ -91,8 +91,8 @@ class Draft {
     const canSwitch = (hasMap || area) && !area?.entrances.length;
     const other = t(isNumber ? "doors.use_addresses" : "doors.use_number");
     return html`
-      ${isNumber ? nothing : button(t("doors.add_entrance"), change(1), { icon: "plus" })}
-      ${isNumber || entranceCount < 2 ? nothing : button(t("doors.remove_entrance"), change(-1), { icon: "minus", variant: "tertiary" })}
+      ${isNumber ? nothing : button(t("doors.add_entrance"), change(1), { icon: "plus", isRepeatable: true })}
+      ${isNumber || entranceCount < 2 ? nothing : button(t("doors.remove_entrance"), change(-1), { icon: "minus", variant: "tertiary", isRepeatable: true })}
       ${canSwitch ? button(other, () => this.update({ isNumber: !isNumber }), { variant: "tertiary" }) : nothing}`;
   }
 
@@ -146,8 +146,12 @@ class Draft {
       return { done, undo: () => remove("/campaign/areas/{area_id}", { path }) };
     }
     const { name, households, entrances, mode, polygon } = this.area;
-    const before = { name, households, entrances, mode, polygon };
-    await patch("/campaign/areas/{area_id}", { path, body });
+    /** @type {Campaign["AreaChange"]} */
+    const stored = { name, households, entrances, mode, polygon };
+    const { changes, earlier } = difference(stored, /** @type {Campaign["AreaChange"]} */ (body));
+    // An area without addresses needs its number of doors back.
+    const before = earlier.entrances ? { ...earlier, households } : earlier;
+    await patch("/campaign/areas/{area_id}", { path, body: changes });
     return { done, undo: () => patch("/campaign/areas/{area_id}", { path, body: before }) };
   }
 

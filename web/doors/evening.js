@@ -3,17 +3,17 @@
 /** @import { Unit } from "../frame/types.js" */
 /** @import { Area } from "./status.js" */
 import { getAll, post } from "../api/client.js";
-import { confirm, openDialog } from "../parts/dialog.js";
+import { openDialog } from "../parts/dialog.js";
 import { openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, empty } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
-import { act } from "../parts/notice.js";
+import { askAndAct } from "../parts/notice.js";
+import { phoneName } from "../parts/phone_name.js";
 import { sharedLink } from "../parts/share.js";
 import { Table } from "../parts/table.js";
 import { addDays, instantOf, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
-import { phoneName } from "./phone_name.js";
 import { areaLink, formatNear, takeBack } from "./status.js";
 
 /** @typedef {Campaign["UnitProgressResponse"] | undefined} Totals */
@@ -135,8 +135,7 @@ export class Evening {
 
   async #end() {
     const question = { title: t("doors.end_title"), consequence: t("doors.end_about"), action: t("doors.end") };
-    if (!(await confirm(question))) return;
-    await act(async () => {
+    await askAndAct(question, async () => {
       const { links, phones } = await readEvening(this.unit);
       // The areas go first: if a step fails, the evening is still there to be ended.
       for (const { subject } of phones) {

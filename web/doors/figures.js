@@ -14,4 +14,4 @@ export const figures = ({ households, doors_left, doors, conversations }) => htm
     <div><dt>${t("doors.knocked")}</dt><dd><b>${formatNumber(doors)}</b></dd></div>
     <div><dt>${t("doors.conversations")}</dt><dd><b>${formatNumber(conversations)}</b></dd></div>
   </dl>
-  ${bar(1 - doors_left / households)}`;
+  ${bar(doors_left / households)}`;

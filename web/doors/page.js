@@ -8,6 +8,7 @@ import { loadStyles } from "../frame/drawing.js";
 import { html, nothing } from "../parts/html.js";
 import { bar, button, card, empty, page, tabs } from "../parts/layout.js";
 import { load, loadPages, part, reloadAll } from "../parts/loading.js";
+import { phoneName } from "../parts/phone_name.js";
 import { Table } from "../parts/table.js";
 import { unitName } from "../parts/unit_name.js";
 import { formatNumber } from "../texts/formats.js";
@@ -15,7 +16,6 @@ import { t } from "../texts/text.js";
 import { openAreaForm } from "./area_form.js";
 import { Evening } from "./evening.js";
 import { figures } from "./figures.js";
-import { phoneName } from "./phone_name.js";
 import { areaLink, reopen, statusTag, takeBack } from "./status.js";
 
 await loadStyles(new URL("doors.css", import.meta.url));
@@ -85,7 +85,7 @@ const statusCell = (area) =>
   html`${statusTag(area)} ${area.assignment ? html`<span class="soft nowrap">${phoneName(area.assignment.assignee)}</span>` : nothing}`;
 
 /** @param {Area} area */
-const doorsCell = ({ doors_left, households }) => html`<span class="doors-left">${bar(1 - doors_left / households)}
+const doorsCell = ({ doors_left, households }) => html`<span class="doors-left">${bar(doors_left / households)}
   <span>${formatNumber(doors_left)} <span class="soft">${t("doors.of", { count: households })}</span></span></span>`;
 
 /**

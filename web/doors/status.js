@@ -2,13 +2,12 @@
 
 import { post } from "../api/client.js";
 import { addressOf } from "../frame/address.js";
-import { confirm } from "../parts/dialog.js";
 import { html } from "../parts/html.js";
 import { tag } from "../parts/layout.js";
-import { act } from "../parts/notice.js";
+import { askAndAct } from "../parts/notice.js";
+import { phoneName } from "../parts/phone_name.js";
 import { dayOf, formatInstant, formatTime, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
-import { phoneName } from "./phone_name.js";
 
 /** @typedef {Campaign["AreaResponse"]} Area */
 
@@ -31,14 +30,13 @@ export function statusTag({ status, doors_left }) {
 /** @param {Area} area */
 export async function takeBack({ id, name, assignment }) {
   if (!assignment) return;
-  const isAgreed = await confirm({
+  const question = {
     title: t("doors.take_back_title", { name }),
     consequence: t("doors.take_back_about", { phone: phoneName(assignment.assignee) }),
     action: t("doors.take_back"),
     isDestructive: false,
-  });
-  if (!isAgreed) return;
-  await act(async () => {
+  };
+  await askAndAct(question, async () => {
     await post("/campaign/areas/{area_id}/release", { path: { area_id: id }, body: { assignment_id: assignment.id } });
     return { done: t("doors.is_free", { name }) };
   });
@@ -46,14 +44,13 @@ export async function takeBack({ id, name, assignment }) {
 
 /** @param {Area} area */
 export async function reopen({ id, name, doors_left, mode }) {
-  const isAgreed = await confirm({
+  const question = {
     title: t("doors.reopen_title", { name }),
     consequence: `${t("doors.doors_left_count", { count: doors_left })}. ${t(`doors.reopen_about.${mode}`)}`,
     action: t("doors.reopen"),
     isDestructive: false,
-  });
-  if (!isAgreed) return;
-  await act(async () => {
+  };
+  await askAndAct(question, async () => {
     await post("/campaign/areas/{area_id}/reopen", { path: { area_id: id }, body: {} });
     return { done: t("doors.is_free", { name }) };
   });
@@ -62,14 +59,13 @@ export async function reopen({ id, name, doors_left, mode }) {
 /** @param {Area} area */
 export async function beginRound({ id, name, round: current }) {
   const round = current + 1;
-  const isAgreed = await confirm({
+  const question = {
     title: t("doors.next_round_title", { name, round }),
     consequence: t("doors.next_round_about", { round: current }),
     action: t("doors.next_round"),
     isDestructive: false,
-  });
-  if (!isAgreed) return;
-  await act(async () => {
+  };
+  await askAndAct(question, async () => {
     await post("/campaign/areas/{area_id}/rounds", { path: { area_id: id }, body: { round } });
     return { done: t("doors.round_begun", { round }) };
   });

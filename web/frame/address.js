@@ -29,19 +29,26 @@ export function addressOf(path, query = {}) {
  * @param {Parameters<typeof addressOf>[1]} changes
  */
 export const addressWith = (changes) =>
-  addressOf(location.pathname, { ...Object.fromEntries(new URLSearchParams(location.search)), ...changes });
+  addressOf(location.pathname, { ...Object.fromEntries(readQuery()), ...changes });
+
+/** Mail programs take the punctuation after a link as a part of it. @param {string} text */
+const trimEnd = (text) => text.replace(/(?:[/.,;:!)\]'*]|%(?:20|22|27|3E|C2%A0))+$/i, "");
+
+/** Returns a path without the punctuation or parameters that a mail program has added. @param {string} pathname */
+export const cleanPath = (pathname) => trimEnd(pathname.replace(/(?:&|%26|%3F).*/i, "")) || "/";
+
+/** The address's query, as it was before a mail program escaped it or added punctuation. */
+export const readQuery = () => new URLSearchParams(trimEnd(location.search).replaceAll("&amp;", "&"));
 
 /**
- * Returns the route of a path, with the values in the path.
- * It forgives what mail programs do to links: capitals, and punctuation or parameters at the end.
+ * Returns the route of a path, with the values in the path. `{id}` is a UUID.
  * @param {Route[]} routes
  * @param {string} pathname
  */
 export function findRoute(routes, pathname) {
-  const cleaned =
-    pathname.replace(/(?:&|%26|%3F).*/i, "").replace(/(?:[/.,;:!)\]'*]|%(?:20|22|3E|C2%A0))+$/i, "") || "/";
+  const cleaned = cleanPath(pathname);
   for (const route of routes) {
-    const pattern = route.path.replace(/\{(\w+)\}/g, "(?<$1>[\\w-]+)");
+    const pattern = route.path.replace("{id}", "(?<id>\\w{8}(?:-\\w+){4})").replace(/\{([a-z]+)\}/g, "(?<$1>[\\w%-]+)");
     const match = new RegExp(`^${pattern}$`, "i").exec(cleaned);
     if (match) return { route, path: { ...match.groups } };
   }

@@ -30,7 +30,7 @@ export const publicFrame = (view) => () =>
       <span class="brand">${mark()}${organisation.place ? nameIn(organisation.place) : (organisation.name ?? "Samtal")}</span>
       ${languageButton()}
     </header>
-    <main>${view()}</main>
+    <main tabindex="-1">${view()}</main>
     ${notice()}
   </div>
   ${dialogs()}`;
@@ -66,11 +66,14 @@ const groups = (entries) =>
     return html`${group && members.length ? html`<p>${t(`frame.group.${group}`)}</p>` : nothing}${members.map(link)}`;
   });
 
-/** @param {Session} session */
-const account = (session) => html`
+/**
+ * @param {Session} session
+ * @param {() => Promise<unknown>} close Closes the dialog around it, which would hide a failure.
+ */
+const account = (session, close = async () => {}) => html`
   <div class="account">
     ${languageButton()}
-    <button class="entry" @click=${() => act(signOut)}>${icon("log-out")}${t("frame.sign_out")}</button>
+    <button class="entry" @click=${() => close().then(() => act(signOut))}>${icon("log-out")}${t("frame.sign_out")}</button>
     <p>${icon("circle-user")}<span><b>${t(`role.${session.role}`)}</b><small>${session.unit.name}</small></span></p>
   </div>`;
 
@@ -100,7 +103,8 @@ function unitSwitch(session, unit, entries) {
  */
 function shortcuts(session, entries) {
   const preferred = [...entries].sort((a, b) => Number(!a.isShortcut) - Number(!b.isShortcut)).slice(0, 3);
-  const all = () => html`<div class="menu">${groups(entries)}</div>${account(session)}`;
+  const all = (/** @type {() => Promise<unknown>} */ close) =>
+    html`<div class="menu">${groups(entries)}</div>${account(session, close)}`;
   return html`
     <nav class="shortcuts" aria-label=${t("frame.shortcuts")}>
       ${entries.filter((entry) => preferred.includes(entry)).map(link)}

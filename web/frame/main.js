@@ -7,7 +7,7 @@ import { html } from "../parts/html.js";
 import { button, deadEnd } from "../parts/layout.js";
 import { ROUTES } from "../routes.js";
 import { t } from "../texts/text.js";
-import { findRoute, keepUnit } from "./address.js";
+import { cleanPath, findRoute, isKept, keepUnit, readQuery } from "./address.js";
 import { show } from "./drawing.js";
 import { officerFrame, publicFrame } from "./frame.js";
 import { loadOrganisation } from "./organisation.js";
@@ -54,8 +54,10 @@ async function openForOfficer(route, context) {
   if (session.role === "volunteer" && route.path === "/") return location.replace("/ute");
   const unit = await chooseUnit(session, context.query.get("unit"));
   const frame = officerFrame(session, unit ?? session.unit, route);
+  const needsReach = route.menu && route.scope !== "metrics:read";
   if (!unit) show(frame(notFound));
-  else if (!canOpen(session, route)) show(frame(() => deadEnd(t("frame.no_access"))));
+  else if (!canOpen(session, route) || (needsReach && unit !== session.unit && !isKept(unit.code)))
+    show(frame(() => deadEnd(t("frame.no_access"))));
   else show(frame(screen.default({ ...context, session, unit })));
 }
 
@@ -73,16 +75,27 @@ function showFailure(error) {
 async function start() {
   const match = findRoute(ROUTES, location.pathname);
   if (!match) {
+    const own = ["/start", "/ute"].find((path) => path === cleanPath(location.pathname).toLowerCase());
+    if (own) return location.replace(own + location.search + location.hash);
     await loadOrganisation();
     return show(publicFrame(notFound));
   }
   const { route, path } = match;
-  const context = { path, query: new URLSearchParams(location.search) };
+  const context = { path, query: readQuery() };
   document.title = `${t(route.title)} – Samtal`;
   await (route.scope === null ? openPublic(route, context) : openForOfficer(route, context)).catch(showFailure);
 }
 
+/** After the first click of a double click, something else may be under the pointer. @param {MouseEvent} event */
+function ignoreSecondClick(event) {
+  const controls = ".ds-button:not([data-repeatable]), .hits button, .entry, main a";
+  if (event.detail < 2 || !(event.target instanceof Element && event.target.closest(controls))) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
 document.body.replaceChildren();
+addEventListener("click", ignoreSecondClick, { capture: true });
 // After signing out, "Back" must not show names.
 addEventListener("pageshow", (event) => event.persisted && location.reload());
 // Some programs encode the # of a link, which makes its key a part of the path.

@@ -72,8 +72,13 @@ export function goToStart() {
   location.replace(`/start${here === "/" ? "" : `?next=${encodeURIComponent(here)}`}${location.hash}`);
 }
 
+/** The browser's other tabs have tokens of their own, and may show names. */
+const signOuts = new BroadcastChannel("sign-out");
+signOuts.onmessage = () => document.querySelector(".office") && location.replace("/start");
+
 export async function signOut() {
   sessionStorage.removeItem("token");
   await send("/access/leave", {});
+  signOuts.postMessage(null);
   location.replace("/start");
 }

@@ -3,11 +3,10 @@
 /** @import { Unit } from "../frame/types.js" */
 import { getAll, post } from "../api/client.js";
 import { newId } from "../api/requests.js";
-import { confirm } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, rows } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
-import { act } from "../parts/notice.js";
+import { act, askAndAct } from "../parts/notice.js";
 import { copyableLink } from "../parts/share.js";
 import { formatInstant } from "../texts/formats.js";
 import { t } from "../texts/text.js";
@@ -29,8 +28,7 @@ async function create(unit) {
 /** @param {string} id */
 async function revoke(id) {
   const action = t("meetings.calendar_revoke");
-  if (!(await confirm({ title: `${action}?`, consequence: t("meetings.calendar_revoke_about"), action }))) return;
-  await act(async () => {
+  await askAndAct({ title: `${action}?`, consequence: t("meetings.calendar_revoke_about"), action }, async () => {
     await postRevoke(id);
     return { done: t("meetings.calendar_revoked") };
   });

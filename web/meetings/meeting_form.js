@@ -5,7 +5,7 @@
 import { getAll, patch, post } from "../api/client.js";
 import { newId } from "../api/requests.js";
 import { redraw } from "../frame/drawing.js";
-import { openForm } from "../parts/form.js";
+import { difference, openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { load, part } from "../parts/loading.js";
 import { addDays, compareTexts, dayOf, formatLongDay, instantOf, timeOf, today } from "../texts/formats.js";
@@ -47,27 +47,30 @@ export function planMeeting(unit, { from = "", entry_id, ...prefill } = {}) {
           post("/campaign/activities/{activity_id}/cancel", { path: { activity_id: id }, body: { reason: "mistake" } }),
       };
     },
-    explain: ({ status }) => (status === 409 ? explainConflict(draft) : undefined),
+    explain: ({ status }) =>
+      status === 409 && draft.kind === "conference" ? t("meetings.other_conference") : undefined,
   });
 }
-
-/** @param {Draft} draft */
-const explainConflict = ({ kind }) => t(kind === "conference" ? "meetings.other_conference" : "meetings.already_saved");
 
 /** @param {Meeting} meeting */
 export function changeMeeting(meeting) {
   const draft = { ...meeting };
   const path = { activity_id: meeting.id };
-  const { title, description, mode, place, link, starts_at, ends_at, open, closed_reason } = meeting;
-  const before = { title, description, mode, place, link, starts_at, ends_at, open, closed_reason };
+  const { title, description, mode, place, link, open, closed_reason } = meeting;
+  const times = {
+    starts_at: new Date(meeting.starts_at).toISOString(),
+    ends_at: new Date(meeting.ends_at).toISOString(),
+  };
+  const before = { title, description, mode, place, link, ...times, open, closed_reason };
   return openForm({
     title: t("meetings.change_title"),
     fields: (fields) => html`${signupWarning(meeting)}${meetingFields(fields, draft, nothing)}`,
     async save(values) {
-      await patch("/campaign/activities/{activity_id}", { path, body: requestOf(draft, values) });
+      const { changes, earlier } = difference(before, requestOf(draft, values));
+      await patch("/campaign/activities/{activity_id}", { path, body: changes });
       return {
         done: t("meetings.changed"),
-        undo: () => patch("/campaign/activities/{activity_id}", { path, body: before }),
+        undo: () => patch("/campaign/activities/{activity_id}", { path, body: earlier }),
       };
     },
   });

@@ -1,12 +1,11 @@
 /** What became of a meeting: who came and how it went, or why it was cancelled. */
 
 /** @import { Meeting } from "./meeting_form.js" */
-import { getAll, post } from "../api/client.js";
-import { confirm } from "../parts/dialog.js";
+import { get, getAll, post } from "../api/client.js";
 import { Invalid } from "../parts/errors.js";
 import { openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
-import { act } from "../parts/notice.js";
+import { act, askAndAct } from "../parts/notice.js";
 import { formatLongDay } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { signupWarning } from "./meeting_form.js";
@@ -46,6 +45,7 @@ export const reasonOf = (word) => REASONS.find((reason) => reason === word) ?? "
 /** @param {Meeting} meeting */
 export function reportAttendance(meeting) {
   const { signed_up_members: members, signed_up_prospects: prospects } = meeting;
+  let isOwn = false;
   return openForm({
     title: t("meetings.who_came"),
     fields: (fields) => html`
@@ -58,6 +58,9 @@ export function reportAttendance(meeting) {
       const count = values.number("count");
       const came = await signedUpIds(meeting, values.isTicked("members"), values.isTicked("prospects"));
       if (came.members.length + came.prospects.length > count) throw new Invalid({ count: t("meetings.too_few") });
+      // Undoing a second report would delete the first one too.
+      isOwn ||= (await get("/campaign/activities/{activity_id}", { path: pathOf(meeting) })).status !== "held";
+      if (!isOwn) return { done: t("meetings.already_reported") };
       await postAttendance(meeting, { ...came, guests: count - came.members.length });
       if (values.number("grade")) await postEvaluation(meeting, { grade: values.number("grade") });
       return { done: t("meetings.reported", { count }), undo: () => postVoid(meeting) };
@@ -99,8 +102,7 @@ export function correctCount(meeting) {
 /** @param {Meeting} meeting */
 export async function removeReport(meeting) {
   const action = t("meetings.remove_report");
-  if (!(await confirm({ title: `${action}?`, consequence: t("meetings.remove_report_about"), action }))) return;
-  await act(async () => {
+  await askAndAct({ title: `${action}?`, consequence: t("meetings.remove_report_about"), action }, async () => {
     await postVoid(meeting);
     return { done: t("meetings.report_removed") };
   });

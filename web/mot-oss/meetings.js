@@ -2,6 +2,7 @@
 
 import { getAll } from "../api/client.js";
 import { redraw } from "../frame/drawing.js";
+import { organisation } from "../frame/organisation.js";
 import { html, nothing } from "../parts/html.js";
 import { button, dateBadge, facts, rows, tag } from "../parts/layout.js";
 import { capitalise, formatDate, formatLongDay, formatTime } from "../texts/formats.js";
@@ -22,7 +23,8 @@ export async function readMeetings(unit) {
 function placeOf({ place, organiser, mode }) {
   const isRemote = mode === "remote";
   const isInTown = organiser?.kind === "branch" && !isRemote;
-  const host = organiser && (isInTown ? organiser.name : t("meet.organised_by", { name: organiser.name }));
+  const name = (organiser?.kind === "party" && organisation.name) || organiser?.name;
+  const host = name && (isInTown ? name : t("meet.organised_by", { name }));
   return [isRemote ? t("meet.remote") : place, host].filter(Boolean).join(", ");
 }
 

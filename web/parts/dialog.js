@@ -7,6 +7,7 @@ import { html, repeat } from "./html.js";
 import { button } from "./layout.js";
 
 /** @typedef {{title: string, view: () => Content, isWide: boolean, onClosed: () => void, isClosing?: boolean}} Dialog */
+/** @typedef {{title: string, consequence: Content, action: string, isDestructive?: boolean}} Question */
 
 /** The open dialogs, the topmost last. @type {Dialog[]} */
 const stack = [];
@@ -17,7 +18,12 @@ const elementAt = (index) => document.querySelectorAll("dialog")[index];
 // A reload closes the dialogs, but leaves their steps behind.
 if (history.state?.dialogs) history.go(-history.state.dialogs);
 
+let isGoingBack = false;
+
 addEventListener("popstate", () => {
+  isGoingBack = false;
+  // "Forward" leads to the step of a dialog that has closed.
+  if (history.state?.dialogs > stack.length) history.replaceState({ dialogs: stack.length }, "");
   while (stack.length > (history.state?.dialogs ?? 0)) {
     // Closing the element returns the focus to the button that opened it.
     elementAt(stack.length - 1)?.close();
@@ -25,13 +31,20 @@ addEventListener("popstate", () => {
     redraw();
     dialog?.onClosed();
   }
+  goBack();
 });
 
-/** @param {Dialog} dialog */
-function close(dialog) {
-  if (stack.at(-1) !== dialog || dialog.isClosing) return;
-  dialog.isClosing = true;
+/** Takes one step at a time, since a browser drops steps that are asked for at once. */
+function goBack() {
+  if (isGoingBack || !stack.some((dialog) => dialog.isClosing)) return;
+  isGoingBack = true;
   history.back();
+}
+
+/** Closes a dialog, and those above it. @param {Dialog} dialog */
+function close(dialog) {
+  dialog.isClosing = true;
+  goBack();
 }
 
 /**
@@ -68,7 +81,7 @@ export function openDialog(title, view, { isWide = false } = {}) {
 
 /**
  * Asks before something that cannot be undone. Returns whether the user agreed.
- * @param {{title: string, consequence: Content, action: string, isDestructive?: boolean}} question
+ * @param {Question} question
  */
 export async function confirm({ title, consequence, action, isDestructive = true }) {
   const answer = await openDialog(

@@ -1,7 +1,6 @@
 /** Errors as sentences in the reader's language. */
 
 import { ApiError, isAboutSession, Unreachable } from "../api/requests.js";
-import { goToStart } from "../frame/session.js";
 import { t } from "../texts/text.js";
 import { html } from "./html.js";
 
@@ -17,14 +16,6 @@ export class Invalid extends Error {
 }
 
 /**
- * Leads to the page for signing in if the error means that the session has ended.
- * @param {unknown} error
- */
-export function leaveIfSignedOut(error) {
-  if (isAboutSession(error, 401)) goToStart();
-}
-
-/**
  * Returns what a failed read means for the reader. A fault in the page is also reported to the console.
  * @param {unknown} error
  */
@@ -34,6 +25,8 @@ export function describeError(error) {
     reportError(error);
     return t("error.refused");
   }
+  if (isAboutSession(error, 401))
+    return html`${t("error.signed_out")} <a href="/start" target="_blank">${t("error.sign_in")}</a>`;
   if (isAboutSession(error, 403)) return t("error.withdrawn");
   if (error.status === 403) return t("error.forbidden");
   if (error.status === 404) return t("error.gone");
@@ -49,7 +42,6 @@ export function describeError(error) {
  * @param {Explain} [explain]
  */
 export function describeFailedChange(error, explain) {
-  leaveIfSignedOut(error);
   if (error instanceof Unreachable) return t("error.not_saved");
   return (error instanceof ApiError && explain?.(error)) || describeError(error);
 }

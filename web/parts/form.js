@@ -3,7 +3,7 @@
 /** @import { Content } from "../frame/types.js" */
 /** @import { Explain } from "./errors.js" */
 /** @import { Outcome } from "./notice.js" */
-import { ApiError } from "../api/requests.js";
+import { ApiError, Unreachable } from "../api/requests.js";
 import { redraw } from "../frame/drawing.js";
 import { t } from "../texts/text.js";
 import { openDialog } from "./dialog.js";
@@ -11,7 +11,8 @@ import { describeFailedChange, Invalid } from "./errors.js";
 import { checkFields, Fields, Values } from "./fields.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
-import { report } from "./notice.js";
+import { reloadAll } from "./loading.js";
+import { report, reportFailure } from "./notice.js";
 
 /**
  * @typedef {object} FormOptions
@@ -21,12 +22,17 @@ import { report } from "./notice.js";
  * @property {Explain} [explain]
  */
 
+/** @param {unknown} error */
+const isConflict = (error) => error instanceof ApiError && error.status === 409;
+
 /** Create a form once for a screen, and call `view` each time that the screen is drawn. */
 export class Form {
   #fields = new Fields();
   /** An error that belongs to no field. @type {Content} */
   #problem = null;
   #isBusy = false;
+  /** Whether an attempt got no response. It may have been saved. */
+  #wasUnanswered = false;
 
   /** @param {FormOptions} options */
   constructor(options) {
@@ -80,7 +86,10 @@ export class Form {
       this.#showError(error);
       /** @type {HTMLElement | null} */ (form.querySelector(".ds-error-summary"))?.focus();
       // The user may have closed the dialog while it was saving.
-      if (!form.isConnected) await report({ done: t("error.refused") });
+      if (!form.isConnected) reportFailure(this.#problem ?? t("form.not_saved"));
+      this.#wasUnanswered ||= error instanceof Unreachable;
+      // The page behind the dialog may be out of date.
+      if (close && (error instanceof Unreachable || isConflict(error))) reloadAll();
     }
     this.#isBusy = false;
     redraw();
@@ -90,7 +99,8 @@ export class Form {
   #showError(error) {
     const { errors } = this.#fields;
     errors.clear();
-    const explained = error instanceof ApiError ? this.options.explain?.(error) : undefined;
+    let explained = error instanceof ApiError ? this.options.explain?.(error) : undefined;
+    if (this.#wasUnanswered && isConflict(error)) explained = t("form.already_saved");
     let isAtFields = error === null;
     if (error instanceof Invalid) isAtFields = this.#fields.setErrors(error.fields);
     else if (error instanceof ApiError && !explained) isAtFields = this.#fields.setApiErrors(error.errors);
@@ -98,6 +108,24 @@ export class Form {
     this.#problem = isAtFields ? null : (own ?? describeFailedChange(error));
     redraw();
   }
+}
+
+/**
+ * Returns the values that a form has changed, and what they were. Sending only these keeps what others have changed.
+ * @template {Record<string, unknown>} T
+ * @param {T} before
+ * @param {T} after
+ * @returns {{changes: Partial<T>, earlier: Partial<T>}}
+ */
+export function difference(before, after) {
+  /** @type {{changes: Partial<T>, earlier: Partial<T>}} */
+  const result = { changes: {}, earlier: {} };
+  for (const name in after) {
+    if (after[name] === undefined || JSON.stringify(after[name]) === JSON.stringify(before[name])) continue;
+    result.changes[name] = after[name];
+    result.earlier[name] = before[name];
+  }
+  return result;
 }
 
 /**

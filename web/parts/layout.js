@@ -3,7 +3,7 @@
 /** @import { Content, IconName } from "../frame/types.js" */
 import { formatDate, formatNumber, formatPhone } from "../texts/formats.js";
 import { t } from "../texts/text.js";
-import { html, nothing } from "./html.js";
+import { html, keyed, nothing } from "./html.js";
 import { icon } from "./icon.js";
 
 /**
@@ -45,11 +45,13 @@ export const card = ({ title, actions }, content) => html`
 /**
  * A button, or a link that looks like one if `action` is an address. A screen has one primary button.
  * `about` tells a screen reader which row's button it is.
+ * The second click of a double click is ignored unless `isRepeatable`: by then, the button may do something else.
  * @param {string} label
  * @param {string | ((event: MouseEvent) => unknown)} action
- * @param {{variant?: "primary" | "secondary" | "tertiary", icon?: IconName, isIconOnly?: boolean, isDestructive?: boolean, about?: string}} look
+ * @param {{variant?: "primary" | "secondary" | "tertiary", icon?: IconName, isIconOnly?: boolean, isDestructive?: boolean, about?: string, isRepeatable?: boolean}} look
  */
-export function button(label, action, { variant = "secondary", icon: name, isIconOnly, isDestructive, about } = {}) {
+export function button(label, action, look = {}) {
+  const { variant = "secondary", icon: name, isIconOnly, isDestructive, about, isRepeatable } = look;
   const content = html`${name ? icon(name) : nothing}${isIconOnly ? nothing : label}`;
   const fullLabel = about ? `${label}: ${about}` : isIconOnly ? label : nothing;
   const colour = isDestructive ? "danger" : "accent";
@@ -57,8 +59,12 @@ export function button(label, action, { variant = "secondary", icon: name, isIco
     return html`<a class="ds-button" href=${action} data-variant=${variant} data-color=${colour} ?data-icon=${isIconOnly}
       aria-label=${fullLabel}>${content}</a>`;
   }
-  return html`<button class="ds-button" type="button" data-variant=${variant} data-color=${colour} ?data-icon=${isIconOnly}
-    aria-label=${fullLabel} @click=${action}>${content}</button>`;
+  // When rows move, the focus must not stay on a button that is now another row's.
+  return keyed(
+    about,
+    html`<button class="ds-button" type="button" data-variant=${variant} data-color=${colour} ?data-icon=${isIconOnly}
+      ?data-repeatable=${isRepeatable} aria-label=${fullLabel} @click=${action}>${content}</button>`,
+  );
 }
 
 /**

@@ -1,10 +1,11 @@
 /** A screen's data. Each part loads and fails by itself, so a service that is down blanks only its own part. */
 
 /** @import { Content } from "../frame/types.js" */
-import { Unreachable } from "../api/requests.js";
+import { isAboutSession, Unreachable } from "../api/requests.js";
 import { redraw } from "../frame/drawing.js";
+import { goToStart } from "../frame/session.js";
 import { t } from "../texts/text.js";
-import { describeError, leaveIfSignedOut } from "./errors.js";
+import { describeError } from "./errors.js";
 import { html, nothing } from "./html.js";
 
 const RETRY_MS = 10_000;
@@ -38,7 +39,8 @@ export function load(read) {
     resource.error = result.status === "rejected" ? result.reason : null;
     if (resource.error instanceof Unreachable) retry = setTimeout(reload, RETRY_MS);
     else resource.value = result.status === "fulfilled" ? result.value : undefined;
-    leaveIfSignedOut(resource.error);
+    // An open form keeps its input, while the user signs in again in another tab.
+    if (isAboutSession(resource.error, 401) && !document.querySelector("dialog form")) goToStart();
     redraw();
   }
 

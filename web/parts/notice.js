@@ -1,9 +1,11 @@
 /** Changes, and the notice that reports them and offers to undo them. */
 
 /** @import { Content } from "../frame/types.js" */
+/** @import { Question } from "./dialog.js" */
 /** @import { Explain } from "./errors.js" */
 import { redraw } from "../frame/drawing.js";
 import { t } from "../texts/text.js";
+import { confirm } from "./dialog.js";
 import { describeFailedChange } from "./errors.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
@@ -12,8 +14,9 @@ import { reloadAll } from "./loading.js";
 /** @typedef {{done: string, undo?: () => Promise<unknown>}} Outcome What a change did, and how to take it back. */
 
 const CARRIED = "notice";
+const SLOW_MS = 1500;
 
-/** @type {{text: Content, undo?: Outcome["undo"], isError?: boolean} | null} */
+/** @type {{text: Content, undo?: Outcome["undo"], colour?: "danger" | "info"} | null} */
 let current = sessionStorage.getItem(CARRIED) ? { text: sessionStorage.getItem(CARRIED) } : null;
 sessionStorage.removeItem(CARRIED);
 let isBusy = false;
@@ -26,10 +29,26 @@ export async function report(outcome) {
   await reloadAll();
   current = outcome ? { text: outcome.done, undo: outcome.undo } : null;
   redraw();
-  // The button that had the focus may have left with its row.
-  if (document.activeElement === document.body) {
-    /** @type {HTMLElement | null} */ (document.querySelector(".notice button"))?.focus({ preventScroll: true });
-  }
+  keepFocus();
+}
+
+/** @param {Content} text */
+export function reportFailure(text) {
+  current = { text, colour: "danger" };
+  redraw();
+}
+
+/** The button that had the focus may have left, with its row or its notice. */
+function keepFocus() {
+  if (document.activeElement !== document.body) return;
+  /** @type {HTMLElement | null} */
+  const next = document.querySelector(".notice button") ?? document.querySelector("main");
+  next?.focus({ preventScroll: true });
+}
+
+function showWaiting() {
+  current = { text: t("action.waiting"), colour: "info" };
+  redraw();
 }
 
 /**
@@ -41,17 +60,27 @@ export async function act(change, explain) {
   if (isBusy) return;
   isBusy = true;
   document.body.classList.add("busy");
+  const slow = setTimeout(showWaiting, SLOW_MS);
   try {
     await report(await change());
   } catch (error) {
-    current = { text: describeFailedChange(error, explain), isError: true };
-    redraw();
+    reportFailure(describeFailedChange(error, explain));
     // The change may have failed because the page was out of date.
     reloadAll();
   } finally {
+    clearTimeout(slow);
     isBusy = false;
     document.body.classList.remove("busy");
   }
+}
+
+/**
+ * As `act`, for a change that cannot be undone: it asks first.
+ * @param {Question} question
+ * @param {Parameters<typeof act>} change
+ */
+export async function askAndAct(question, ...change) {
+  if (await confirm(question)) await act(...change);
 }
 
 /**
@@ -73,19 +102,21 @@ async function takeBack(undo) {
     return { done: t("action.undone") };
   });
   // A failed undo can be tried again.
-  if (current?.isError) current.undo = undo;
+  if (current?.colour === "danger") current.undo = undo;
   redraw();
+  keepFocus();
 }
 
 function dismiss() {
   current = null;
   redraw();
+  keepFocus();
 }
 
 export function notice() {
-  const { text, undo, isError } = current ?? {};
+  const { text, undo, colour = "success" } = current ?? {};
   return html`
-    <div class="notice" role="status" data-color=${isError ? "danger" : "success"}>
+    <div class="notice" role="status" data-color=${colour}>
       ${text ? html`<p>${text}</p>` : nothing}
       ${undo ? button(t("action.undo"), () => takeBack(undo), { icon: "undo-2" }) : nothing}
       ${text ? button(t("action.close"), dismiss, { icon: "x", variant: "tertiary", isIconOnly: true }) : nothing}

@@ -114,7 +114,7 @@ export class Table {
       return html`<td class=${isBlank ? "blank" : isNumber ? "number" : nothing} data-label=${label}><div>${content}</div></td>`;
     });
     const tick = selectAs && this.#tickBox(t("table.select", { name: selectAs(row) }), [row]);
-    return html`<tr>${tick ? html`<td class="tick">${tick}</td>` : nothing}${cells}</tr>`;
+    return html`<tr tabindex="-1">${tick ? html`<td class="tick">${tick}</td>` : nothing}${cells}</tr>`;
   }
 
   /**
@@ -137,9 +137,13 @@ export class Table {
    * @param {(() => unknown) | null} [more]
    */
   #footer(shown, total, more) {
-    const showMore = () => {
+    const showMore = async (/** @type {MouseEvent} */ event) => {
+      const table = /** @type {Element} */ (event.target).closest(".table-foot")?.previousElementSibling;
       this.#length += PAGE_ROWS;
+      await more?.();
       redraw();
+      // The keyboard goes on from the first new row.
+      table?.querySelector("tbody")?.rows[shown]?.focus({ preventScroll: true });
     };
     if (!more && shown === total)
       return html`<div class="table-foot"><p>${t("table.total", { count: shown })}</p></div>`;
@@ -147,6 +151,6 @@ export class Table {
       total === undefined
         ? t("table.shown_first", { count: shown })
         : t("table.shown", { shown: formatNumber(shown), count: total });
-    return html`<div class="table-foot"><p>${text}</p>${button(t("table.more"), more ?? showMore, { variant: "tertiary" })}</div>`;
+    return html`<div class="table-foot"><p>${text}</p>${button(t("table.more"), showMore, { variant: "tertiary" })}</div>`;
   }
 }

@@ -4,6 +4,8 @@
 import { get, post } from "../api/client.js";
 import { ApiError, newId, Unreachable } from "../api/requests.js";
 import { redraw } from "../frame/drawing.js";
+import { organisation } from "../frame/organisation.js";
+import { PARTY } from "../frame/session.js";
 import { confirm } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { bar, button, card, page } from "../parts/layout.js";
@@ -143,7 +145,7 @@ export function consultation(key) {
     part(question, (value) => {
       if (typeof value === "string") return ending(value);
       if (progress === "not_asked") return ending(progress);
-      const subtitle = t("answer.from", { unit: value.unit_name });
+      const subtitle = t("answer.from", { unit: (value.unit === PARTY && organisation.name) || value.unit_name });
       return page({ title: value.question, tabTitle: t("answer.title"), subtitle }, content(key, value));
     });
 }

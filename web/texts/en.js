@@ -9,6 +9,7 @@ export default {
   "action.save": "Save",
   "action.undo": "Undo",
   "action.undone": "Undone.",
+  "action.waiting": "Waiting for a response …",
 
   "error.conflict": "That did not work, because something has changed meanwhile or is already done.",
   "error.forbidden": "You do not have access to this.",
@@ -16,10 +17,13 @@ export default {
   "error.not_saved": "The server did not respond, so this may not be saved. Try again.",
   "error.refused": "That did not work. Reload the page and try again.",
   "error.request": "Case {id}",
+  "error.sign_in": "Sign in in a new tab, and then try again here.",
+  "error.signed_out": "You are no longer signed in.",
   "error.stale": "No connection right now. This may be out of date.",
   "error.unreachable": "This cannot be loaded right now. The page tries again by itself.",
   "error.withdrawn": "Your access was withdrawn. Ask the person who gave you the link.",
 
+  "form.already_saved": "Your first attempt seems to have been saved. Close the form and have a look.",
   "form.check": "Correct this and try again",
   "form.choose": "Choose an option.",
   "form.email": "Enter an email address, such as name@example.org.",
@@ -28,6 +32,7 @@ export default {
   "form.min": "Enter at least {limit}.",
   "form.max_day": "Choose {limit} or earlier.",
   "form.min_day": "Choose {limit} or later.",
+  "form.not_saved": "The form was closed, and what you wrote could not be saved.",
   "form.optional": "(optional)",
   "form.required": "Fill in this field.",
   "form.too_long": "Enter at most {limit} characters.",
@@ -390,7 +395,8 @@ export default {
   // /meetings
   "meetings.title": "Meetings",
   "meetings.all_years": "All years",
-  "meetings.already_saved": "The meeting is already saved. Close this and change it on its page.",
+  "meetings.already_reported":
+    "Somebody else has already reported the meeting, so nothing was changed. The count can be corrected on its page.",
   "meetings.attendees": "{count} came",
   "meetings.audience": "Open to",
   "meetings.calendar": "The meetings in your calendar",

@@ -9,6 +9,7 @@ export default {
   "action.save": "Spara",
   "action.undo": "Ångra",
   "action.undone": "Ångrat.",
+  "action.waiting": "Väntar på svar …",
 
   "error.conflict": "Det gick inte, eftersom något har ändrats under tiden eller redan är gjort.",
   "error.forbidden": "Du har inte behörighet till det här.",
@@ -16,10 +17,13 @@ export default {
   "error.not_saved": "Inget svar från servern, så det är kanske inte sparat. Försök igen.",
   "error.refused": "Det gick inte. Ladda om sidan och försök igen.",
   "error.request": "Ärende {id}",
+  "error.sign_in": "Logga in i en ny flik, och försök sedan igen här.",
+  "error.signed_out": "Du är inte längre inloggad.",
   "error.stale": "Ingen kontakt just nu. Det här kan vara inaktuellt.",
   "error.unreachable": "Det här går inte att hämta just nu. Sidan försöker igen av sig själv.",
   "error.withdrawn": "Din behörighet är avstängd. Fråga den som gav dig länken.",
 
+  "form.already_saved": "Ditt första försök verkar ha sparats. Stäng formuläret och se efter.",
   "form.check": "Rätta det här och försök igen",
   "form.choose": "Välj ett alternativ.",
   "form.email": "Skriv en e-postadress, som namn@example.org.",
@@ -28,6 +32,7 @@ export default {
   "form.min": "Ange minst {limit}.",
   "form.max_day": "Välj {limit} eller tidigare.",
   "form.min_day": "Välj {limit} eller senare.",
+  "form.not_saved": "Formuläret stängdes, och det du skrev gick inte att spara.",
   "form.optional": "(valfritt)",
   "form.required": "Fyll i det här fältet.",
   "form.too_long": "Skriv högst {limit} tecken.",
@@ -391,7 +396,8 @@ export default {
   // /meetings
   "meetings.title": "Möten",
   "meetings.all_years": "Alla år",
-  "meetings.already_saved": "Mötet är redan sparat. Stäng rutan och ändra det på dess sida.",
+  "meetings.already_reported":
+    "Någon annan har redan rapporterat mötet, så inget ändrades. Antalet kan rättas på mötets sida.",
   "meetings.attendees": "{count} kom",
   "meetings.audience": "Öppet för",
   "meetings.calendar": "Mötena i din kalender",

@@ -3,12 +3,11 @@
 /** @import { Session, Unit } from "../frame/types.js" */
 import { getAll, post } from "../api/client.js";
 import { newId } from "../api/requests.js";
-import { confirm } from "../parts/dialog.js";
 import { openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { button, empty, tag } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
-import { act } from "../parts/notice.js";
+import { act, askAndAct } from "../parts/notice.js";
 import { Table } from "../parts/table.js";
 import { addDays, formatDate, formatDay, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
@@ -63,8 +62,7 @@ async function askAndDiscard({ id }) {
     consequence: t("units.discard_about"),
     action: t("units.discard"),
   };
-  if (!(await confirm(question))) return;
-  await act(async () => {
+  await askAndAct(question, async () => {
     await discard(id);
     return { done: t("units.discarded") };
   });

@@ -2,12 +2,11 @@
 
 import { get, post } from "../api/client.js";
 import { nameOf } from "../goals/goal_card.js";
-import { confirm } from "../parts/dialog.js";
 import { openForm } from "../parts/form.js";
 import { html } from "../parts/html.js";
 import { button } from "../parts/layout.js";
 import { load } from "../parts/loading.js";
-import { act } from "../parts/notice.js";
+import { askAndAct } from "../parts/notice.js";
 import { formatNumber, thisYear } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 
@@ -63,8 +62,7 @@ async function breakDown(...parts) {
   if (!preview) return;
   const goal = nameOf(preview.key);
   const question = { title: goal, consequence: consequence(preview), action: t("units.divide"), isDestructive: false };
-  if (!(await confirm(question))) return;
-  await act(async () => {
+  await askAndAct(question, async () => {
     await divide(preview.unit, preview.key, false);
     return { done: t("units.broken_down", { goal }) };
   });

@@ -2,6 +2,7 @@
 
 import { send } from "../api/requests.js";
 import { html } from "../lib/lit-html/lit-html.js";
+import { phoneCode } from "../parts/phone_code.js";
 import { language, switchLanguage } from "../texts/language.js";
 import { mark } from "./mark.js";
 import { deleteAll, readQueue } from "./queue.js";
@@ -35,6 +36,7 @@ export const header = (session, isEnded, ask) => html`<header><div>
     <small>${isEnded ? t("page.ended") : t("page.until", { end: formatEnd(session.until) })}</small></p>
   <button class="quiet" popovertarget="menu">${t("menu.title")}</button>
   <div id="menu" class="card" popover>
+    <p>${t("menu.phone", { code: phoneCode(session.subject) })}</p>
     <button lang=${language === "sv" ? "en" : "sv"} @click=${switchLanguage}>${t("menu.language")}</button>
     <button popovertarget="menu" @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>
     <button popovertarget="menu" @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>

@@ -29,6 +29,7 @@ const FILES = [
   "/web/frame/icon.svg",
   "/web/ute/offline.js",
   "/web/api/requests.js",
+  "/web/parts/phone_code.js",
   "/web/texts/language.js",
 ];
 

@@ -79,7 +79,7 @@ class ConsultationAnswerResponse(ConsultationAnswerRequest):
 class QuestionResponse:
     """A consultation as a member sees it.
 
-    `unit_name` is the name of the unit that asks the question.
+    `unit` and `unit_name` are the code and the name of the unit that asks the question.
 
     `answers` is the total number of answers, and `counts` holds the number for each option. Both
     are null until the results are published. If there are fewer than 5 answers, every item in
@@ -88,6 +88,7 @@ class QuestionResponse:
 
     question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
     options: list[str]
+    unit: str
     unit_name: str
     status: Annotated[str, Word(*STATUSES)]
     withdrawal_reason: str | None

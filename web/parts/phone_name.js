@@ -1,4 +1,5 @@
 import { t } from "../texts/text.js";
+import { phoneCode } from "./phone_code.js";
 
 /**
  * Names a volunteer's phone after the end of its subject, so the name is the same on every screen and evening.
@@ -6,4 +7,4 @@ import { t } from "../texts/text.js";
  * @param {string} subject
  */
 export const phoneName = (subject) =>
-  /^[\da-f-]{36}$/.test(subject) ? t("doors.phone_name", { code: subject.slice(-4).toUpperCase() }) : subject;
+  /^[\da-f-]{36}$/.test(subject) ? t("doors.phone_name", { code: phoneCode(subject) }) : subject;

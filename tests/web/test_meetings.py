@@ -82,6 +82,7 @@ def test_meeting_is_planned_moved_and_cancelled_in_stockholm_time(
     field(page, "Länk till mötet").fill("https://example.org/torg")
     field(page, "Öppet för alla").uncheck()
     field(page, "Varför är mötet stängt?").fill("Styrelsen")
+    call(embedded, path, {"description": "From another officer"}, "PATCH")
     save(page, "ändrat")
     expect(page.get_by_text("01:30–03:30")).to_be_visible()
     expect(link).to_have_count(0)
@@ -90,6 +91,7 @@ def test_meeting_is_planned_moved_and_cancelled_in_stockholm_time(
     assert [call(embedded, path)[name] for name in names] == [*autumn, None, "Styrelsen"]
     undo(page)
     assert [call(embedded, path)[name] for name in names] == [*spring, "Torget", None]
+    assert call(embedded, path)["description"] == "From another officer"
 
     click(page, "Ställ in")
     field(page, "Vädret").check()

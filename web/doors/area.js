@@ -56,7 +56,7 @@ export default function areaPage({ path: { id = "" } }) {
       }),
     ];
     const heading = { title: area?.name ?? t("doors.area"), subtitle: area && unitName(area.unit), back, actions };
-    return page(heading, part(resource, content));
+    return page({ ...heading, tabTitle: t("doors.area") }, part(resource, content));
   };
 }
 

@@ -26,6 +26,8 @@ let isBusy = false;
  * @param {Outcome | void} outcome
  */
 export async function report(outcome) {
+  // The last change's undo must not stand beside this change's result.
+  current = null;
   await reloadAll();
   current = outcome ? { text: outcome.done, undo: outcome.undo } : null;
   redraw();
@@ -61,17 +63,15 @@ export async function act(change, explain) {
   isBusy = true;
   document.body.classList.add("busy");
   const slow = setTimeout(showWaiting, SLOW_MS);
-  try {
-    await report(await change());
-  } catch (error) {
-    reportFailure(describeFailedChange(error, explain));
-    // The change may have failed because the page was out of date.
-    reloadAll();
-  } finally {
-    clearTimeout(slow);
-    isBusy = false;
-    document.body.classList.remove("busy");
-  }
+  const [result] = await Promise.allSettled([Promise.resolve().then(change)]);
+  // The screen is drawn part by part from here on, and a button that is drawn must work.
+  clearTimeout(slow);
+  isBusy = false;
+  document.body.classList.remove("busy");
+  if (result.status === "fulfilled") return report(result.value);
+  reportFailure(describeFailedChange(result.reason, explain));
+  // The change may have failed because the page was out of date.
+  reloadAll();
 }
 
 /**

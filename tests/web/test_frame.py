@@ -27,8 +27,9 @@ def addresses(embedded: System) -> list[str]:
     meeting, area = str(uuid4()), str(uuid4())
     starts_at = now() + timedelta(days=3)
     times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}
+    kind = {"kind": "theme_meeting", "mode": "physical"}
     for path, body in {
-        "/activities": {"id": meeting, "title": MARKUP, "kind": "open_meeting", **times},
+        "/activities": {"id": meeting, "title": MARKUP, **kind, **times},
         "/areas": {
             "id": area,
             "name": MARKUP,

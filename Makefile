@@ -7,7 +7,7 @@ TMPDIR ?= $(shell [ "$$(df --output=avail /dev/shm 2>/dev/null | tail -1)" -gt 8
 # The tests start some thousand processes: each would compile the project anew where this is set.
 export PYTHONDONTWRITEBYTECODE =
 
-.PHONY: help setup run test test-all containers mutants chaos check format bench docs picture lock clean
+.PHONY: help setup run test test-all containers mutants chaos check format bench docs pictures lock clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
@@ -77,8 +77,8 @@ docs: setup ## build the documentation site in build/site
 	@NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --quiet
 	@echo "build/site/index.html"
 
-picture: setup ## draw the README's picture of the board; BOARD="the address of the goals that make run prints"
-	@.venv/bin/python -m tests.metrics.picture "$(BOARD)"
+pictures: setup ## take the pictures of every screen, while make run is running
+	@.venv/bin/python -m tests.web.pictures
 
 lock: ## upgrade the locked dependencies
 	@scripts/lock --upgrade

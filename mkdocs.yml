@@ -30,6 +30,7 @@ nav:
           - operating/runbook.md
           - operating/back-up.md
   - Reference:
+      - Every screen: screens.md
       - Events: events.md
       - What the numbers count: goals.md
   - Explanation:

@@ -2,7 +2,6 @@
 
 import re
 from datetime import timedelta
-from pathlib import Path
 from uuid import uuid4
 from zipfile import ZipFile
 
@@ -11,7 +10,6 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.metrics.picture import SIZE, draw
 from tests.panel import answered_wave
 from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
 
@@ -143,8 +141,3 @@ def test_overview_shows_goals_and_meetings_independently(page: Page, embedded: S
     page.reload()
     expect(cards).to_have_count(3)
     expect(page.locator(".card", has_text="Kommande").get_by_role("alert")).to_be_visible()
-
-
-def test_readme_picture_can_be_taken(browser: Browser, embedded: System, tmp_path: Path) -> None:
-    draw(browser, with_token(embedded), tmp_path / "board.png")
-    assert int.from_bytes((tmp_path / "board.png").read_bytes()[16:20]) == SIZE["width"]

@@ -3,7 +3,13 @@ from sqlalchemy.orm import Session
 from infra.events.event import Event
 from infra.service import Service, subscribe
 from services.membership.facts import fact_counts
-from services.membership.facts.schemas import ActivityData, BreakdownData, GoalStatusData, HeldData
+from services.membership.facts.schemas import (
+    ActivityData,
+    BreakdownData,
+    GoalStatusData,
+    HeldActivityData,
+    HeldData,
+)
 
 
 class CommitmentHandlers(Service):
@@ -21,8 +27,10 @@ class CommitmentHandlers(Service):
         fact_counts.count_facts(session, fact_counts.held_facts("conversation", events), -1)
 
     @subscribe("campaign.activity_held.v1")
-    def count_activities(self, session: Session, events: list[Event[ActivityData]]) -> None:
-        fact_counts.count_facts(session, fact_counts.activity_facts(events))
+    def count_activities(self, session: Session, events: list[Event[HeldActivityData]]) -> None:
+        # A corrected attendance is no new activity.
+        new = [event for event in events if not event.data.corrected]
+        fact_counts.count_facts(session, fact_counts.activity_facts(new))
 
     @subscribe("campaign.activity_reopened.v1")
     def take_back_activities(self, session: Session, events: list[Event[ActivityData]]) -> None:

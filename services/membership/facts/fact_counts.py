@@ -87,13 +87,8 @@ def held_facts(fact: str, events: Iterable[Event[HeldData]]) -> Iterator[Fact]:
 
 
 def activity_facts(events: Iterable[Event[ActivityData]]) -> Iterator[Fact]:
-    """Yield the (unit, name, date) tuples to count for activities that were held.
-
-    A corrected attendance is no new activity.
-    """
+    """Yield the (unit, name, date) tuples to count for activities that were held."""
     for event in events:
-        if event.data.corrected:
-            continue
         unit, day = event.data.unit, event.data.held_on
         yield unit, "activity", day
         yield unit, f"activity.{event.data.kind}", day

@@ -17,6 +17,10 @@ class HeldData:
 class ActivityData(HeldData):
     kind: Annotated[str, Text(1, 40)]
     open: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class HeldActivityData(ActivityData):
     corrected: bool = False
 
 

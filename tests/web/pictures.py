@@ -1,0 +1,93 @@
+"""Takes the pictures of docs/screens.md, at desk and phone width. Start `make run` first."""
+
+import base64
+from collections.abc import Iterator
+from contextlib import contextmanager
+from uuid import uuid4
+
+from playwright.sync_api import Browser, Page
+
+from infra import config
+from samtal.client import Client
+from services.access.demo_roles.schemas import TRIED_BRANCH as BRANCH
+from tests.browser import launched
+from tests.process import PROJECT
+
+FOLDER = PROJECT / "docs" / "images" / "screens"
+HEIGHT = 844
+WIDTHS = (1280, 390)
+IS_DRAWN = """() => document.querySelector("h1") && !document.querySelector(".loading")
+  && document.fonts.status === "loaded" && !document.getAnimations().length"""
+
+
+@contextmanager
+def visit(browser: Browser, role: str | None = None, unit: str = BRANCH) -> Iterator[Page]:
+    """Open a browser, signed in with one of the demo's roles or not at all."""
+    context = browser.new_context(base_url=config.load().url("access"), locale="sv-SE")
+    if role:
+        trial = context.request.post("/access/trials/begin", data={"role": role, "unit": unit})
+        session = {"key": trial.json()["key"], "id": str(uuid4())}
+        context.request.post("/access/sessions", data=session, fail_on_status_code=True)
+    yield context.new_page()
+    context.close()
+
+
+def take(page: Page, name: str, address: str) -> None:
+    """Save one picture with the screen at both widths."""
+    images = ""
+    for width in WIDTHS:
+        page.set_viewport_size({"width": width, "height": HEIGHT})
+        page.goto("about:blank")
+        page.goto(address)
+        page.wait_for_function(IS_DRAWN)
+        page.wait_for_load_state("networkidle")
+        images += (
+            f'<img src="data:image/png;base64,{base64.b64encode(page.screenshot()).decode()}">'
+        )
+    page.goto("about:blank")
+    style = "display: flex; gap: 16px; margin: 0; padding: 16px; background: #d9dce2"
+    sheet = page.context.new_page()
+    sheet.set_viewport_size({"width": sum(WIDTHS) + 48, "height": HEIGHT + 32})
+    sheet.set_content(f'<body style="{style}">{images}')
+    sheet.screenshot(path=FOLDER / f"{name}.jpg", quality=75)
+    sheet.close()
+
+
+def first_row(page: Page, address: str) -> str:
+    page.goto(address)
+    return str(page.locator("tbody th a").first.get_attribute("href"))
+
+
+def consultation_link() -> str:
+    scopes = ("access:invite", "campaign:answer", "campaign:read", "membership:read")
+    client = Client(config.load(), scopes)
+    consultation = next(client.pages("campaign", "/consultations", status="open"))
+    *_, member = client.pages("membership", "/members", unit=BRANCH, status="member")
+    request = {"consultation_id": consultation["id"], "member_ids": [member["id"]]}
+    return f"/svara#r={client.post('access', '/consultation-links', request)['links'][0]['key']}"
+
+
+def take_all(browser: Browser) -> None:
+    with visit(browser, "leader") as page:
+        take(page, "overview", "/")
+        for name in ("goals", "calls", "meetings", "doors", "plan", "behorighet"):
+            take(page, name, f"/{name}")
+        take(page, "meeting", first_row(page, "/meetings"))
+        take(page, "area", first_row(page, "/doors"))
+    with visit(browser, "leader", "SE") as page:
+        take(page, "goal", "/goals?goal=members_recruited")
+        take(page, "units", "/units?unit=skane")
+        take(page, "unit", f"/units/{BRANCH}")
+        take(page, "settings", "/settings")
+    with visit(browser, "volunteer") as page:
+        take(page, "ute", "/ute")
+    with visit(browser) as page:
+        take(page, "start", "/start")
+        take(page, "mot-oss", f"/mot-oss/{BRANCH}")
+        take(page, "svara", consultation_link())
+        take(page, "not-found", "/nowhere")
+
+
+if __name__ == "__main__":
+    with launched() as chromium:
+        take_all(chromium)

@@ -81,7 +81,8 @@ export function unitsBehind({ board, goal, request, load }) {
       const count = total > units.length ? t("goals.part_of", { part: units.length, whole: formatNumber(total) }) : "";
       return card(
         { title: t("goals.furthest_behind"), actions: html`<span class="soft">${count}</span>` },
-        units.length ? rows(entries) : html`<p class="soft">${t("goals.none_behind")}</p>`,
+        html`${units.length ? rows(entries) : nothing}
+          <p class="soft">${t(units.length ? "goals.compared_with_peers" : "goals.none_behind")}</p>`,
       );
     });
 }

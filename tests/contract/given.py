@@ -1181,6 +1181,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     "campaign POST /activities/{activity_id}/signups/{signup_id}/cancel": {
         "activity_id": lambda given: given.activity_id
     },
+    "access GET /unit-tree/{code}": {"code": lambda given: given.district},
     "access GET /web/{name}": {"name": lambda _: "start/page.js"},
     "access POST /sessions/{session_id}/revoke": {"session_id": Given.device},
     "metrics GET /snapshots/{name}": {"name": Given.snapshot},

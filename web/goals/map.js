@@ -55,13 +55,12 @@ function viewBoxOf(paths) {
 
 /** Returns the shapes, and zooms in on the unit's own branch or on its district's. @param {Subject["board"]} board */
 async function readMap(board) {
-  const request = { path: { key: "members_total" }, query: { unit: PARTY, level: /** @type {const} */ ("branch") } };
-  /** @type {[{width: number, height: number, paths: Record<string, string>}, Metrics["BreakdownResponse"]]} */
+  /** @type {[{width: number, height: number, paths: Record<string, string>}, Access["BranchPage"]]} */
   const [sweden, branches] = await Promise.all([
     send(new URL("sweden.json", import.meta.url).href),
-    get("/metrics/goals/{key}/breakdown", request),
+    get("/access/branches", { token: null }),
   ]);
-  const districts = new Map(branches.children.map(({ unit, parent }) => [unit, parent]));
+  const districts = new Map(branches.items.map(({ code, district }) => [code, district]));
   const all = Object.entries(sweden.paths).map(([code, path]) => ({ code, path, district: districts.get(code) }));
   const lineage = [...board.above, board].map(({ unit }) => unit);
   const own = all.filter(({ code }) => lineage.includes(code));

@@ -25,7 +25,7 @@ class PageRoutes(Service):
         """List the party's branches, sorted by name. No token is needed."""
         with self.database.read_only() as session:
             branches = [
-                Branch(code=unit.code, name=unit.name)
+                Branch(code=unit.code, name=unit.name, district=unit.parent)
                 for unit in self.units.tree(session)
                 if unit.kind == "branch" and unit.open
             ]

@@ -9,6 +9,7 @@ from infra.validation.fields import Text, UnitCode, Word
 class Branch:
     code: UnitCode
     name: str
+    district: UnitCode | None
 
 
 @dataclass(frozen=True, kw_only=True)

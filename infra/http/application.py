@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 from wsgiref.types import StartResponse, WSGIEnvironment
 
@@ -25,23 +26,29 @@ NO_ROUTE = "No route has this path. See /docs."
 
 
 class UnmatchedRoute:
-    """Answers requests that no route matches.
+    """Answers requests that no route matches."""
 
-    They get the address's page if it has one. Otherwise browsers get a page with status 404, and
-    other clients get the error.
-    """
-
+    url = "unknown"
     anonymous = polled = False
 
-    def __init__(self, error: Problem, page: Raw | None) -> None:
+    def __init__(self, error: Exception) -> None:
         self._error = error
+
+    def handle_request(self, _request: Request) -> Response:
+        raise self._error
+
+
+class WebPage:
+    """Answers a request for the address of a web page."""
+
+    url = "page"
+    anonymous = polled = False
+
+    def __init__(self, page: Raw) -> None:
         self._page = page
-        self.url = "page" if page and page.status == 200 and error.status == 404 else "unknown"
 
     def handle_request(self, request: Request) -> Response:
-        if self._page and (self.url == "page" or "text/html" in request.headers.get("Accept", "")):
-            return response_to(request, self._page, None)
-        raise self._error
+        return response_to(request, self._page, None)
 
 
 class Application:
@@ -79,7 +86,7 @@ class Application:
             try:
                 response = endpoint.handle_request(request)
             except Exception as error:
-                response = problem_response(as_problem(error))
+                response = self._refuse(request, as_problem(error))
                 # A refused request waits for no worker, so a stream of them could starve others.
                 sleep(0)
             seconds = time.perf_counter() - started
@@ -95,6 +102,14 @@ class Application:
             response.headers["X-Request-Id"] = about.correlation_id
         return response(environ, start_response)
 
+    def _refuse(self, request: Request, problem: Problem) -> Response:
+        """Return the problem document, or a page with a way home if a person followed a link."""
+        is_browser = request.method == "GET" and "text/html" in request.headers.get("Accept", "")
+        if not is_browser or problem.status >= 500:
+            return problem_response(problem)
+        page = replace(self._find_page(request.path), status=problem.status, tag=None)
+        return response_to(request, page, None)
+
     def _start_span(
         self, environ: WSGIEnvironment, endpoint: Any, seconds_ago: float = 0.0
     ) -> tracing.Span:
@@ -109,9 +124,11 @@ class Application:
         try:
             return self._match_route(environ)
         except Problem as error:
-            is_read = environ["REQUEST_METHOD"] in ("GET", "HEAD")
-            page = self._find_page(environ["PATH_INFO"]) if is_read else None
-            return UnmatchedRoute(error, page), {}
+            page = self._find_page(environ["PATH_INFO"])
+            is_page = error.status == 404 and page.status == 200
+            if is_page and environ["REQUEST_METHOD"] in ("GET", "HEAD"):
+                return WebPage(page), {}
+            return UnmatchedRoute(error), {}
 
     def _match_route(self, environ: WSGIEnvironment) -> tuple[Any, Any]:
         """As `_match`, but raise a Problem if no route matches."""

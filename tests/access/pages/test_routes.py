@@ -26,11 +26,23 @@ def test_screen_gets_its_page_with_a_strict_policy(embedded: System, path: str) 
     assert "require-trusted-types-for" in policy
 
 
-@pytest.mark.parametrize("path", ["/nowhere", "/%00", "/%FF", "/token", "/metrics/", "/campaign/x"])
+@pytest.mark.parametrize(
+    "path",
+    [
+        "/nowhere",
+        "/%00",
+        "/%FF",
+        "/token",
+        "/metrics/",
+        "/campaign/x",
+        "/web/x",
+        "/campaign/units/1280/calendar.ics?ke",
+    ],
+)
 def test_unknown_address_gives_only_browsers_a_page(embedded: System, path: str) -> None:
     page = fetch(embedded, path, BROWSER)
-    assert (page.status_code, page.headers["Content-Type"]) == (404, "text/html; charset=utf-8")
-    assert fetch(embedded, path).headers["Content-Type"] == "application/problem+json"
+    assert page.headers["Content-Type"] == "text/html; charset=utf-8"
+    assert fetch(embedded, path).json()["status"] == page.status_code
 
 
 def test_only_the_current_version_is_cached_for_good(embedded: System) -> None:

@@ -33,7 +33,7 @@ SCREENS = (
 DETAILS = {"/meetings": "/activities", "/doors/areas": "/areas"}
 """The screens of one thing, and the campaign service's lists of those things."""
 
-SHOWN = """new MutationObserver((_, observer) => {
+CONTENT_OBSERVER = """new MutationObserver((_, observer) => {
   if (!document.querySelector("h1") || document.querySelector(".loading")) return;
   observer.disconnect();
   const outcome = document.querySelector(".failure, main a[href='/']") ? "failed" : "shown";
@@ -90,7 +90,7 @@ def list_screens(running: Running, unit: str) -> dict[str, str]:
 def visit_screens(chromium: Browser, running: Running, unit: str) -> dict[str, list[int]]:
     """Open each screen twice. The first visit starts with an empty browser cache."""
     page = chromium.new_context(base_url=running.url("access"), locale="sv-SE").new_page()
-    page.add_init_script(SHOWN)
+    page.add_init_script(CONTENT_OBSERVER)
     sign_in(page, running, unit)
     devtools = page.context.new_cdp_session(page)
     times = {}

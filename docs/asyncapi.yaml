@@ -1836,7 +1836,7 @@ operations:
     - $ref: '#/channels/campaign.activity_reopened.v1/messages/event'
     tags:
     - name: membership
-    description: Reads `unit`, `held_on`, `kind`, `open`, `corrected`.
+    description: Reads `unit`, `held_on`, `kind`, `open`.
   metrics.count_activities.campaign.activity_reopened.v1:
     action: receive
     channel:

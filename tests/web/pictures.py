@@ -49,7 +49,7 @@ def take(page: Page, name: str, address: str) -> None:
     sheet = page.context.new_page()
     sheet.set_viewport_size({"width": sum(WIDTHS) + 48, "height": HEIGHT + 32})
     sheet.set_content(f'<body style="{style}">{images}')
-    sheet.screenshot(path=FOLDER / f"{name}.jpg", quality=75)
+    sheet.screenshot(path=FOLDER / f"{name}.png")
     sheet.close()
 
 

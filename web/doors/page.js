@@ -11,7 +11,7 @@ import { load, loadPages, part, reloadAll } from "../parts/loading.js";
 import { phoneName } from "../parts/phone_name.js";
 import { Table } from "../parts/table.js";
 import { unitName } from "../parts/unit_name.js";
-import { formatNumber } from "../texts/formats.js";
+import { formatNumber, formatShare } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { openAreaForm } from "./area_form.js";
 import { Evening } from "./evening.js";
@@ -85,8 +85,15 @@ const statusCell = (area) =>
   html`${statusTag(area)} ${area.assignment ? html`<span class="soft nowrap">${phoneName(area.assignment.assignee)}</span>` : nothing}`;
 
 /** @param {Area} area */
-const doorsCell = ({ doors_left, households }) => html`<span class="doors-left">${bar(doors_left / households)}
-  <span>${formatNumber(doors_left)} <span class="soft">${t("doors.of", { count: households })}</span></span></span>`;
+const doorsCell = ({ doors_left, households }) =>
+  html`${formatNumber(doors_left)} <span class="soft">${t("doors.of", { count: households })}</span>`;
+
+/** @param {Area} area */
+const shareKnocked = ({ doors_left, households }) => 1 - doors_left / households;
+
+/** @param {Area} area */
+const progressCell = (area) =>
+  html`<span class="progress">${bar(shareKnocked(area))}${formatShare(shareKnocked(area))}</span>`;
 
 /**
  * @param {Unit} unit
@@ -104,7 +111,8 @@ function areaTable(unit, status) {
     columns: [
       { label: t("doors.area"), cell: nameCell, sortBy: (area) => area.name },
       { label: t("doors.status"), cell: statusCell, sortBy: (area) => STATUSES.indexOf(area.status) },
-      { label: t("doors.doors_left"), cell: doorsCell, sortBy: (area) => area.doors_left },
+      { label: t("doors.knocked"), cell: progressCell, sortBy: shareKnocked },
+      { label: t("doors.doors_left"), cell: doorsCell, sortBy: (area) => area.doors_left, isNumber: true },
       {
         label: t("doors.conversations"),
         cell: (area) => formatNumber(area.conversations),

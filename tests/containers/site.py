@@ -34,6 +34,7 @@ CLONED = (
     "samtal",
     "scripts",
     "services",
+    "web",
 )
 PUBLISHED = ("gateway", "broker", "prometheus")
 COMMAND_TIMEOUT_SECONDS = 900

@@ -54,8 +54,8 @@ def check_pages(machine: Machine, link: str) -> None:
         with page.expect_response(lambda r: r.url.endswith("/access/token") and r.ok):
             page.get_by_role("button", name="Börja").click()
         assert [cookie["secure"] for cookie in page.context.cookies()] == [True]
-        page.goto(f"{machine.url}/plan")
-        expect(page.get_by_role("button", name="Få mötena i din kalender")).to_be_visible()
+        page.goto(f"{machine.url}/meetings")
+        expect(page.get_by_role("button", name="Skapa en adress")).to_be_visible()
 
 
 def create_calendars(machine: Machine) -> list[str]:

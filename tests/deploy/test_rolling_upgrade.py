@@ -87,8 +87,8 @@ class Traffic:
 
 def write_next_release(folder: Path) -> None:
     """Copy the code to `folder` and add migrations that each add one column."""
-    for package in ("infra", "samtal", "services"):
-        shutil.copytree(PROJECT / package, folder / package, ignore=shutil.ignore_patterns("web"))
+    for package in ("infra", "samtal", "services", "web"):
+        shutil.copytree(PROJECT / package, folder / package)
     for part, table in CHANGED_TABLES.items():
         versions = folder / part / "migrations" / "versions"
         migration = NEXT_MIGRATION.format(last=str(max(versions.glob("*.py"))), table=table)

@@ -130,7 +130,7 @@ export default function meet({ path }) {
   const branches = load(async () => {
     const { items } = await get("/access/branches", { token: null });
     organisation.place = items.find((branch) => branch.code === code)?.name;
-    document.title = organisation.place ? nameIn(organisation.place) : t("meet.title");
+    if (organisation.place) document.title = `${t("meet.title")} – ${nameIn(organisation.place)}`;
     return items.sort((a, b) => compareTexts(a.name, b.name));
   });
   const meetings = load(async () => (code ? readMeetings(code) : []));

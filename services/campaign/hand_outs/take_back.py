@@ -7,6 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.queries import is_within
+from infra.errors import invalid
 from infra.organisation.tree import Tree
 from services.campaign.areas.assignments import end_assignments
 from services.campaign.areas.models import AreaAssignment
@@ -16,6 +17,8 @@ from services.campaign.hand_outs.schemas import TakeBackRequest, TakeBackRespons
 
 def take_back_areas(session: Session, tree: Tree, request: TakeBackRequest) -> TakeBackResponse:
     now = clock.now()
+    if request.done_since is not None and request.done_since > now:
+        raise invalid("done_since", "The time is in the future. Use the time when access began.")
     query = (
         select(AreaAssignment)
         .order_by(AreaAssignment.id)

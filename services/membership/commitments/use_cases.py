@@ -50,6 +50,7 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
 
 def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
     """Undo the fulfilment that a unit recorded for `day`. Does nothing if there is no record."""
+    check_not_future("fulfilled_on", day)
     year = day.year if get_commitment_kind(key).yearly else NOT_YEARLY
     advisory_lock(session, FULFILMENTS_LOCK)
     stored = session.get(Commitment, (unit, key, year))

@@ -6,6 +6,7 @@ from datetime import date
 from uuid import UUID
 
 from sqlalchemy import JSON, select
+from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
@@ -23,7 +24,8 @@ class CountedAsk(Base):
     __tablename__ = "counted_ask"
 
     prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
-    asks: Mapped[dict[str, int]] = mapped_column(JSON)
+    # A rebuild compares rows, and PostgreSQL can compare JSONB but not JSON.
+    asks: Mapped[dict[str, int]] = mapped_column(JSON().with_variant(JSONB(), "postgresql"))
 
     def increments(self, amount: int) -> list[Increment]:
         """Return an increment on the day of the first ask, if there is one."""

@@ -2,6 +2,7 @@
 
 import sqlalchemy as sa
 from alembic import op
+from sqlalchemy.dialects.postgresql import JSONB
 
 from infra.database.migrations.operations import (
     BIG_KEY,
@@ -38,7 +39,7 @@ def upgrade() -> None:
     op.create_table(
         "counted_ask",
         sa.Column("prospect_id", sa.Uuid, primary_key=True),
-        sa.Column("asks", sa.JSON, nullable=False),
+        sa.Column("asks", sa.JSON().with_variant(JSONB(), "postgresql"), nullable=False),
     )
     op.create_table(
         "counted_assignment",

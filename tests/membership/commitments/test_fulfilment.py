@@ -17,7 +17,7 @@ from services.membership.commitments.handlers import CommitmentHandlers
 from services.membership.commitments.publication import publish_commitments
 from services.membership.commitments.schemas import CommitmentsQuery
 from services.membership.commitments.use_cases import fulfil_commitment, list_commitments
-from services.membership.facts.schemas import ActivityData, GoalStatusData, HeldData
+from services.membership.facts.schemas import GoalStatusData, HeldActivityData, HeldData
 from services.membership.follow_ups.schemas import FollowUpRequest
 from services.membership.follow_ups.use_cases import create_follow_up
 from services.membership.journeys.handlers import JourneyHandlers
@@ -56,7 +56,8 @@ def conversation_voided(unit: str = "0001", day: date = DAY) -> Event[object]:
 
 def activity_held(unit: str, kind: str, *, is_open: bool = True) -> Event[object]:
     return fact_event(
-        "campaign.activity_held.v1", ActivityData(unit=unit, held_on=DAY, kind=kind, open=is_open)
+        "campaign.activity_held.v1",
+        HeldActivityData(unit=unit, held_on=DAY, kind=kind, open=is_open),
     )
 
 

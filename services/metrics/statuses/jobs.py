@@ -6,7 +6,8 @@ from infra.service.job import job
 from services.metrics.dependencies import WithLag
 from services.metrics.statuses import use_cases
 
-UNITS_PER_BATCH = 20
+UNITS_PER_BATCH = 4
+"""Each request waits for a batch, and a screen makes many requests. A unit takes about 4 ms."""
 
 
 class StatusJob(WithLag):

@@ -15,7 +15,7 @@ from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
 
 pytestmark = pytest.mark.long
 
-QUIET = "2523"
+BRANCH = "2523"
 """A branch, Gällivare, that no other test reports conversations from."""
 
 
@@ -29,7 +29,7 @@ def expect_unit(page: Page, name: str) -> None:
 
 
 def test_board_updates_live_and_survives_an_outage(page: Page, embedded: System) -> None:
-    page.goto(with_token(embedded, f"?unit={QUIET}"))
+    page.goto(with_token(embedded, f"?unit={BRANCH}"))
     cards = page.locator(".goal-card")
     expect(cards.locator("h2")).to_have_text(
         ["Värvade medlemmar", "Väljarsamtal", "Lokala aktiviteter"]
@@ -41,7 +41,7 @@ def test_board_updates_live_and_survives_an_outage(page: Page, embedded: System)
     expect(cards.nth(1).locator(".bar")).to_have_count(0)
     link.focus()
     page.evaluate("scrollTo(0, 120)")
-    report = {"unit": QUIET, "arena": "phone", "count": 7, "held_on": str(today())}
+    report = {"unit": BRANCH, "arena": "phone", "count": 7, "held_on": str(today())}
     assert embedded.call("POST", "campaign", "/conversations", {**report, "id": str(uuid4())}).ok
     expect(value).to_have_text(str(before + 7))
     expect(link).to_be_focused()
@@ -107,7 +107,7 @@ def test_refused_token_leads_to_signing_in(page: Page, embedded: System) -> None
 
 
 def test_panel_goal_has_a_chart_and_its_table(browser: Browser, embedded: System) -> None:
-    wave_id = answered_wave(embedded, QUIET, 12, participated=False)
+    wave_id = answered_wave(embedded, BRANCH, 12, participated=False)
     assert embedded.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
     embedded.settle()
     with new_page(browser, embedded, color_scheme="dark") as page:
@@ -127,10 +127,10 @@ def test_panel_goal_has_a_chart_and_its_table(browser: Browser, embedded: System
 
 def test_overview_shows_goals_and_meetings_independently(page: Page, embedded: System) -> None:
     day = today() + timedelta(days=1)
-    meeting = {"unit": QUIET, "kind": "social", "title": "<b>Fika</b>", "mode": "physical"}
+    meeting = {"unit": BRANCH, "kind": "social", "title": "<b>Fika</b>", "mode": "physical"}
     times = {"starts_at": f"{day}T18:00:00+01:00", "ends_at": f"{day}T19:00:00+01:00"}
     planned = embedded.call("POST", "campaign", "/activities", {**meeting, **times}).json()
-    sign_in(page, embedded, "leader", QUIET)
+    sign_in(page, embedded, "leader", BRANCH)
     link, cards = page.get_by_role("link", name="<b>Fika</b>"), page.locator(".goal-card")
     page.route("**/metrics/**", lambda route: route.abort())
     page.goto("/")

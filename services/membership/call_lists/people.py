@@ -30,8 +30,8 @@ def describe_people(
     Callers choose ids, so a prospect can have the id of a member whom the caller may not see.
     """
     view.log(ids, what)
-    found = (*_prospects(view, tree, unit, ids), *_members(view, tree, unit, ids))
-    people = {each.id: each for each in found}
+    entries = (*_prospects(view, tree, unit, ids), *_members(view, tree, unit, ids))
+    people = {each.id: each for each in entries}
     return [people[each] for each in ids if each in people]
 
 

@@ -38,8 +38,8 @@ def test_search_says_when_more_people_match(membership: Running) -> None:
     for number in range(51):
         assert post(membership, "/prospects", {**body, "name": f"Bo {number}"})[0] == 201
 
-    found = send(membership, "/call-list/search", "Söka", {"name": "Bo"})
-    assert (len(found["items"]), found["truncated"]) == (50, True)
+    hits = send(membership, "/call-list/search", "Söka", {"name": "Bo"})
+    assert (len(hits["items"]), hits["truncated"]) == (50, True)
 
 
 def test_prospect_with_a_members_id_reveals_no_member(membership: Running) -> None:
@@ -49,7 +49,7 @@ def test_prospect_with_a_members_id_reveals_no_member(membership: Running) -> No
     assert post(membership, "/prospects", {**body, "id": member["id"], "name": "Lur"})[0] == 201
 
     listed = send(membership, "/call-list?unit=1282", "Ringa")
-    found = send(membership, "/call-list/search", "Söka", {"unit": "1282", "name": "Lur"})
+    hits = send(membership, "/call-list/search", "Söka", {"unit": "1282", "name": "Lur"})
 
-    for (person,) in (listed["items"], found["items"]):
+    for (person,) in (listed["items"], hits["items"]):
         assert (person["contact"]["name"], person["member"]) == ("Lur", None)

@@ -370,8 +370,8 @@ def test_unit_cannot_void_an_agreement_made_from_above(membership: Running, unit
     token = membership.token("membership:appoint", unit)
     statuses = []
     for creator in (None, token):
-        made = membership.call("POST", "membership", "/follow-ups", body(unit=unit), creator)
-        path = f"/follow-ups/{made.json()['id']}/void"
+        created = membership.call("POST", "membership", "/follow-ups", body(unit=unit), creator)
+        path = f"/follow-ups/{created.json()['id']}/void"
         statuses.append(membership.call("POST", "membership", path, {}, token).status_code)
 
     assert statuses == [403, 200]

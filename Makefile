@@ -7,11 +7,11 @@ TMPDIR ?= $(shell [ "$$(df --output=avail /dev/shm 2>/dev/null | tail -1)" -gt 8
 # The tests start some thousand processes: each would compile the project anew where this is set.
 export PYTHONDONTWRITEBYTECODE =
 
-.PHONY: help setup run test test-all containers mutants chaos check format bench docs pictures lock clean
+.PHONY: help setup run test test-all test-host containers mutants chaos check format bench docs pictures lock clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
-	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 10
+	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 12
 
 setup: ## create .venv with the development dependencies
 	@scripts/setup
@@ -25,13 +25,18 @@ test: setup ## run the short tests; starts RabbitMQ and PostgreSQL
 	@TMPDIR=$(TMPDIR) scripts/run-tests -m "not long" $(PYTEST_ARGS)
 
 test-all: setup ## run all tests, including upgrades and faults; with Docker, also the containers
-	@scripts/servers-install
-	@scripts/tag-releases
 	@failed=0; \
 	if docker version >/dev/null 2>&1 && docker compose version >/dev/null 2>&1; then $(MAKE) containers || failed=1; \
 	else echo "No Docker engine with Compose answers, so the compose files are not tested."; fi; \
+	$(MAKE) test-host || failed=1; \
+	exit $$failed
+
+test-host: setup ## run all tests except those of the containers
+	@scripts/servers-install
+	@scripts/tag-releases
+	@failed=0; \
 	servers=$$(scripts/current-servers) || failed=1; \
-	TMPDIR=$(TMPDIR) SERVERS=$$servers EXAMPLES=all scripts/run-tests --ignore tests/containers $(PYTEST_ARGS) || failed=1; \
+	TMPDIR=$(TMPDIR) SERVERS=$$servers EXAMPLES=more scripts/run-tests --ignore tests/containers $(PYTEST_ARGS) || failed=1; \
 	exit $$failed
 
 containers: setup ## test the Compose files with Docker
@@ -50,7 +55,7 @@ chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@.venv/bin/python -m tests.chaos $(CHAOS_ARGS)
 
 # All of it runs, so that one call shows everything that is wrong.
-check: setup ## check format, lint, types, imports, web pages, documents, published events and migrations
+check: setup ## check format, lint, types, imports, web pages, deployment, documents, published events and migrations
 	@scripts/tag-releases
 	@failed=0; \
 	.venv/bin/ruff format --check --quiet --output-format concise . || { echo "Mended by: make format"; failed=1; }; \
@@ -58,6 +63,7 @@ check: setup ## check format, lint, types, imports, web pages, documents, publis
 	.venv/bin/mypy || failed=1; \
 	.venv/bin/lint-imports --no-cache --no-logo || failed=1; \
 	.venv/bin/python scripts/check-web || failed=1; \
+	.venv/bin/python scripts/check-services || failed=1; \
 	.venv/bin/python scripts/check-documents || failed=1; \
 	.venv/bin/python scripts/generate-documents --check || failed=1; \
 	.venv/bin/python scripts/check-migrations || failed=1; \

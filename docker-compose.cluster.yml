@@ -64,6 +64,7 @@ services:
   campaign: *pair
   training: *pair
   metrics: *pair
+  mail: *pair
   access: *pair
 
   prometheus:
@@ -117,6 +118,7 @@ secrets:
   campaign_amqp_uri: {file: ./secrets/cluster_campaign_amqp_uri}
   training_amqp_uri: {file: ./secrets/cluster_training_amqp_uri}
   metrics_amqp_uri: {file: ./secrets/cluster_metrics_amqp_uri}
+  mail_amqp_uri: {file: ./secrets/cluster_mail_amqp_uri}
   access_amqp_uri: {file: ./secrets/cluster_access_amqp_uri}
   erlang_cookie: {file: ./secrets/erlang_cookie}
   grafana_password: {file: ./secrets/grafana_password}

@@ -3,8 +3,8 @@
 #   scripts/secrets          # once; makes ./secrets
 #   docker compose up --build
 #   docker compose up --scale campaign=2 --scale metrics=2
-#   SAMTAL_TLS=on docker compose up    # docs/operating/install.md#tls
 #
+# For TLS, see docs/operating/install.md#tls.
 # Three broker nodes, Prometheus and Grafana come with docker-compose.cluster.yml.
 # `docker compose up` shows one line for each stage, and ends with the address to open. The log of a service:
 # docker compose logs metrics
@@ -37,11 +37,9 @@ x-settings: &settings
   SAMTAL_DATABASE_URL_FILE: /run/secrets/database_url
   SAMTAL_TOKEN_JWKS: /run/secrets/token_jwks.json
   SAMTAL_REVOKED_SUBJECTS: ${SAMTAL_REVOKED_SUBJECTS:-}
-  SAMTAL_MEMBERSHIP_ADDRESS: membership:8001
-  SAMTAL_CAMPAIGN_ADDRESS: campaign:8002
-  SAMTAL_TRAINING_ADDRESS: training:8003
-  SAMTAL_METRICS_ADDRESS: metrics:8004
-  SAMTAL_ACCESS_ADDRESS: access:8000
+  # Passkeys are bound to its host name: docs/operating/configure.md#the-public-address
+  SAMTAL_PUBLIC_ADDRESS: ${SAMTAL_PUBLIC_ADDRESS:-http://localhost:8080}
+  SAMTAL_DEFAULT_HOST: "{service}"
   SAMTAL_LOG_FORMAT: json
 
 x-environment: &environment
@@ -65,11 +63,12 @@ x-needs: &needs
   migrate: {condition: service_completed_successfully}
 
 # Patient, since `docker compose up` gives up when one container is unhealthy for a moment.
+# On a busy machine a start takes minutes. The start period ends at the first success.
 x-health: &health
   interval: 5s
   timeout: 20s
   retries: 10
-  start_period: 60s
+  start_period: 10m
 
 services:
   rabbitmq:
@@ -110,7 +109,7 @@ services:
     <<: *careful
     image: postgres:18.7-bookworm
     user: "999:999"
-    # Two replicas of each service hold up to 160 connections; during an upgrade there are more.
+    # Two replicas of each service hold up to 190 connections; during an upgrade there are more.
     command: [postgres, -c, max_connections=400, -c, shared_buffers=256MB]
     shm_size: 256M
     tmpfs: [/tmp, /var/run/postgresql]
@@ -151,15 +150,15 @@ services:
       - >-
         samtal import units --first services/membership/units/data/organisation.csv
         && samtal import wheel --first
-        && if [ ${SAMTAL_TLS:-off} = on ]; then scheme=https; else scheme=http; fi
-        && echo "Samtal is ready at $$scheme://127.0.0.1:8080. To sign in, open the address that this command prints:"
-        && echo "docker compose run --rm --no-deps migrate samtal goals --link $$scheme://127.0.0.1:8080"
+        && echo "Samtal is ready at $$SAMTAL_PUBLIC_ADDRESS. To appoint the first chair, run:"
+        && echo "docker compose run --rm --no-deps migrate samtal setup"
     restart: on-failure:5
     depends_on:
       membership: {condition: service_healthy}
       campaign: {condition: service_healthy}
       training: {condition: service_healthy}
       metrics: {condition: service_healthy}
+      mail: {condition: service_healthy}
       access: {condition: service_healthy}
 
   membership:
@@ -208,6 +207,32 @@ services:
     environment: {<<: *environment, SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8004"}
     depends_on: *needs
 
+  mail:
+    <<: *samtal
+    command: [samtal, run, mail]
+    secrets:
+      - token_jwks.json
+      - {source: mail_amqp_uri, target: /run/secrets/amqp_uri}
+      - {source: mail_database_url, target: /run/secrets/database_url}
+      - {source: mail_service_token, target: /run/secrets/service_token}
+      - {source: mail_data_key, target: /run/secrets/data_key}
+      - smtp_url
+      - bounce_url
+    environment:
+      <<: *environment
+      SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8005"
+      # A key of its own, for the codes and invitations that wait to be sent.
+      SAMTAL_DATA_KEY_FILE: /run/secrets/data_key
+      # docs/operating/mail.md. While secrets/smtp_url is empty, messages stay in the volume.
+      SAMTAL_HOME: /var/lib/samtal
+      SAMTAL_SMTP_URL_FILE: /run/secrets/smtp_url
+      SAMTAL_BOUNCE_URL_FILE: /run/secrets/bounce_url
+      SAMTAL_MAIL_FROM: ${SAMTAL_MAIL_FROM:-}
+      SAMTAL_MAIL_RATE: ${SAMTAL_MAIL_RATE:-100}
+      SAMTAL_BOUNCE_ADDRESS: ${SAMTAL_BOUNCE_ADDRESS:-}
+    volumes: ["mailbox:/var/lib/samtal"]
+    depends_on: *needs
+
   access:
     <<: *samtal
     command: [samtal, run, access]
@@ -223,8 +248,7 @@ services:
       SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8000"
       # It alone signs tokens, for the people who open its pages.
       SAMTAL_SIGNING_KEY_FILE: /run/secrets/signing_key
-      # Party accounts: docs/operating/configure.md. Without an issuer, people sign in with links.
-      SAMTAL_PUBLIC_ADDRESS: ${SAMTAL_PUBLIC_ADDRESS:-}
+      # Party accounts: docs/operating/configure.md. Without an issuer, people sign in with passkeys.
       SAMTAL_OIDC_ISSUER: ${SAMTAL_OIDC_ISSUER:-}
       SAMTAL_OIDC_CLIENT_ID: ${SAMTAL_OIDC_CLIENT_ID:-}
       SAMTAL_OIDC_CLIENT_SECRET_FILE: /run/secrets/oidc_client_secret
@@ -274,7 +298,7 @@ services:
     ports:
       - "${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:8080:8080"
       # Each service at its own address, for the command line of this machine.
-      - "127.0.0.1:8000-8004:8000-8004"
+      - "127.0.0.1:8000-8005:8000-8005"
     stop_signal: SIGQUIT
     healthcheck:
       <<: *health
@@ -287,35 +311,42 @@ volumes:
   rabbitmq:
   postgres:
   uploads:
+  mailbox:
 
 secrets:
   # The operator's. Each service has its own user of the broker, role of the database, and token.
   amqp_uri: {file: ./secrets/amqp_uri}
   broker_api: {file: ./secrets/broker_api}
-  membership_amqp_uri: {file: ./secrets/membership_amqp_uri}
-  campaign_amqp_uri: {file: ./secrets/campaign_amqp_uri}
-  training_amqp_uri: {file: ./secrets/training_amqp_uri}
-  metrics_amqp_uri: {file: ./secrets/metrics_amqp_uri}
-  access_amqp_uri: {file: ./secrets/access_amqp_uri}
   database_url: {file: ./secrets/database_url}
+  membership_amqp_uri: {file: ./secrets/membership_amqp_uri}
   membership_database_url: {file: ./secrets/membership_database_url}
-  campaign_database_url: {file: ./secrets/campaign_database_url}
-  training_database_url: {file: ./secrets/training_database_url}
-  metrics_database_url: {file: ./secrets/metrics_database_url}
-  access_database_url: {file: ./secrets/access_database_url}
-  webhooks_database_url: {file: ./secrets/webhooks_database_url}
   membership_service_token: {file: ./secrets/membership_service_token}
+  campaign_amqp_uri: {file: ./secrets/campaign_amqp_uri}
+  campaign_database_url: {file: ./secrets/campaign_database_url}
   campaign_service_token: {file: ./secrets/campaign_service_token}
+  training_amqp_uri: {file: ./secrets/training_amqp_uri}
+  training_database_url: {file: ./secrets/training_database_url}
   training_service_token: {file: ./secrets/training_service_token}
+  metrics_amqp_uri: {file: ./secrets/metrics_amqp_uri}
+  metrics_database_url: {file: ./secrets/metrics_database_url}
   metrics_service_token: {file: ./secrets/metrics_service_token}
+  mail_amqp_uri: {file: ./secrets/mail_amqp_uri}
+  mail_database_url: {file: ./secrets/mail_database_url}
+  mail_service_token: {file: ./secrets/mail_service_token}
+  access_amqp_uri: {file: ./secrets/access_amqp_uri}
+  access_database_url: {file: ./secrets/access_database_url}
   access_service_token: {file: ./secrets/access_service_token}
+  webhooks_database_url: {file: ./secrets/webhooks_database_url}
   webhooks_service_token: {file: ./secrets/webhooks_service_token}
   signing_key: {file: ./secrets/signing_key}
   oidc_client_secret: {file: ./secrets/oidc_client_secret}
+  smtp_url: {file: ./secrets/smtp_url}
+  bounce_url: {file: ./secrets/bounce_url}
   token_jwks.json: {file: ./secrets/token_jwks.json}
   tls_certificate: {file: ./secrets/tls_certificate}
   tls_key: {file: ./secrets/tls_key}
   data_key: {file: ./secrets/data_key}
+  mail_data_key: {file: ./secrets/mail_data_key}
   broker_users.json: {file: ./secrets/broker_users.json}
   databases.sql: {file: ./secrets/databases.sql}
   database_admin_password: {file: ./secrets/database_admin_password}

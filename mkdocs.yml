@@ -24,6 +24,7 @@ nav:
           - operating/index.md
           - operating/install.md
           - operating/configure.md
+          - operating/mail.md
           - operating/import.md
           - operating/upgrade.md
           - operating/monitor.md

@@ -20,7 +20,7 @@ COLUMNS = ("unit", "joined_on", "source", "name", "email", "phone", "personal_nu
 
 
 def measure(home: Path) -> Results:
-    write_register(home / "members.csv")
+    write_register(home / "members.csv", MEMBERS)
     command = ["import", "members", str(home / "members.csv")]
     with start_system(home, SERVICES) as system:
         start = time.perf_counter()
@@ -38,13 +38,13 @@ def measure(home: Path) -> Results:
     }
 
 
-def write_register(path: Path) -> None:
+def write_register(path: Path, members: int) -> None:
     """Write a CSV file of members with random branches and join dates."""
     random = Random(1)
     with path.open("w", encoding="utf-8", newline="") as file:
         writer = csv.writer(file)
         writer.writerow(COLUMNS)
-        for number in range(MEMBERS):
+        for number in range(members):
             born = date(1940, 1, 1) + timedelta(days=number % 12_000)
             digits = f"{born:%y%m%d}{number // 12_000:03}"
             writer.writerow(

@@ -105,7 +105,7 @@ def open_slow_page(chromium: Browser) -> Page:
 
 def create_link(running: Running) -> str:
     until = datetime.now(UTC) + timedelta(hours=5)
-    body = {"role": "volunteer", "unit": "1280", "until": until.isoformat()}
+    body = {"unit": "1280", "until": until.isoformat()}
     key = running.call("POST", "access", "/links", body).json()["key"]
     return f"{running.url('access')}/start#k={key}"
 

@@ -7,10 +7,8 @@ import os
 import shutil
 import sys
 from collections.abc import Iterator
-from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from statistics import median
-from uuid import uuid4
 
 from playwright.sync_api import Browser, Page
 
@@ -19,16 +17,17 @@ from infra.config import SERVICES
 from infra.security.secrets import stored_data_keys
 from samtal.demo.plan import DEFAULT_SCALE
 from tests import browser, process
+from tests.access.authenticator import Authenticator
 from tests.process import Running
 
 SCALES = {"full": 1, "default": DEFAULT_SCALE}
 LARGEST_BRANCH = "0180"
-LEADERS = {"party": "SE", "district": "skane", "largest branch": LARGEST_BRANCH}
+CHAIRS = {"party": "SE", "district": "skane", "largest branch": LARGEST_BRANCH}
 SCREENS = (
     *("/", "/goals", "/goals?goal=members_total"),
     *("/calls", "/calls?list=newcomers", "/calls?list=fees", "/calls?list=done"),
     *("/meetings", "/meetings?list=held", "/doors", "/plan"),
-    *("/units", "/units?list=agreements", "/behorighet", "/settings", "/mot-oss"),
+    *("/units", "/units?list=agreements", "/posts", "/settings", "/mot-oss"),
 )
 DETAILS = {"/meetings": "/activities", "/doors/areas": "/areas"}
 """The screens of one thing, and the campaign service's lists of those things."""
@@ -46,7 +45,7 @@ A link to the start page is the way out of a screen that refuses to open.
 
 
 def measure(home: Path) -> Results:
-    """Return the milliseconds of a first and a later visit, by size, leader and screen."""
+    """Return the milliseconds of a first and a later visit, by size, chair and screen."""
     demos = Path(os.environ.get("BENCH_DEMOS") or home / "demos")
     results: Results = {}
     for size, scale in SCALES.items():
@@ -59,8 +58,7 @@ def measure(home: Path) -> Results:
         try:
             with browser.launched() as chromium:
                 results[size] = {
-                    leader: visit_screens(chromium, running, unit)
-                    for leader, unit in LEADERS.items()
+                    chair: visit_screens(chromium, running, unit) for chair, unit in CHAIRS.items()
                 }
         finally:
             running.close()
@@ -77,7 +75,7 @@ def play_demo(home: Path, scale: float) -> None:
 
 
 def list_screens(running: Running, unit: str) -> dict[str, str]:
-    """Return the addresses that the unit's leader can open, by name."""
+    """Return the addresses that the unit's chair can open, by name."""
     screens = {path: path for path in SCREENS if path != "/settings" or unit == "SE"}
     screens["/units/{code}"] = f"/units/{unit}"
     screens["/mot-oss/{unit}"] = f"/mot-oss/{LARGEST_BRANCH}"
@@ -89,7 +87,7 @@ def list_screens(running: Running, unit: str) -> dict[str, str]:
 
 def visit_screens(chromium: Browser, running: Running, unit: str) -> dict[str, list[int]]:
     """Open each screen twice. The first visit starts with an empty browser cache."""
-    page = chromium.new_context(base_url=running.url("access"), locale="sv-SE").new_page()
+    page = chromium.new_context(base_url=site_of(running), locale="sv-SE").new_page()
     page.add_init_script(CONTENT_OBSERVER)
     sign_in(page, running, unit)
     devtools = page.context.new_cdp_session(page)
@@ -102,11 +100,20 @@ def visit_screens(chromium: Browser, running: Running, unit: str) -> dict[str, l
     return times
 
 
+def site_of(running: Running) -> str:
+    return str(running.call("GET", "access", "/sign-in").json()["address"])
+
+
 def sign_in(page: Page, running: Running, unit: str) -> None:
-    until = datetime.now(UTC) + timedelta(hours=5)
-    body = {"role": "leader", "unit": unit, "until": until.isoformat()}
-    key = running.call("POST", "access", "/links", body).json()["key"]
-    response = page.request.post("/access/sessions", data={"key": key, "id": str(uuid4())})
+    """Sign in as the demo's chair of the unit, with a new passkey."""
+    holders = running.call("GET", "access", f"/holders?unit={unit}&own=true&role=chair").json()
+    chair = holders["items"][0]
+    setup = running.call("POST", "access", "/invitations/setup", {"member_id": chair["member_id"]})
+    key = setup.json()["key"]
+    options = page.request.post("/access/invitations/preview", data={"key": key}).json()["options"]
+    credential = Authenticator(site_of(running)).create(options)
+    body = {"key": key, "credential": credential, "is_own_device": True}
+    response = page.request.post("/access/invitations/accept", data=body)
     if not response.ok:
         raise AssertionError(response.text())
 
@@ -122,14 +129,14 @@ def time_shown(page: Page, address: str) -> int:
 
 
 def rows(results: Results) -> Iterator[Row]:
-    for leader in LEADERS:
+    for chair in CHAIRS:
         for number, visit in enumerate(("first visit", "later visit")):
             full, default = (
-                {name: times[number] for name, times in results[size][leader].items()}
+                {name: times[number] for name, times in results[size][chair].items()}
                 for size in SCALES
             )
             slowest = max(full, key=full.__getitem__)
-            screen = "…" if number else f"the slowest screen for the {leader}'s leader:"
+            screen = "…" if number else f"the slowest screen for the {chair}'s chair:"
             row = limit_row(f"{screen} {visit} (`{slowest}`)", full[slowest], 1000, "ms")
             beside = f"median {median(full.values()):,.0f}; small demo {max(default.values()):,}"
             yield row._replace(result=f"{row.result} ({beside})")

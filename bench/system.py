@@ -30,6 +30,7 @@ class System:
     databases: PostgresServer
     broker: RabbitServer
     ports: dict[str, int]
+    settings: Mapping[str, str]
     services: dict[str, Running] = field(default_factory=dict)
 
     @property
@@ -38,7 +39,7 @@ class System:
             "SAMTAL_AMQP_URI": self.broker.uri,
             "SAMTAL_DATABASE_URL": self.databases.url_template,
         }
-        return process.environment(self.home, self.ports, urls)
+        return process.environment(self.home, self.ports, {**urls, **self.settings})
 
     def start(self, *names: str) -> None:
         for name in names:
@@ -113,17 +114,19 @@ class System:
 
 
 @contextmanager
-def start_system(home: Path, services: Sequence[str]) -> Iterator[System]:
+def start_system(
+    home: Path, services: Sequence[str], settings: Mapping[str, str] | None = None
+) -> Iterator[System]:
     """Start the services and import the party's units.
 
-    `services` must include "membership".
+    `services` must include "membership". `settings` are more environment variables.
     """
     with ExitStack() as stack:
         databases = stack.enter_context(postgres(settings=POSTGRES_SETTINGS))
         databases.create_databases(SERVICES)
         broker = stack.enter_context(rabbitmq())
         ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-        system = System(home, databases, broker, ports)
+        system = System(home, databases, broker, ports, settings or {})
         stack.callback(system.close)
         process.samtal(["migrate"], home, system.env)
         system.start(*services)

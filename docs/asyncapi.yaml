@@ -21,6 +21,40 @@ servers:
       host:
         description: Host and port of the broker.
 channels:
+  access.invitation_issued.v1:
+    address: invitation_issued
+    title: access.invitation_issued.v1
+    description: Exchange `access.events`, routing key `invitation_issued`.
+    messages:
+      event:
+        $ref: '#/components/messages/access.invitation_issued.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: access.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  access.passkey_registered.v1:
+    address: passkey_registered
+    title: access.passkey_registered.v1
+    description: Exchange `access.events`, routing key `passkey_registered`.
+    messages:
+      event:
+        $ref: '#/components/messages/access.passkey_registered.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: access.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   campaign.activity_attended.v1:
     address: activity_attended
     title: campaign.activity_attended.v1
@@ -62,6 +96,23 @@ channels:
     messages:
       event:
         $ref: '#/components/messages/campaign.activity_held.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: campaign.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  campaign.activity_moved.v1:
+    address: activity_moved
+    title: campaign.activity_moved.v1
+    description: Exchange `campaign.events`, routing key `activity_moved`.
+    messages:
+      event:
+        $ref: '#/components/messages/campaign.activity_moved.v1'
     bindings:
       amqp:
         is: routingKey
@@ -327,6 +378,40 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  campaign.seat_assigned.v1:
+    address: seat_assigned
+    title: campaign.seat_assigned.v1
+    description: Exchange `campaign.events`, routing key `seat_assigned`.
+    messages:
+      event:
+        $ref: '#/components/messages/campaign.seat_assigned.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: campaign.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  campaign.signup_recorded.v1:
+    address: signup_recorded
+    title: campaign.signup_recorded.v1
+    description: Exchange `campaign.events`, routing key `signup_recorded`.
+    messages:
+      event:
+        $ref: '#/components/messages/campaign.signup_recorded.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: campaign.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   campaign.topic_added.v1:
     address: topic_added
     title: campaign.topic_added.v1
@@ -407,6 +492,91 @@ channels:
         is: routingKey
         exchange:
           name: campaign.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  mail.address_bounced.v1:
+    address: address_bounced
+    title: mail.address_bounced.v1
+    description: Exchange `mail.events`, routing key `address_bounced`.
+    messages:
+      event:
+        $ref: '#/components/messages/mail.address_bounced.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: mail.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  mail.call_choice_changed.v1:
+    address: call_choice_changed
+    title: mail.call_choice_changed.v1
+    description: Exchange `mail.events`, routing key `call_choice_changed`.
+    messages:
+      event:
+        $ref: '#/components/messages/mail.call_choice_changed.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: mail.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  mail.course_offer_bounced.v1:
+    address: course_offer_bounced
+    title: mail.course_offer_bounced.v1
+    description: Exchange `mail.events`, routing key `course_offer_bounced`.
+    messages:
+      event:
+        $ref: '#/components/messages/mail.course_offer_bounced.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: mail.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  mail.course_offered.v1:
+    address: course_offered
+    title: mail.course_offered.v1
+    description: Exchange `mail.events`, routing key `course_offered`.
+    messages:
+      event:
+        $ref: '#/components/messages/mail.course_offered.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: mail.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.address_changed.v1:
+    address: address_changed
+    title: membership.address_changed.v1
+    description: Exchange `membership.events`, routing key `address_changed`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.address_changed.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
           type: topic
           durable: true
           autoDelete: false
@@ -684,6 +854,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.panel_sample_drawn.v1:
+    address: panel_sample_drawn
+    title: membership.panel_sample_drawn.v1
+    description: Exchange `membership.events`, routing key `panel_sample_drawn`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.panel_sample_drawn.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.prospect_ask_voided.v1:
     address: prospect_ask_voided
     title: membership.prospect_ask_voided.v1
@@ -776,6 +963,23 @@ channels:
     messages:
       event:
         $ref: '#/components/messages/membership.prospect_withdrawn.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.reading_limit_passed.v1:
+    address: reading_limit_passed
+    title: membership.reading_limit_passed.v1
+    description: Exchange `membership.events`, routing key `reading_limit_passed`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.reading_limit_passed.v1'
     bindings:
       amqp:
         is: routingKey
@@ -905,6 +1109,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  training.enrolment_recorded.v1:
+    address: enrolment_recorded
+    title: training.enrolment_recorded.v1
+    description: Exchange `training.events`, routing key `enrolment_recorded`.
+    messages:
+      event:
+        $ref: '#/components/messages/training.enrolment_recorded.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: training.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   training.obligation_cancelled.v1:
     address: obligation_cancelled
     title: training.obligation_cancelled.v1
@@ -1024,7 +1245,84 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  training.seat_assigned.v1:
+    address: seat_assigned
+    title: training.seat_assigned.v1
+    description: Exchange `training.events`, routing key `seat_assigned`.
+    messages:
+      event:
+        $ref: '#/components/messages/training.seat_assigned.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: training.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  training.session_cancelled.v1:
+    address: session_cancelled
+    title: training.session_cancelled.v1
+    description: Exchange `training.events`, routing key `session_cancelled`.
+    messages:
+      event:
+        $ref: '#/components/messages/training.session_cancelled.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: training.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  training.session_moved.v1:
+    address: session_moved
+    title: training.session_moved.v1
+    description: Exchange `training.events`, routing key `session_moved`.
+    messages:
+      event:
+        $ref: '#/components/messages/training.session_moved.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: training.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
 operations:
+  access.publishes.access.invitation_issued.v1:
+    action: send
+    channel:
+      $ref: '#/channels/access.invitation_issued.v1'
+    messages:
+    - $ref: '#/channels/access.invitation_issued.v1/messages/event'
+    tags:
+    - name: access
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  access.publishes.access.passkey_registered.v1:
+    action: send
+    channel:
+      $ref: '#/channels/access.passkey_registered.v1'
+    messages:
+    - $ref: '#/channels/access.passkey_registered.v1/messages/event'
+    tags:
+    - name: access
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   campaign.publishes.campaign.activity_attended.v1:
     action: send
     channel:
@@ -1057,6 +1355,19 @@ operations:
       $ref: '#/channels/campaign.activity_held.v1'
     messages:
     - $ref: '#/channels/campaign.activity_held.v1/messages/event'
+    tags:
+    - name: campaign
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  campaign.publishes.campaign.activity_moved.v1:
+    action: send
+    channel:
+      $ref: '#/channels/campaign.activity_moved.v1'
+    messages:
+    - $ref: '#/channels/campaign.activity_moved.v1/messages/event'
     tags:
     - name: campaign
     bindings:
@@ -1259,6 +1570,32 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  campaign.publishes.campaign.seat_assigned.v1:
+    action: send
+    channel:
+      $ref: '#/channels/campaign.seat_assigned.v1'
+    messages:
+    - $ref: '#/channels/campaign.seat_assigned.v1/messages/event'
+    tags:
+    - name: campaign
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  campaign.publishes.campaign.signup_recorded.v1:
+    action: send
+    channel:
+      $ref: '#/channels/campaign.signup_recorded.v1'
+    messages:
+    - $ref: '#/channels/campaign.signup_recorded.v1/messages/event'
+    tags:
+    - name: campaign
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   campaign.publishes.campaign.topic_added.v1:
     action: send
     channel:
@@ -1319,6 +1656,71 @@ operations:
     - $ref: '#/channels/campaign.year_counted.v1/messages/event'
     tags:
     - name: campaign
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  mail.publishes.mail.address_bounced.v1:
+    action: send
+    channel:
+      $ref: '#/channels/mail.address_bounced.v1'
+    messages:
+    - $ref: '#/channels/mail.address_bounced.v1/messages/event'
+    tags:
+    - name: mail
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  mail.publishes.mail.call_choice_changed.v1:
+    action: send
+    channel:
+      $ref: '#/channels/mail.call_choice_changed.v1'
+    messages:
+    - $ref: '#/channels/mail.call_choice_changed.v1/messages/event'
+    tags:
+    - name: mail
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  mail.publishes.mail.course_offer_bounced.v1:
+    action: send
+    channel:
+      $ref: '#/channels/mail.course_offer_bounced.v1'
+    messages:
+    - $ref: '#/channels/mail.course_offer_bounced.v1/messages/event'
+    tags:
+    - name: mail
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  mail.publishes.mail.course_offered.v1:
+    action: send
+    channel:
+      $ref: '#/channels/mail.course_offered.v1'
+    messages:
+    - $ref: '#/channels/mail.course_offered.v1/messages/event'
+    tags:
+    - name: mail
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.address_changed.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.address_changed.v1'
+    messages:
+    - $ref: '#/channels/membership.address_changed.v1/messages/event'
+    tags:
+    - name: membership
     bindings:
       amqp:
         deliveryMode: 2
@@ -1532,6 +1934,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.panel_sample_drawn.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.panel_sample_drawn.v1'
+    messages:
+    - $ref: '#/channels/membership.panel_sample_drawn.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.prospect_ask_voided.v1:
     action: send
     channel:
@@ -1603,6 +2018,19 @@ operations:
       $ref: '#/channels/membership.prospect_withdrawn.v1'
     messages:
     - $ref: '#/channels/membership.prospect_withdrawn.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.reading_limit_passed.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.reading_limit_passed.v1'
+    messages:
+    - $ref: '#/channels/membership.reading_limit_passed.v1/messages/event'
     tags:
     - name: membership
     bindings:
@@ -1701,6 +2129,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  training.publishes.training.enrolment_recorded.v1:
+    action: send
+    channel:
+      $ref: '#/channels/training.enrolment_recorded.v1'
+    messages:
+    - $ref: '#/channels/training.enrolment_recorded.v1/messages/event'
+    tags:
+    - name: training
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   training.publishes.training.obligation_cancelled.v1:
     action: send
     channel:
@@ -1792,6 +2233,72 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  training.publishes.training.seat_assigned.v1:
+    action: send
+    channel:
+      $ref: '#/channels/training.seat_assigned.v1'
+    messages:
+    - $ref: '#/channels/training.seat_assigned.v1/messages/event'
+    tags:
+    - name: training
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  training.publishes.training.session_cancelled.v1:
+    action: send
+    channel:
+      $ref: '#/channels/training.session_cancelled.v1'
+    messages:
+    - $ref: '#/channels/training.session_cancelled.v1/messages/event'
+    tags:
+    - name: training
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  training.publishes.training.session_moved.v1:
+    action: send
+    channel:
+      $ref: '#/channels/training.session_moved.v1'
+    messages:
+    - $ref: '#/channels/training.session_moved.v1/messages/event'
+    tags:
+    - name: training
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.follow_invitations.access.invitation_issued.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.invitation_issued.v1'
+    messages:
+    - $ref: '#/channels/access.invitation_issued.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `invitation_id`, `member_id`, `unit`, `cause`, `sender_id`.
+  mail.warn_of_passkeys.access.passkey_registered.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.passkey_registered.v1'
+    messages:
+    - $ref: '#/channels/access.passkey_registered.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `member_id`, `unit`.
+  membership.follow_passkeys.access.passkey_registered.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.passkey_registered.v1'
+    messages:
+    - $ref: '#/channels/access.passkey_registered.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `passkey_id`, `member_id`, `unit`.
   membership.follow_activities.campaign.activity_attended.v1:
     action: receive
     channel:
@@ -1801,6 +2308,15 @@ operations:
     tags:
     - name: membership
     description: Reads `member_id`, `held_on`.
+  mail.announce_activity_changes.campaign.activity_cancelled.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.activity_cancelled.v1'
+    messages:
+    - $ref: '#/channels/campaign.activity_cancelled.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `activity_id`.
   metrics.count_activities.campaign.activity_cancelled.v1:
     action: receive
     channel:
@@ -1828,6 +2344,15 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `activity_id`, `kind`, `held_on`, `members`, `guests`, `version`.
+  mail.announce_activity_changes.campaign.activity_moved.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.activity_moved.v1'
+    messages:
+    - $ref: '#/channels/campaign.activity_moved.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `activity_id`.
   membership.take_back_activities.campaign.activity_reopened.v1:
     action: receive
     channel:
@@ -1927,6 +2452,24 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `from`.
+  mail.confirm_signups.campaign.seat_assigned.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.seat_assigned.v1'
+    messages:
+    - $ref: '#/channels/campaign.seat_assigned.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `activity_id`, `member_id`, `prospect_id`.
+  mail.confirm_signups.campaign.signup_recorded.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.signup_recorded.v1'
+    messages:
+    - $ref: '#/channels/campaign.signup_recorded.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `activity_id`, `member_id`, `prospect_id`, `waiting`.
   membership.add_topics.campaign.topic_added.v1:
     action: receive
     channel:
@@ -1945,6 +2488,60 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `year`, `volunteers`, `workplaces`, `version`.
+  membership.follow_bounces.mail.address_bounced.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/mail.address_bounced.v1'
+    messages:
+    - $ref: '#/channels/mail.address_bounced.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `person_id`, `address_id`.
+  membership.follow_call_choices.mail.call_choice_changed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/mail.call_choice_changed.v1'
+    messages:
+    - $ref: '#/channels/mail.call_choice_changed.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `person_id`, `do_not_call`, `version`.
+  training.withdraw_bounced_offers.mail.course_offer_bounced.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/mail.course_offer_bounced.v1'
+    messages:
+    - $ref: '#/channels/mail.course_offer_bounced.v1/messages/event'
+    tags:
+    - name: training
+    description: Reads `offer_id`, `member_id`, `session_id`, `offered_on`.
+  training.record_mailed_offers.mail.course_offered.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/mail.course_offered.v1'
+    messages:
+    - $ref: '#/channels/mail.course_offered.v1/messages/event'
+    tags:
+    - name: training
+    description: Reads `offer_id`, `member_id`, `session_id`, `offered_on`.
+  access.follow_addresses.membership.address_changed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.address_changed.v1'
+    messages:
+    - $ref: '#/channels/membership.address_changed.v1/messages/event'
+    tags:
+    - name: access
+    description: Reads `member_id`.
+  mail.warn_former_addresses.membership.address_changed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.address_changed.v1'
+    messages:
+    - $ref: '#/channels/membership.address_changed.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `change_id`, `member_id`, `had_address`.
   access.follow_posts.membership.assignment_ended.v1:
     action: receive
     channel:
@@ -2064,6 +2661,15 @@ operations:
     tags:
     - name: campaign
     description: Reads `member_id`.
+  mail.follow_members.membership.member_erased.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.member_erased.v1'
+    messages:
+    - $ref: '#/channels/membership.member_erased.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `member_id`.
   training.erase_members.membership.member_erased.v1:
     action: receive
     channel:
@@ -2082,6 +2688,15 @@ operations:
     tags:
     - name: campaign
     description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `prospect_id`.
+  mail.welcome_members.membership.member_joined.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.member_joined.v1'
+    messages:
+    - $ref: '#/channels/membership.member_joined.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `member_id`, `joined_on`, `previous_left_on`, `revision`, `prospect_id`.
   metrics.count.membership.member_joined.v1:
     action: receive
     channel:
@@ -2100,6 +2715,15 @@ operations:
     tags:
     - name: training
     description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `source`.
+  access.sign_out_leavers.membership.member_left.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.member_left.v1'
+    messages:
+    - $ref: '#/channels/membership.member_left.v1/messages/event'
+    tags:
+    - name: access
+    description: Reads `member_id`, `rejoined`.
   campaign.store_leaves.membership.member_left.v1:
     action: receive
     channel:
@@ -2135,7 +2759,7 @@ operations:
     - $ref: '#/channels/membership.member_merged.v1/messages/event'
     tags:
     - name: access
-    description: Reads `member_id`, `into_id`.
+    description: Reads `member_id`.
   campaign.merge_members.membership.member_merged.v1:
     action: receive
     channel:
@@ -2144,6 +2768,15 @@ operations:
     - $ref: '#/channels/membership.member_merged.v1/messages/event'
     tags:
     - name: campaign
+    description: Reads `member_id`, `into_id`, `revision`.
+  mail.follow_members.membership.member_merged.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.member_merged.v1'
+    messages:
+    - $ref: '#/channels/membership.member_merged.v1/messages/event'
+    tags:
+    - name: mail
     description: Reads `member_id`, `into_id`, `revision`.
   metrics.count_merges.membership.member_merged.v1:
     action: receive
@@ -2237,6 +2870,15 @@ operations:
     tags:
     - name: campaign
     description: Reads `member_id`, `revision`.
+  mail.follow_members.membership.merge_voided.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.merge_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.merge_voided.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `member_id`, `into_id`, `revision`.
   metrics.void_merges.membership.merge_voided.v1:
     action: receive
     channel:
@@ -2265,6 +2907,15 @@ operations:
     - name: metrics
     description: Reads `unit`, `wave_id`, `participated`, `rewarding`, `voice_matters`, `influence_local`,
       `influence_regional`, `influence_national`.
+  mail.invite_panel.membership.panel_sample_drawn.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.panel_sample_drawn.v1'
+    messages:
+    - $ref: '#/channels/membership.panel_sample_drawn.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `wave_id`, `draw_id`.
   metrics.count_asks.membership.prospect_ask_voided.v1:
     action: receive
     channel:
@@ -2328,6 +2979,15 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `source`, `registered_on`, `asked_on`.
+  mail.warn_chairs.membership.reading_limit_passed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.reading_limit_passed.v1'
+    messages:
+    - $ref: '#/channels/membership.reading_limit_passed.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `unit`, `day`, `chair_ids`.
   metrics.count_segments.membership.segment_counted.v1:
     action: receive
     channel:
@@ -2354,6 +3014,15 @@ operations:
     - $ref: '#/channels/membership.unit_changed.v1/messages/event'
     tags:
     - name: campaign
+    description: Reads `code`, `name`, `kind`, `parent`, `population`, `open`, `version`, `valid_from`.
+  mail.copy_units.membership.unit_changed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.unit_changed.v1'
+    messages:
+    - $ref: '#/channels/membership.unit_changed.v1/messages/event'
+    tags:
+    - name: mail
     description: Reads `code`, `name`, `kind`, `parent`, `population`, `open`, `version`, `valid_from`.
   metrics.place_units.membership.unit_changed.v1:
     action: receive
@@ -2390,6 +3059,15 @@ operations:
     - $ref: '#/channels/membership.unit_registered.v1/messages/event'
     tags:
     - name: campaign
+    description: Reads `code`, `name`, `kind`, `parent`, `population`, `open`, `version`, `valid_from`.
+  mail.copy_units.membership.unit_registered.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.unit_registered.v1'
+    messages:
+    - $ref: '#/channels/membership.unit_registered.v1/messages/event'
+    tags:
+    - name: mail
     description: Reads `code`, `name`, `kind`, `parent`, `population`, `open`, `version`, `valid_from`.
   metrics.place_units.membership.unit_registered.v1:
     action: receive
@@ -2463,6 +3141,15 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `kind`, `completed_on`.
+  mail.confirm_enrolments.training.enrolment_recorded.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/training.enrolment_recorded.v1'
+    messages:
+    - $ref: '#/channels/training.enrolment_recorded.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `session_id`, `member_id`, `waiting`.
   metrics.count_obligations.training.obligation_cancelled.v1:
     action: receive
     channel:
@@ -2550,8 +3237,111 @@ operations:
     - name: metrics
     description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `on_time`,
       `version`.
+  mail.confirm_enrolments.training.seat_assigned.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/training.seat_assigned.v1'
+    messages:
+    - $ref: '#/channels/training.seat_assigned.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `session_id`, `member_id`.
+  mail.announce_session_changes.training.session_cancelled.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/training.session_cancelled.v1'
+    messages:
+    - $ref: '#/channels/training.session_cancelled.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `session_id`.
+  mail.announce_session_changes.training.session_moved.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/training.session_moved.v1'
+    messages:
+    - $ref: '#/channels/training.session_moved.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `session_id`.
 components:
   messages:
+    access.invitation_issued.v1:
+      name: access.invitation_issued.v1
+      title: invitation_issued
+      summary: A member was invited to register a passkey for their posts in `unit` and below.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /access
+            type:
+              const: access.invitation_issued.v1
+            dataschema:
+              const: urn:samtal:access.invitation_issued.v1
+            data:
+              $ref: '#/components/schemas/access.invitation_issued.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /access
+          type: access.invitation_issued.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:access.invitation_issued.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            invitation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            cause: appointment
+            sender_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    access.passkey_registered.v1:
+      name: access.passkey_registered.v1
+      title: passkey_registered
+      summary: A member registered a passkey that opens their posts in `unit` and below.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /access
+            type:
+              const: access.passkey_registered.v1
+            dataschema:
+              const: urn:samtal:access.passkey_registered.v1
+            data:
+              $ref: '#/components/schemas/access.passkey_registered.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /access
+          type: access.passkey_registered.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:access.passkey_registered.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            passkey_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.activity_attended.v1:
       name: campaign.activity_attended.v1
       title: activity_attended
@@ -2675,6 +3465,42 @@ components:
             guests: 0
             version: 1
             corrected: false
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    campaign.activity_moved.v1:
+      name: campaign.activity_moved.v1
+      title: activity_moved
+      summary: An activity got another time, place, link or mode, or was restored after a cancellation.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /campaign
+            type:
+              const: campaign.activity_moved.v1
+            dataschema:
+              const: urn:samtal:campaign.activity_moved.v1
+            data:
+              $ref: '#/components/schemas/campaign.activity_moved.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /campaign
+          type: campaign.activity_moved.v1
+          subject: activity/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:campaign.activity_moved.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            version: 1
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.activity_planned.v1:
@@ -3266,6 +4092,83 @@ components:
             from: conversation
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    campaign.seat_assigned.v1:
+      name: campaign.seat_assigned.v1
+      title: seat_assigned
+      summary: A member or a prospect on the waiting list got a seat.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /campaign
+            type:
+              const: campaign.seat_assigned.v1
+            dataschema:
+              const: urn:samtal:campaign.seat_assigned.v1
+            data:
+              $ref: '#/components/schemas/campaign.seat_assigned.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /campaign
+          type: campaign.seat_assigned.v1
+          subject: activity/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:campaign.seat_assigned.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            signup_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    campaign.signup_recorded.v1:
+      name: campaign.signup_recorded.v1
+      title: signup_recorded
+      summary: A member or a prospect signed up, or got a sign-up back because a leave was voided.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /campaign
+            type:
+              const: campaign.signup_recorded.v1
+            dataschema:
+              const: urn:samtal:campaign.signup_recorded.v1
+            data:
+              $ref: '#/components/schemas/campaign.signup_recorded.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /campaign
+          type: campaign.signup_recorded.v1
+          subject: activity/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:campaign.signup_recorded.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            signup_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            waiting: false
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.topic_added.v1:
       name: campaign.topic_added.v1
       title: topic_added
@@ -3458,6 +4361,192 @@ components:
             volunteers: 0
             workplaces: 0
             version: 1
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    mail.address_bounced.v1:
+      name: mail.address_bounced.v1
+      title: address_bounced
+      summary: A mail server said that the address of a member or prospect does not exist.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /mail
+            type:
+              const: mail.address_bounced.v1
+            dataschema:
+              const: urn:samtal:mail.address_bounced.v1
+            data:
+              $ref: '#/components/schemas/mail.address_bounced.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /mail
+          type: mail.address_bounced.v1
+          subject: person/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:mail.address_bounced.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            person_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            address_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    mail.call_choice_changed.v1:
+      name: mail.call_choice_changed.v1
+      title: call_choice_changed
+      summary: A member or prospect asked not to be called, or took that back.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /mail
+            type:
+              const: mail.call_choice_changed.v1
+            dataschema:
+              const: urn:samtal:mail.call_choice_changed.v1
+            data:
+              $ref: '#/components/schemas/mail.call_choice_changed.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /mail
+          type: mail.call_choice_changed.v1
+          subject: person/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:mail.call_choice_changed.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            person_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            do_not_call: false
+            version: 1
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    mail.course_offer_bounced.v1:
+      name: mail.course_offer_bounced.v1
+      title: course_offer_bounced
+      summary: The message of an earlier `course_offered` came back, so the member never got the offer.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /mail
+            type:
+              const: mail.course_offer_bounced.v1
+            dataschema:
+              const: urn:samtal:mail.course_offer_bounced.v1
+            data:
+              $ref: '#/components/schemas/mail.course_offer_bounced.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /mail
+          type: mail.course_offer_bounced.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:mail.course_offer_bounced.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            offer_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            session_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            offered_on: '2026-05-01'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    mail.course_offered.v1:
+      name: mail.course_offered.v1
+      title: course_offered
+      summary: The mail server accepted a message that invites a member to a course.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /mail
+            type:
+              const: mail.course_offered.v1
+            dataschema:
+              const: urn:samtal:mail.course_offered.v1
+            data:
+              $ref: '#/components/schemas/mail.course_offered.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /mail
+          type: mail.course_offered.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:mail.course_offered.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            offer_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            session_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            offered_on: '2026-05-01'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.address_changed.v1:
+      name: membership.address_changed.v1
+      title: address_changed
+      summary: A member's e-mail address was added, replaced or removed after the registration.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.address_changed.v1
+            dataschema:
+              const: urn:samtal:membership.address_changed.v1
+            data:
+              $ref: '#/components/schemas/membership.address_changed.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.address_changed.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.address_changed.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            change_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            had_address: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.assignment_ended.v1:
@@ -4105,6 +5194,42 @@ components:
             influence_national: 1
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.panel_sample_drawn.v1:
+      name: membership.panel_sample_drawn.v1
+      title: panel_sample_drawn
+      summary: A random sample of members was drawn for the member survey. The event names none of them.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.panel_sample_drawn.v1
+            dataschema:
+              const: urn:samtal:membership.panel_sample_drawn.v1
+            data:
+              $ref: '#/components/schemas/membership.panel_sample_drawn.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.panel_sample_drawn.v1
+          subject: panel_wave/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.panel_sample_drawn.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            wave_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            draw_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.prospect_ask_voided.v1:
       name: membership.prospect_ask_voided.v1
       title: prospect_ask_voided
@@ -4328,6 +5453,45 @@ components:
             source: digital
             registered_on: '2026-05-01'
             asked_on: '2026-05-01'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.reading_limit_passed.v1:
+      name: membership.reading_limit_passed.v1
+      title: reading_limit_passed
+      summary: Somebody with rights in `unit` read the details of more than 500 people on `day`.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.reading_limit_passed.v1
+            dataschema:
+              const: urn:samtal:membership.reading_limit_passed.v1
+            data:
+              $ref: '#/components/schemas/membership.reading_limit_passed.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.reading_limit_passed.v1
+          subject: unit/1280
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.reading_limit_passed.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            unit: '1280'
+            day: '2026-05-01'
+            chair_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.segment_counted.v1:
@@ -4609,6 +5773,44 @@ components:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
             completed_on: '2026-05-01'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    training.enrolment_recorded.v1:
+      name: training.enrolment_recorded.v1
+      title: enrolment_recorded
+      summary: A member enrolled in a session that has a day and is not over.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /training
+            type:
+              const: training.enrolment_recorded.v1
+            dataschema:
+              const: urn:samtal:training.enrolment_recorded.v1
+            data:
+              $ref: '#/components/schemas/training.enrolment_recorded.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /training
+          type: training.enrolment_recorded.v1
+          subject: session/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:training.enrolment_recorded.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            session_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            enrolment_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            waiting: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     training.obligation_cancelled.v1:
@@ -4920,6 +6122,115 @@ components:
             status: open
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    training.seat_assigned.v1:
+      name: training.seat_assigned.v1
+      title: seat_assigned
+      summary: A member on the waiting list of a course session got a seat.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /training
+            type:
+              const: training.seat_assigned.v1
+            dataschema:
+              const: urn:samtal:training.seat_assigned.v1
+            data:
+              $ref: '#/components/schemas/training.seat_assigned.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /training
+          type: training.seat_assigned.v1
+          subject: session/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:training.seat_assigned.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            session_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            enrolment_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    training.session_cancelled.v1:
+      name: training.session_cancelled.v1
+      title: session_cancelled
+      summary: A course session was cancelled.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /training
+            type:
+              const: training.session_cancelled.v1
+            dataschema:
+              const: urn:samtal:training.session_cancelled.v1
+            data:
+              $ref: '#/components/schemas/training.session_cancelled.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /training
+          type: training.session_cancelled.v1
+          subject: session/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:training.session_cancelled.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            session_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            version: 1
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    training.session_moved.v1:
+      name: training.session_moved.v1
+      title: session_moved
+      summary: A course session got another day, time, place or link.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /training
+            type:
+              const: training.session_moved.v1
+            dataschema:
+              const: urn:samtal:training.session_moved.v1
+            data:
+              $ref: '#/components/schemas/training.session_moved.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /training
+          type: training.session_moved.v1
+          subject: session/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:training.session_moved.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            session_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            version: 1
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
   schemas:
     envelope:
       title: envelope
@@ -4989,6 +6300,73 @@ components:
       - data
       - position
       - epoch
+    access.invitation_issued.v1:
+      title: access.invitation_issued.v1
+      description: A member was invited to register a passkey for their posts in `unit` and below. A `reset`
+        and a `setup` also end the member's passkeys and sessions. `sender_id` is the member who asked
+        for a reset, unless another system did.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        invitation_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        cause:
+          type: string
+          enum:
+          - appointment
+          - reset
+          - setup
+          description: This list may grow within the version. Accept values that you do not know.
+        sender_id:
+          type: string
+          format: uuid
+      required:
+      - invitation_id
+      - member_id
+      - unit
+      - cause
+    access.passkey_registered.v1:
+      title: access.passkey_registered.v1
+      description: A member registered a passkey that opens their posts in `unit` and below.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        passkey_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+      required:
+      - passkey_id
+      - member_id
+      - unit
     campaign.activity_attended.v1:
       title: campaign.activity_attended.v1
       description: A member attended an activity of the unit.
@@ -5150,6 +6528,22 @@ components:
       - held_on
       - members
       - guests
+      - version
+    campaign.activity_moved.v1:
+      title: campaign.activity_moved.v1
+      description: An activity got another time, place, link or mode, or was restored after a cancellation.
+      x-subject: activity/{activity_id}
+      type: object
+      properties:
+        activity_id:
+          type: string
+          format: uuid
+        version:
+          type: integer
+          minimum: 1
+          maximum: 9007199254740991
+      required:
+      - activity_id
       - version
     campaign.activity_planned.v1:
       title: campaign.activity_planned.v1
@@ -5789,6 +7183,52 @@ components:
       - unit
       - topic
       - from
+    campaign.seat_assigned.v1:
+      title: campaign.seat_assigned.v1
+      description: A member or a prospect on the waiting list got a seat.
+      x-subject: activity/{activity_id}
+      type: object
+      properties:
+        activity_id:
+          type: string
+          format: uuid
+        signup_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        prospect_id:
+          type: string
+          format: uuid
+      required:
+      - activity_id
+      - signup_id
+    campaign.signup_recorded.v1:
+      title: campaign.signup_recorded.v1
+      description: A member or a prospect signed up, or got a sign-up back because a leave was voided.
+        `waiting` is true if they are on the waiting list.
+      x-subject: activity/{activity_id}
+      type: object
+      properties:
+        activity_id:
+          type: string
+          format: uuid
+        signup_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        prospect_id:
+          type: string
+          format: uuid
+        waiting:
+          type: boolean
+      required:
+      - activity_id
+      - signup_id
+      - waiting
     campaign.topic_added.v1:
       title: campaign.topic_added.v1
       description: A topic was added to the party's topic list.
@@ -5977,6 +7417,106 @@ components:
       - volunteers
       - workplaces
       - version
+    mail.address_bounced.v1:
+      title: mail.address_bounced.v1
+      description: A mail server said that the address of a member or prospect does not exist. `address_id`
+        tells membership which address it was, and means nothing to others.
+      x-subject: person/{person_id}
+      type: object
+      properties:
+        person_id:
+          type: string
+          format: uuid
+        address_id:
+          type: string
+          format: uuid
+      required:
+      - person_id
+      - address_id
+    mail.call_choice_changed.v1:
+      title: mail.call_choice_changed.v1
+      description: A member or prospect asked not to be called, or took that back. The event with the
+        highest `version` is the current one.
+      x-subject: person/{person_id}
+      type: object
+      properties:
+        person_id:
+          type: string
+          format: uuid
+        do_not_call:
+          type: boolean
+        version:
+          type: integer
+          minimum: 1
+          maximum: 9007199254740991
+      required:
+      - person_id
+      - do_not_call
+      - version
+    mail.course_offer_bounced.v1:
+      title: mail.course_offer_bounced.v1
+      description: The message of an earlier `course_offered` came back, so the member never got the offer.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        offer_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        session_id:
+          type: string
+          format: uuid
+        offered_on:
+          type: string
+          format: date
+      required:
+      - offer_id
+      - member_id
+      - session_id
+      - offered_on
+    mail.course_offered.v1:
+      title: mail.course_offered.v1
+      description: The mail server accepted a message that invites a member to a course.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        offer_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        session_id:
+          type: string
+          format: uuid
+        offered_on:
+          type: string
+          format: date
+      required:
+      - offer_id
+      - member_id
+      - session_id
+      - offered_on
+    membership.address_changed.v1:
+      title: membership.address_changed.v1
+      description: A member's e-mail address was added, replaced or removed after the registration.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        change_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        had_address:
+          type: boolean
+      required:
+      - change_id
+      - member_id
+      - had_address
     membership.assignment_ended.v1:
       title: membership.assignment_ended.v1
       description: An assignment ended. `first` and `days_since_joined` have the same values as in the
@@ -6007,7 +7547,10 @@ components:
           - elected_post
           - welcome_officer
           - programme_officer
+          - study_organiser
           - union_leader
+          - registrar
+          - chair
           - union_committee
           - nominating_committee
           - mentor
@@ -6074,7 +7617,10 @@ components:
           - elected_post
           - welcome_officer
           - programme_officer
+          - study_organiser
           - union_leader
+          - registrar
+          - chair
           - union_committee
           - nominating_committee
           - mentor
@@ -6142,7 +7688,10 @@ components:
           - elected_post
           - welcome_officer
           - programme_officer
+          - study_organiser
           - union_leader
+          - registrar
+          - chair
           - union_committee
           - nominating_committee
           - mentor
@@ -6776,6 +8325,22 @@ components:
       - influence_local
       - influence_regional
       - influence_national
+    membership.panel_sample_drawn.v1:
+      title: membership.panel_sample_drawn.v1
+      description: A random sample of members was drawn for the member survey. The event names none of
+        them.
+      x-subject: panel_wave/{wave_id}
+      type: object
+      properties:
+        wave_id:
+          type: string
+          format: uuid
+        draw_id:
+          type: string
+          format: uuid
+      required:
+      - wave_id
+      - draw_id
     membership.prospect_ask_voided.v1:
       title: membership.prospect_ask_voided.v1
       description: An ask was recorded by mistake. Subscribers should undo one `prospect_asked` of that
@@ -6951,6 +8516,36 @@ components:
       - unit
       - source
       - registered_on
+    membership.reading_limit_passed.v1:
+      title: membership.reading_limit_passed.v1
+      description: Somebody with rights in `unit` read the details of more than 500 people on `day`. Exports
+        and mailings do not count. `chair_ids` are the members who are to be told.
+      x-subject: unit/{unit}
+      type: object
+      properties:
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        day:
+          type: string
+          format: date
+        chair_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+      required:
+      - unit
+      - day
+      - chair_ids
     membership.segment_counted.v1:
       title: membership.segment_counted.v1
       description: The number of members in a segment on a given day, for a district or the party. Segments
@@ -7320,6 +8915,30 @@ components:
       - member_id
       - unit
       - completed_on
+    training.enrolment_recorded.v1:
+      title: training.enrolment_recorded.v1
+      description: A member enrolled in a session that has a day and is not over. `waiting` is true if
+        they are on the waiting list. After a withdrawal or a voided leave, the event is published again
+        with the same `enrolment_id`.
+      x-subject: session/{session_id}
+      type: object
+      properties:
+        session_id:
+          type: string
+          format: uuid
+        enrolment_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        waiting:
+          type: boolean
+      required:
+      - session_id
+      - enrolment_id
+      - member_id
+      - waiting
     training.obligation_cancelled.v1:
       title: training.obligation_cancelled.v1
       description: A training obligation was cancelled. The member left the party, no longer holds an
@@ -7755,4 +9374,55 @@ components:
       - unit
       - kind
       - opened_on
+      - version
+    training.seat_assigned.v1:
+      title: training.seat_assigned.v1
+      description: A member on the waiting list of a course session got a seat.
+      x-subject: session/{session_id}
+      type: object
+      properties:
+        session_id:
+          type: string
+          format: uuid
+        enrolment_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+      required:
+      - session_id
+      - enrolment_id
+      - member_id
+    training.session_cancelled.v1:
+      title: training.session_cancelled.v1
+      description: A course session was cancelled.
+      x-subject: session/{session_id}
+      type: object
+      properties:
+        session_id:
+          type: string
+          format: uuid
+        version:
+          type: integer
+          minimum: 1
+          maximum: 9007199254740991
+      required:
+      - session_id
+      - version
+    training.session_moved.v1:
+      title: training.session_moved.v1
+      description: A course session got another day, time, place or link.
+      x-subject: session/{session_id}
+      type: object
+      properties:
+        session_id:
+          type: string
+          format: uuid
+        version:
+          type: integer
+          minimum: 1
+          maximum: 9007199254740991
+      required:
+      - session_id
       - version

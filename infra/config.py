@@ -9,6 +9,8 @@ from environs import Env, EnvError
 from marshmallow.validate import OneOf, Range, Regexp
 
 from infra.errors import ConfigError
+from infra.mail_settings import MailSettings, read_mail_settings
+from infra.map_tiles import MapTiles, read_map_tiles
 from infra.security.origins import PROTECTED_ORIGIN, PROTECTED_URL
 from infra.security.secrets import Secrets, embedded_secrets
 
@@ -17,6 +19,7 @@ DEFAULT_PORTS = {
     "campaign": 8002,
     "training": 8003,
     "metrics": 8004,
+    "mail": 8005,
     # Users open this service in a browser.
     "access": 8000,
 }
@@ -27,16 +30,7 @@ DEMO_FILE = "demo.json"
 """The name of the state file of `samtal demo`, inside the data folder."""
 
 ADDRESS = Regexp(r"[^:/\s]+:\d+$", error="Write it as host:port, such as 127.0.0.1:9001.")
-TILES_ADDRESS = re.compile(f"(?P<origin>{PROTECTED_ORIGIN})/\\S+", re.ASCII)
-
-
-@dataclass(frozen=True)
-class MapTiles:
-    """A tile server: its URL template (`address`), its origin and its attribution text."""
-
-    address: str
-    origin: str
-    attribution: str
+HOST = Regexp(r"[^:/\s]+$", error="Write a host without a port, such as {{service}}.internal.")
 
 
 @dataclass(frozen=True)
@@ -78,6 +72,7 @@ class Config:
     gateway_address: str | None
     openid_client: OpenIdClient | None
     map_tiles: MapTiles | None
+    mail: MailSettings
 
     @property
     def embedded(self) -> bool:
@@ -88,6 +83,11 @@ class Config:
     def plays_demo(self) -> bool:
         """Whether this process runs on the demo data of `samtal demo`."""
         return self.embedded and (self.home / DEMO_FILE).exists()
+
+    @property
+    def site(self) -> str:
+        """The address at which people open the pages. Passkeys need it to have a host name."""
+        return self.public_address or self.url("access").replace("//127.0.0.1:", "//localhost:")
 
     def database(self, service: str) -> str:
         """The SQLAlchemy URL of a service's own database."""
@@ -136,10 +136,7 @@ def _read(env: Env, decrypts: bool) -> Config:
         home=home,
         amqp_uri=amqp_uri,
         database_url=database_url,
-        addresses={
-            name: env.str(f"SAMTAL_{name.upper()}_ADDRESS", f"127.0.0.1:{port}", validate=ADDRESS)
-            for name, port in DEFAULT_PORTS.items()
-        },
+        addresses={name: _read_address(env, name) for name in SERVICES},
         listen=env.str("SAMTAL_LISTEN_ADDRESS", None, validate=ADDRESS),
         broker_api=_read_secret(env, "SAMTAL_BROKER_API"),
         secrets=secrets.checked(decrypts=decrypts),
@@ -156,7 +153,16 @@ def _read(env: Env, decrypts: bool) -> Config:
         map_tiles=read_map_tiles(
             env.str("SAMTAL_MAP_TILES", None), env.str("SAMTAL_MAP_ATTRIBUTION", None)
         ),
+        mail=read_mail_settings(
+            env, _read_secret(env, "SAMTAL_SMTP_URL"), _read_secret(env, "SAMTAL_BOUNCE_URL")
+        ),
     )
+
+
+def _read_address(env: Env, service: str) -> str:
+    host = env.str("SAMTAL_DEFAULT_HOST", "127.0.0.1", validate=HOST).replace("{service}", service)
+    default = f"{host}:{DEFAULT_PORTS[service]}"
+    return env.str(f"SAMTAL_{service.upper()}_ADDRESS", default, validate=ADDRESS)
 
 
 def _read_openid_client(env: Env) -> OpenIdClient | None:
@@ -181,7 +187,7 @@ def _read_openid_client(env: Env) -> OpenIdClient | None:
     if not member_claim:
         raise ConfigError(
             "SAMTAL_OIDC_ISSUER needs SAMTAL_OIDC_MEMBER_CLAIM. Set it to the claim of the ID "
-            "token that has the member's id, or remove SAMTAL_OIDC_ISSUER to use links only."
+            "token that has the member's id, or remove SAMTAL_OIDC_ISSUER to use passkeys only."
         )
     return OpenIdClient(issuer, client_id, client_secret, member_claim)
 
@@ -226,25 +232,3 @@ def _read_secret(env: Env, name: str) -> str | None:
         return Path(path).read_text(encoding="utf-8").strip()
     except OSError as error:
         raise ConfigError(f"{name}_FILE cannot be read: {error.strerror}") from error
-
-
-def read_map_tiles(address: str | None, attribution: str | None) -> MapTiles | None:
-    """Parse the tile server settings. Returns None if neither is set.
-
-    `address` is a URL template. It may contain `{r}`, the placeholder for high-resolution tiles.
-    """
-    if not address and not attribution:
-        return None
-    if not address or not attribution:
-        raise ConfigError(
-            "SAMTAL_MAP_TILES and SAMTAL_MAP_ATTRIBUTION go together: "
-            "set both, or neither for pages without maps"
-        )
-    match = TILES_ADDRESS.fullmatch(address)
-    placeholders = set(re.findall(r"\{(.*?)\}", address))
-    if match is None or placeholders - {"r"} != {"z", "x", "y"}:
-        raise ConfigError(
-            "SAMTAL_MAP_TILES must be an https address with {z}, {x} and {y}, "
-            "such as https://tiles.party.example/{z}/{x}/{y}.png"
-        )
-    return MapTiles(address, match["origin"], attribution)

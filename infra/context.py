@@ -1,16 +1,25 @@
 """Tracks the current thread's request, event or job, for use in logs and events."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
 
 from infra.ids import new_id
+from infra.security.caller import Person
 
 # https://www.w3.org/TR/trace-context/#traceparent-header
 TRACEPARENT = re.compile(r"[0-9a-f]{2}-(?P<trace>[0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}\Z")
 REQUEST_ID = re.compile(r"[!-~]{1,64}\Z")
+
+
+# Tracers record the `repr` of a worker's context data, and an address is personal data.
+@dataclass(frozen=True, slots=True, repr=False)
+class Client:
+    """The network address from which a request without a token came."""
+
+    address: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,6 +32,14 @@ class Context:
     service: str | None = None
     caller: str | None = None
     unit: str | None = None
+    client: Client | None = None
+    person: Person | None = None
+    scopes: Collection[str] = ()
+
+    @property
+    def logged_as(self) -> str | None:
+        """The caller's name in logs. A member id is personal data, so a person is their session."""
+        return str(self.person.session_id) if self.person else self.caller
 
     @property
     def sender(self) -> str | None:
@@ -32,9 +49,11 @@ class Context:
         """
         return None if self.caller is None else f"{self.caller}@{self.unit}"
 
-    def of(self, caller: str, unit: str) -> "Context":
+    def of(
+        self, caller: str, unit: str, person: Person | None = None, scopes: Collection[str] = ()
+    ) -> "Context":
         """Return a copy of this context with the given caller and token unit."""
-        return replace(self, caller=caller, unit=unit)
+        return replace(self, caller=caller, unit=unit, person=person, scopes=scopes)
 
 
 NOTHING = Context()

@@ -4,7 +4,7 @@ import click
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra import config
+from infra import clock, config
 from infra.config import SERVICES
 from infra.database import upsert_all
 from infra.events.feed_reader import Cursor
@@ -39,6 +39,6 @@ def begin_epoch(session: Session) -> str:
     head = session.scalars(select(FeedHead.head).with_for_update()).one()
     epoch = str(uuid4())
     upsert_all(session, FeedEpoch, [{"since": head + 1, "epoch": epoch}], "epoch")
-    session.execute(update(FeedHead).values(epoch=epoch))
+    session.execute(update(FeedHead).values(epoch=epoch, restored_at=clock.now()))
     session.execute(update(Cursor).values(behind=True))
     return epoch

@@ -12,7 +12,8 @@ import requests
 
 from infra.config import Config
 from infra.organisation.tree import ROOT
-from infra.security.auth import SCOPES, Tokens
+from infra.security.auth import Tokens
+from infra.security.scopes import SCOPES
 
 RETRY_DELAYS_SECONDS = (0.1, 0.2, 0.5, 1.0, 2.0, 4.0)
 """The delays between retries without progress. The total is longer than a service restart takes."""
@@ -78,7 +79,7 @@ class Client:
         unknown = set(scopes) - set(SCOPES)
         if unknown:
             raise ValueError(f"no such scopes: {sorted(unknown)}")
-        self._settings = settings
+        self.settings = settings
         self._scopes = " ".join(scopes)
         self._caller = caller
         self._local = threading.local()
@@ -164,10 +165,10 @@ class Client:
         return True
 
     def _unreachable(self, service: str, error: requests.RequestException) -> Unreachable:
-        return Unreachable(service, self.address(service), error, embedded=self._settings.embedded)
+        return Unreachable(service, self.address(service), error, embedded=self.settings.embedded)
 
     def address(self, service: str) -> str:
-        return self._settings.addresses[service]
+        return self.settings.addresses[service]
 
     def _send_once(self, service: str, path: str) -> requests.Response:
         try:
@@ -189,13 +190,13 @@ class Client:
             self._renew_at = time.monotonic() + TOKEN_LIFE_SECONDS / 2
         headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json"}
         headers |= more_headers or {}
-        url = self._settings.url(service) + path
+        url = self.settings.url(service) + path
         return self._session().request(method, url, headers=headers, timeout=timeout, **options)
 
     def _new_token(self) -> str:
-        service_token = self._settings.secrets.service_token
-        if self._settings.secrets.can_sign or service_token is None:
-            return sign_token(self._settings, self._scopes, self._caller)
+        service_token = self.settings.secrets.service_token
+        if self.settings.secrets.can_sign or service_token is None:
+            return sign_token(self.settings, self._scopes, self._caller)
         return service_token
 
     def _session(self) -> requests.Session:

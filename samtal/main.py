@@ -16,12 +16,12 @@ warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
 
 COMMANDS = {
     "run": "Start the services.",
+    "setup": "Appoint the party's chair, and print their link.",
     "demo": "Play last year and this year, and show the goal board.",
     "migrate": "Upgrade the databases to the current schema.",
     "token": "Print a bearer token.",
-    "invite": "Print a link with which volunteers report conversations.",
-    "consultation-links": "Print a link for each member whom a consultation asks.",
     "import": "Import the organisation, members or conversations.",
+    "mailbox": "Print the newest messages of the local mailbox.",
     "goals": "Show the goal board.",
     "events": "Follow the published events, or list their types.",
     "logs": "Follow one request through the logs of all services.",

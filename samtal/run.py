@@ -22,12 +22,14 @@ def command(services: tuple[str, ...]) -> None:
     services still run, and the exit status is 1.
     """
     names = services or SERVICES
-    settings = config.load(decrypts="membership" in names)
+    settings = config.load(decrypts="membership" in names or "mail" in names)
     preflight.check(settings, names)
     # Import the runner before the services, because it monkey-patches the standard library for
     # eventlet.
     runner_module: Any = import_module("infra.startup.runner")
     runner = runner_module.Runner([service_class(name) for name in names], settings)
+    if "access" in names and sys.stderr.isatty():
+        click.echo(f"Open Samtal: {settings.site}", err=True)
     with library_output.capture_prints():
         status = runner.run()
     for reason in runner.refusals:

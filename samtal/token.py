@@ -4,7 +4,8 @@ import click
 
 from infra import config
 from infra.organisation.tree import ROOT
-from infra.security.auth import SCOPES, Tokens
+from infra.security.auth import Tokens
+from infra.security.scopes import SCOPES
 
 SECONDS_PER_UNIT = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 MAX_SECONDS = 366 * 86400

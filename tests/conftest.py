@@ -35,6 +35,7 @@ structlog.configure(
 
 SHARED_SYSTEMS = {
     "platform": re.compile(r"tests/e2e/test_(deaths|losses|outages|real|repeats)\.py"),
+    "mail": re.compile(r"tests/mail/test_\w+\.py"),
     "real": re.compile(
         r"tests/e2e/test_(?!kill|permissions|rebuild|traces)"
         r"|tests/infra/(events/test_unroutable|rabbitmq/test_connections|rpc/)"
@@ -45,8 +46,9 @@ SHARED_SYSTEMS = {
     "embedded": re.compile(
         r"tests/access/(?!party_accounts)"
         r"|tests/contract/test_clients"
-        r"|tests/web/(?!test_(goals|party_accounts)\.py)"
+        r"|tests/web/(?!test_(first_day|goals|party_accounts)\.py)"
         r"|tests/infra/http/test_(docs_page|http)\.py"
+        r"|tests/mail/unsubscribe/test_routes"
         r"|tests/membership/interest_form/test_routes"
         r"|tests/samtal/(test_board|webhook/test_cli)\.py"
         r"|.*[\[-]embedded[\]-]"
@@ -123,8 +125,18 @@ class System:
 
     def settle(self) -> None:
         """Wait until all services have handled every event."""
-        for service in ("campaign", "training", "membership", "metrics", "access"):
+        # Membership also consumes what the others publish, and metrics counts what follows.
+        for service in (*SERVICES, "membership", "metrics"):
             eventually(lambda name=service: self._is_current(name), f"{service} is current")
+
+    def settle_mail(self) -> None:
+        """Also wait until mail has sent what is due, which writes to the members' access logs."""
+        self.settle()
+        eventually(self._has_sent_all, "mail has sent what is due")
+
+    def _has_sent_all(self) -> bool:
+        status = self.call("GET", "mail", "/status").json()
+        return not (status["waiting"] or status["wait_seconds"])
 
     def _is_current(self, service: str) -> bool:
         return bool(self.call("GET", service, "/freshness").json()["current"])
@@ -198,5 +210,12 @@ def system(request: pytest.FixtureRequest) -> System:
 def _no_earlier_outages(monkeypatch: pytest.MonkeyPatch) -> None:
     """Forget the outages of earlier tests, whose reminders would appear in this test's log."""
     monkeypatch.setattr(outages, "_down", set())
-    for dependencies in (outages.database, outages.broker, outages.feed):
+    for dependencies in (
+        outages.database,
+        outages.broker,
+        outages.feed,
+        outages.bounce_mailbox,
+        outages.calls,
+        outages.mail_server,
+    ):
         dependencies.cache_clear()

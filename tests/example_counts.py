@@ -1,4 +1,7 @@
-"""Scales how many examples the property tests run. `make test` runs one eighth."""
+"""Scales how many examples the property tests run.
+
+`make test` runs one eighth, `make test-all` one third, and `make chaos` all of them.
+"""
 
 import os
 from collections.abc import Callable, Iterable, Iterator
@@ -8,7 +11,8 @@ from typing import Any, TypeVar
 import pytest
 from hypothesis import settings
 
-SHARE = 1.0 if os.environ.get("EXAMPLES") == "all" else 0.125
+EXAMPLES = os.environ.get("EXAMPLES", "few")
+SHARE = {"few": 1 / 8, "more": 1 / 3, "all": 1.0}[EXAMPLES]
 Case = TypeVar("Case")
 
 
@@ -24,7 +28,7 @@ def some(cases: Iterable[Case], mode: str = "real") -> Iterator[Case]:
     every fourth case on SQLite.
     """
     step = 2 if mode == "real" else 4
-    return islice(cases, 0, None, step if SHARE == 1 else 8)
+    return islice(cases, 0, None, 8 if EXAMPLES == "few" else step)
 
 
 def tried(maximum: int) -> Callable[[Any], Any]:

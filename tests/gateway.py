@@ -29,13 +29,14 @@ def gateway(
 
     `services` maps each running service to its port.
     """
-    port, closed, *others = free_ports(7)
+    port, closed, direct = free_ports(3)
     text = change(CONFIGURATION).replace("/tmp/", f"{folder}/")
     listen = (GATEWAY / f"tls-{tls}.conf").read_text(encoding="utf-8")
     text = text.replace("include /etc/samtal/listen.conf;", listen.replace("/run/", f"{folder}/"))
+    text = text.replace("/etc/samtal/", f"{folder}/")
     for name, upstream in (services or dict.fromkeys(SERVICES, closed)).items():
         text = re.sub(rf"http://{name}:\d+", f"http://127.0.0.1:{upstream}", text)
-    for old, new in zip((8080, *range(8000, 8005)), (port, *others), strict=True):
+    for old, new in (("8080", port), ("8000-8009", direct)):
         text = text.replace(f"listen {old}", f"listen 127.0.0.1:{new}")
     path, log = folder / "nginx.conf", folder / "log"
     path.write_text(text, encoding="utf-8")

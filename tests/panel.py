@@ -2,9 +2,11 @@
 
 import time
 from typing import Any
+from uuid import uuid4
 
 from infra import clock
 from services.membership.panel.schemas import MAX_DRAW_SIZE
+from tests.answer_links import panel_tokens
 from tests.conftest import System
 
 GRADED = ("voice_matters", "influence_local", "influence_regional", "influence_national")
@@ -24,13 +26,15 @@ def answered_wave(system: System, unit: str, members: int, **answer: object) -> 
 
     today = str(clock.today())
     join = {"unit": unit, "joined_on": today, "source": "digital"}
-    new = {post("/members", {**join, "name": f"Kim Ask {n}"})["id"] for n in range(members)}
+    people = (
+        {"name": f"Kim Ask {n}", "email": f"{uuid4().hex}@example.se"} for n in range(members)
+    )
+    new = [post("/members", {**join, **person})["id"] for person in people]
     # Waves that close on the same day are ordered by id, and this wave must sort last.
     wave_id = f"ffffffff-ffff-4fff-bfff-{time.time_ns() // 1_000_000:012x}"
     post("/panel/waves", {"id": wave_id, "name": "Nu", "opens_on": today, "closes_on": today})
-    draw = post(f"/panel/waves/{wave_id}/invitations", {"seed": 1, "size": MAX_DRAW_SIZE})
-    tokens = [each["token"] for each in draw["invitations"] if each["member_id"] in new]
-    assert len(tokens) == members
-    for token in tokens:
-        post("/panel/answers", {"token": token, **dict.fromkeys(GRADED, 5), **answer})
+    post(f"/panel/waves/{wave_id}/invitations", {"seed": 1, "size": MAX_DRAW_SIZE})
+    tokens = panel_tokens(system.running["membership"], wave_id)
+    for member_id in new:
+        post("/panel/answers", {"token": tokens[member_id], **dict.fromkeys(GRADED, 5), **answer})
     return wave_id

@@ -13,7 +13,9 @@ from typing import Any
 import requests
 
 from infra.config import SERVICES
-from infra.security.auth import SCOPES, LinkSession, Tokens
+from infra.security.auth import Tokens
+from infra.security.caller import LinkSession, Person
+from infra.security.scopes import SCOPES
 from infra.security.secrets import Secrets
 from tests.servers import free_ports
 
@@ -96,10 +98,11 @@ class Running:
         seconds: int = 3600,
         subject: str = "test",
         session: LinkSession | None = None,
+        person: Person | None = None,
     ) -> str:
         """A token that this process accepts."""
         return Tokens(Secrets(token_key=TOKEN_KEY)).sign(
-            subject, scopes, unit, seconds, session=session
+            subject, scopes, unit, seconds, session=session, person=person
         )
 
     def call(

@@ -22,11 +22,11 @@ def stock_proxy(uri: str, token: str | None) -> Any:
 class PlainCaller:
     """Speaks nameko's protocol, one call at a time."""
 
-    def __init__(self, uri: str) -> None:
+    def __init__(self, uri: str, name: str = "test") -> None:
         self._connection = pika.BlockingConnection(pika.URLParameters(f"{uri}?heartbeat=0"))
         self.channel = self._connection.channel()
         self._key = str(uuid4())
-        queue = f"rpc.reply-test-{self._key}"
+        queue = f"rpc.reply-{name}-{self._key}"
         self.channel.queue_declare(queue, exclusive=True)
         self.channel.queue_bind(queue, EXCHANGE, self._key)
         self._replies = self.channel.consume(queue, True, inactivity_timeout=TIMEOUT_SECONDS)

@@ -4,4 +4,5 @@ import "@geoman-io/leaflet-geoman-free";
 
 declare global {
   const Chart: typeof import("chart.js").Chart;
+  const SimpleWebAuthnBrowser: typeof import("@simplewebauthn/browser");
 }

@@ -31,6 +31,25 @@ export const ROUTES = [
     screen: () => import("./calls/page.js"),
   },
   {
+    path: "/mailings",
+    title: "mailings.title",
+    scope: "mail:send",
+    menu: { icon: "mail", group: "people" },
+    screen: () => import("./mailings/page.js"),
+  },
+  {
+    path: "/mailings/new",
+    title: "mailings.new",
+    scope: "mail:send",
+    screen: () => import("./mailings/compose.js"),
+  },
+  {
+    path: "/mailings/{id}",
+    title: "mailings.title",
+    scope: "mail:send",
+    screen: () => import("./mailings/mailing.js"),
+  },
+  {
     path: "/meetings",
     title: "meetings.title",
     scope: "campaign:write",
@@ -54,6 +73,12 @@ export const ROUTES = [
     scope: "campaign:write",
     menu: { icon: "door-open", group: "activity" },
     screen: () => import("./doors/page.js"),
+  },
+  {
+    path: "/doors/phones",
+    title: "phones.title",
+    scope: "access:invite",
+    screen: () => import("./doors/phones.js"),
   },
   {
     path: "/doors/areas/{id}",
@@ -82,11 +107,17 @@ export const ROUTES = [
     screen: () => import("./units/unit.js"),
   },
   {
-    path: "/behorighet",
-    title: "access.title",
-    scope: "access:invite",
+    path: "/posts",
+    title: "posts.title",
+    scope: "membership:appoint",
     menu: { icon: "key-round", group: "organisation" },
-    screen: () => import("./behorighet/page.js"),
+    screen: () => import("./posts/page.js"),
+  },
+  {
+    path: "/posts/log",
+    title: "log.title",
+    scope: "membership:appoint",
+    screen: () => import("./posts/log.js"),
   },
   {
     path: "/settings",
@@ -96,7 +127,16 @@ export const ROUTES = [
     menu: { icon: "settings", group: "organisation" },
     screen: () => import("./settings/page.js"),
   },
+  {
+    path: "/mailbox",
+    title: "mailbox.title",
+    scope: null,
+    menu: { icon: "inbox", group: "organisation" },
+    screen: () => import("./mailbox/page.js"),
+  },
+  { path: "/me", title: "me.title", scope: "me", screen: () => import("./me/page.js") },
   { path: "/mot-oss", title: "meet.title", scope: null, screen: () => import("./mot-oss/page.js") },
   { path: "/mot-oss/{unit}", title: "meet.title", scope: null, screen: () => import("./mot-oss/page.js") },
   { path: "/svara", title: "answer.title", scope: null, screen: () => import("./svara/page.js") },
+  { path: "/avregistrera", title: "choices.title", scope: null, screen: () => import("./avregistrera/page.js") },
 ];

@@ -10,7 +10,7 @@ from marshmallow import ValidationError
 from infra import context
 from infra.errors import Invalid, TooLarge
 from infra.formats import json
-from infra.security.auth import Caller
+from infra.security.caller import Caller
 from infra.validation.fields import Within
 from infra.validation.schema import load, schema_of
 
@@ -68,7 +68,7 @@ class Route:
 
     def authorise(self, caller: Caller) -> None:
         """Name the caller in the logs. Raise Forbidden unless the token has the scope."""
-        context.begin(context.current().of(caller.logged_as, caller.unit))
+        context.begin(context.current().of(caller.name, caller.unit, caller.person, caller.scopes))
         caller.require(self.scope or "")
 
     def load(

@@ -32,12 +32,16 @@ RUN set -e; mkdir -p /client/bin /client/lib; \
     done
 
 FROM python:3.12.13-slim-bookworm
-RUN useradd --uid 10001 --no-create-home --shell /usr/sbin/nologin samtal
+# A new volume gets the owner of the folder on which it is mounted.
+RUN useradd --uid 10001 --no-create-home --shell /usr/sbin/nologin samtal \
+    && install --directory --owner samtal --mode 700 /var/lib/samtal
+# The standard library comes without bytecode, and a read-only container would compile it at every start.
+RUN python -m compileall -q -x 'site-packages|idlelib|lib2to3|tkinter|turtle' /usr/local/lib/python3.*
 COPY --from=client /client /client
 COPY --from=build /venv /venv
 COPY --from=build /app /app
 ENV PATH=/app/bin:/venv/bin:/client/bin:$PATH PYTHONPATH=/app PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
 WORKDIR /app
 USER 10001:10001
-HEALTHCHECK --interval=5s --timeout=20s --start-period=60s --retries=10 CMD ["bash", "infra/deploy/healthcheck"]
+HEALTHCHECK --interval=5s --timeout=20s --start-period=10m --retries=10 CMD ["bash", "infra/deploy/healthcheck"]
 CMD ["samtal", "--help"]

@@ -42,6 +42,7 @@ class FeedHead(Base):
 
     The `room` column is the highest position that the existing partitions can store. It is None if
     the feed table is not partitioned. `samtal backup` sets `backed_up_at` in membership's database.
+    `created_at` and `restored_at` are the database's own.
     """
 
     __tablename__ = "feed_head"
@@ -51,6 +52,8 @@ class FeedHead(Base):
     head: Mapped[int] = mapped_column(BigInteger)
     room: Mapped[int | None] = mapped_column(BigInteger)
     backed_up_at: Mapped[datetime | None] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(Instant)
+    restored_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
 class FeedEpoch(Base):

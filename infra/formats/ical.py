@@ -70,6 +70,25 @@ def render(unit: str, name: str, on: date, occasions: tuple[Occasion, ...]) -> b
     return text
 
 
+def render_for_mail(occasion: Occasion, organiser: str, attendee: str) -> tuple[str, bytes]:
+    """Render one entry as an iTIP message (RFC 5546), and return its method and its text.
+
+    Mail programs replace the entry that has the same uid and a lower sequence. They ask for no
+    reply. `organiser` and `attendee` are e-mail addresses.
+    """
+    method = "CANCEL" if occasion.cancelled else "REQUEST"
+    calendar = Calendar()
+    calendar.add("prodid", PRODUCT)
+    calendar.add("version", "2.0")
+    calendar.add("method", method)
+    calendar.add_component(Timezone.from_ical(STOCKHOLM))
+    event = _event(occasion, clock.now())
+    event.add("organizer", f"mailto:{organiser}")
+    event.add("attendee", f"mailto:{attendee}", {"PARTSTAT": "ACCEPTED", "RSVP": "FALSE"})
+    calendar.add_component(event)
+    return method, calendar.to_ical()
+
+
 def local(instant: datetime) -> datetime:
     """Convert a UTC timestamp to Stockholm time.
 

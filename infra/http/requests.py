@@ -1,5 +1,7 @@
 """Reads bodies, query strings and headers of requests."""
 
+from ipaddress import IPv6Address, IPv6Network, ip_address
+
 from werkzeug.wrappers import Request
 
 from infra.api.declaration import check_size
@@ -46,6 +48,23 @@ def single_values(request: Request) -> dict[str, str]:
 def decoded_headers(request: Request) -> dict[str, str]:
     """Return the headers by their names in lower case."""
     return {name.lower(): _decode(value) for name, value in request.headers}
+
+
+def client_address(request: Request) -> str:
+    """Return who sent the request: an IPv4 address, or an IPv6 network, which one host can have.
+
+    A peer with a private address is a proxy, and the last forwarded address is the one that it saw.
+    """
+    try:
+        address = ip_address(request.remote_addr or "")
+        forwarded = request.headers.get("X-Forwarded-For")
+        if forwarded and address.is_private:
+            address = ip_address(forwarded.rpartition(",")[2].strip())
+    except ValueError:
+        return ""
+    if isinstance(address, IPv6Address):
+        return str(address.ipv4_mapped or IPv6Network((int(address), 64), strict=False))
+    return str(address)
 
 
 def _decode(header: str) -> str:

@@ -11,14 +11,21 @@ from werkzeug.wrappers import Response
 from infra.api.admission import Admission
 from infra.api.declaration import MAX_BODY, SMALL_BODY, Route, parse_body
 from infra.api.results import Created, Raw
+from infra.context import Client
 from infra.database.paging import Page
 from infra.errors import Problem
 from infra.http.batch import Batch
-from infra.http.requests import decoded_headers, expected_size, read_body, single_values
+from infra.http.requests import (
+    client_address,
+    decoded_headers,
+    expected_size,
+    read_body,
+    single_values,
+)
 from infra.http.responses import response_to
 from infra.http.server import HttpServer
 from infra.rpc.entrypoint import RpcEntrypoint
-from infra.security.auth import Caller
+from infra.security.caller import Caller
 from infra.workers import Resources, run_worker
 
 Method = TypeVar("Method", bound=Callable[..., Any])
@@ -129,5 +136,8 @@ class HttpEntrypoint(HttpRequestHandler):
             arguments = request.path_values | route.load(caller, query, headers, parse_body(body))
             if route.redirected:
                 arguments["parameters"] = request.args.to_dict()
-            result = run_worker(self, (), arguments, caller=caller)
+            if caller is not None:
+                self.container.service_cls.check_caller(self.resources.database, caller)
+            client = None if caller else Client(client_address(request))
+            result = run_worker(self, (), arguments, caller=caller, client=client)
             return response_to(request, result, route.response)

@@ -75,7 +75,7 @@ def _add_context(
         "replica": replica,
         "correlation_id": about.correlation_id,
         "causation_id": about.causation_id,
-        "caller": about.caller,
+        "caller": about.logged_as,
         "unit": about.unit,
         **line,
     }

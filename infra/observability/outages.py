@@ -95,6 +95,24 @@ def feed(service: str, source: str) -> Dependency:
     return Dependency(service, f"{source} feed", remedy)
 
 
+@cache
+def calls(service: str, other: str) -> Dependency:
+    remedy = f"Start {other} and RabbitMQ. If they are running, run `samtal doctor`."
+    return Dependency(service, other, remedy)
+
+
+@cache
+def mail_server() -> Dependency:
+    remedy = "Start the mail server. If it is running, check SAMTAL_SMTP_URL."
+    return Dependency("mail", "mail server", remedy)
+
+
+@cache
+def bounce_mailbox() -> Dependency:
+    remedy = "Check the IMAP server and SAMTAL_BOUNCE_URL. Mail is still sent."
+    return Dependency("mail", "bounce mailbox", remedy)
+
+
 def log_reminders() -> None:
     """Log the outages whose last line is a minute old. Call this about once a second."""
     for dependency in list(_down):

@@ -13,6 +13,9 @@ from infra.events.event import type_of
 
 RPC_EXCHANGE = "nameko-rpc"
 
+INTERNAL_PREFIX = "internal_"
+"""How the names of RPC methods begin that the broker lets only Samtal's own services call."""
+
 DELIVERY_LIMIT = 200
 """How many times a message is delivered before the broker dead-letters it."""
 

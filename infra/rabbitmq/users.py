@@ -14,12 +14,18 @@ from hashlib import sha256
 from typing import Any
 
 from infra.config import SERVICES
-from infra.rabbitmq.topology import RPC_EXCHANGE, dead_letter_queue_of, exchange_of, queue_of
+from infra.rabbitmq.topology import (
+    INTERNAL_PREFIX,
+    RPC_EXCHANGE,
+    dead_letter_queue_of,
+    exchange_of,
+    queue_of,
+)
 
 REPLY_KEY = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 """The pattern of the routing keys of nameko's RPC replies, which are UUIDs."""
 
-CALLING_SERVICES = ("access",)
+CALLING_SERVICES = ("access", "mail")
 """The services that may call others. The rest do their work alone."""
 
 NAME = re.compile(r"[a-z][a-z0-9_]{0,62}")
@@ -100,11 +106,12 @@ def caller(name: str) -> User:
 
 
 def with_rpc(user: User) -> User:
-    """Return the user with the added permissions to send calls and to read their replies."""
+    """Return the user with the added permissions to call public methods and read the replies."""
     rpc = rf"^(rpc\.reply-(?!({_any_of(SERVICES)})-).*|{RPC_EXCHANGE})$"
     patterns = (user.configure, user.write, user.read)
     configure, write, read = (rpc if each == "^$" else f"{each}|{rpc}" for each in patterns)
-    topics = Topics(RPC_EXCHANGE, rf"^({_any_of(SERVICES)})\.", f"^{REPLY_KEY}$")
+    methods = rf"^({_any_of(SERVICES)})\.(?!{INTERNAL_PREFIX})"
+    topics = Topics(RPC_EXCHANGE, methods, f"^{REPLY_KEY}$")
     return User(user.name, configure, write, read, topics)
 
 

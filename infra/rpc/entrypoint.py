@@ -101,6 +101,7 @@ class RpcEntrypoint(Entrypoint):
             sent = {name.lower(): text for name, text in _texts(kwargs, "headers").items()}
             arguments |= route.load(caller, _texts(kwargs, "query"), sent, kwargs.get("body", {}))
             stack = [] if route.anonymous else _call_ids(headers.get("nameko.call_id_stack"))
+            self.container.service_cls.check_caller(self.resources.database, caller)
             result = run_worker(self, (), arguments, caller=caller, call_id_stack=stack)
             if isinstance(result, Raw) and isinstance(result.body, bytes):
                 return result.body

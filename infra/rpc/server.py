@@ -144,7 +144,7 @@ class RpcServer(SharedExtension):
         if not reply_to or is_method:
             log.warning("call_dropped", reason="It has no valid reply address.")
         else:
-            method = message.delivery_info["routing_key"].rpartition(".")[2]
+            method = _method_of(message, self.container.service_name)
             body = self.answer(method, bytes(message.body or b""), message.headers or {})
             correlation = message.properties.get("correlation_id")
             self._reply(reply_to, json_message(body, correlation_id=correlation))
@@ -168,6 +168,16 @@ class RpcServer(SharedExtension):
             else:
                 return
         log.warning("call_dropped", reason="The broker did not take the reply.")
+
+
+def _method_of(message: amqp.Message, service: str) -> str:
+    """Return the method that the broker has let the sender call, or "" if there is none.
+
+    The broker checks only the routing key that is published. A `CC` header can bring a message with
+    any key here, and dead-lettering replaces the key unchecked.
+    """
+    addressee, _, method = str(message.delivery_info["routing_key"]).partition(".")
+    return method if addressee == service and "x-death" not in (message.headers or {}) else ""
 
 
 def _is_decoding_error(error: Exception) -> bool:

@@ -14,6 +14,7 @@ from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
 from infra.http import Raw, not_found, openapi, route
 from infra.organisation.tree import ROOT
+from infra.security.caller import Caller
 from infra.service import gauges
 from infra.service.conflicts import check_overrides, check_routes
 from infra.service.dead_letters import DeadLetters
@@ -33,6 +34,7 @@ from infra.validation.fields import QueryCount, QueryNames
 
 OVERRIDABLE = (
     "batch_size",
+    "check_caller",
     "check_settings",
     "find_page",
     "hosts_others",
@@ -92,6 +94,10 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
         """Raise Unavailable if the settings are incompatible with the stored data."""
+
+    @classmethod
+    def check_caller(cls, database: Database, caller: Caller) -> None:
+        """Raise Forbidden if the stored data says that the token no longer counts."""
 
     @classmethod
     def find_page(cls, path: str, settings: Config) -> Raw:

@@ -14,7 +14,8 @@ from infra.events import local_bus
 from infra.events.relay import Relay
 from infra.organisation.units import TREE_CHANGED, Units
 from infra.rabbitmq.publisher import Publisher
-from infra.security.auth import Caller, Tokens
+from infra.security.auth import Tokens
+from infra.security.caller import Caller
 from infra.service.subscribe import SubscriptionRunner
 from infra.workers import Resources, spawn_thread
 
@@ -72,9 +73,15 @@ class CallerProvider(DependencyProvider):
         """Set the context for the worker's log lines and events."""
         data, caller = worker_ctx.data, self.get_dependency(worker_ctx)
         about = Context(
-            data.get("correlation_id"), None, data.get("traceparent"), worker_ctx.service_name
+            data.get("correlation_id"),
+            None,
+            data.get("traceparent"),
+            worker_ctx.service_name,
+            client=data.get("client"),
         )
-        context.begin(about.of(caller.logged_as, caller.unit) if caller else about)
+        if caller is not None:
+            about = about.of(caller.name, caller.unit, caller.person, caller.scopes)
+        context.begin(about)
 
     def get_dependency(self, worker_ctx: Any) -> Caller | None:
         return worker_ctx.data.get("caller")  # type: ignore[no-any-return]

@@ -13,7 +13,7 @@ from infra.database import Base, Database, Instant, upsert_all
 from infra.errors import Unauthorized, invalid
 from infra.http import route
 from infra.rabbitmq import users
-from infra.security.auth import Caller
+from infra.security.caller import Caller
 from infra.validation.fields import Text
 
 log = structlog.get_logger(__name__)

@@ -1,5 +1,6 @@
 """The `@job` decorator, which runs a service method on a timer."""
 
+import time
 from collections.abc import Callable
 from typing import Any, TypeVar
 
@@ -18,6 +19,16 @@ Method = TypeVar("Method", bound=Callable[[Any], bool])
 class Job(Timer):
     """nameko's timer, for a method that does one small batch of work in each worker."""
 
+    def start(self) -> None:
+        self.gt = self.container.spawn_managed_thread(self.run_ticks)
+
+    def run_ticks(self) -> None:
+        # nameko's loop follows the wall clock, so it pauses for as long as that is set back.
+        due_at = time.monotonic() + (0 if self.eager else self.interval)
+        while not self.should_stop.wait(max(due_at - time.monotonic(), 0)):
+            due_at = time.monotonic() + self.interval
+            self.handle_timer_tick()
+
     def handle_timer_tick(self) -> None:
         service = self.container.service_name
         try:
@@ -27,7 +38,6 @@ class Job(Timer):
             outages.database(service).failed(error)
         except Exception:
             log.exception("job_failed", service=service, job=self.method_name)
-        self.worker_complete.send()
 
 
 def job(interval_seconds: int, *, at_start: bool = True) -> Callable[[Method], Method]:

@@ -13,7 +13,7 @@ from infra.database.queries import get_row
 from infra.http import Created, exports
 from infra.organisation.tree import Tree
 from infra.organisation.units import Units
-from infra.security.auth import Caller
+from infra.security.caller import Caller
 
 
 class HasUnit(Protocol):

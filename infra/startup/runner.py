@@ -73,7 +73,8 @@ class Runner:
         for number in (signal.SIGTERM, signal.SIGINT):
             signal.signal(number, self._request_stop)
         _raise_file_limit()
-        for container in self._containers:
+        # A copy, since a service that refuses is removed while the next ones start.
+        for container in [*self._containers]:
             self._start(container)
         # Objects loaded at startup live forever, so exclude them from garbage collection.
         gc.collect()
@@ -96,6 +97,7 @@ class Runner:
             service=container.service_name,
             address=self._config.addresses[container.service_name],
             mode="embedded" if self._config.embedded else "real",
+            **({"site": self._config.site} if container.service_name == "access" else {}),
         )
 
     def _watch(self, container: ServiceContainer) -> None:

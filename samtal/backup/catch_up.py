@@ -26,7 +26,8 @@ def caught_up(settings: Config) -> Iterator[Config]:
     """
     private = replace(settings, addresses=_free_addresses(), listen=None)
     client = Client(private, ["metrics:read", "events:read", "ops"])
-    with serving(private) as process:
+    # Mail waits for the real services: this process may lack the mail server's settings.
+    with serving(private, SAMTAL_MAIL_RATE="0") as process:
         wait_until_ready(process, client, settings.home / LOG_FILE)
         _wait_until_current(private, client)
         yield private

@@ -126,8 +126,9 @@ def _catch_up_and_examine(settings: Config) -> bool:
     advice = "The data is restored: start the services, and run samtal doctor."
     try:
         with caught_up(settings) as private:
-            # The gateway knows nothing of these temporary services.
-            results = [each for each in findings(private) if each.name != "gateway"]
+            # The gateway knows nothing of these temporary services, and they send no mail.
+            unused = ("gateway", "mail server", "mail waiting", "mail bounces")
+            results = [each for each in findings(private) if each.name not in unused]
     except click.ClickException as error:
         raise click.ClickException(f"{error.message}\n{advice}") from error
     except Stopped:

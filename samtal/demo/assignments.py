@@ -1,11 +1,13 @@
 """Generates demo role assignments, such as officers, mentors and volunteers."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from random import Random
 
+from infra.organisation.posts import CHAIR
+from infra.organisation.tree import ROOT
 from samtal.demo.facts import Fact, Request, count_between
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
@@ -21,16 +23,18 @@ Imported members are those who joined before the demo period.
 NEW_OFFICER_SHARE = 0.15
 """The chance that a branch fills a vacant officer role with a new member."""
 
+CHAIR_SHARE = 0.75
+CHAIR_TITLE = "Ordförande"
 DISTRICT_OFFICER_SHARE = 0.85
-POST_SPHERES = {"Ordförande": "party", "Kassör": "party", "Ledamot i fullmäktige": "public"}
+POST_SPHERES = {CHAIR_TITLE: "party", "Kassör": "party", "Ledamot i fullmäktige": "public"}
 BRANCHES_PER_POST = 12
 FIRST_TASKS = ("volunteer_campaign", "volunteer_organisation", "activity_leader")
 FIRST_TASK_SHARES = {True: 0.18, False: 0.05}
-MENTORED_SHARES = {True: 0.15, False: 0.04}
 """The shares of new members, in the tried branch and elsewhere."""
 
 TRIED_ROLES = (
     *OFFICER_SHARES,
+    *("study_organiser", "registrar"),
     *POST_SPHERES,
     *("mentor", "mentor", "mentor", "activity_leader", "volunteer_campaign"),
 )
@@ -42,7 +46,7 @@ Pool = dict[str, list[Member]]
 
 @dataclass(frozen=True, slots=True)
 class Assignment:
-    """A member's role in their branch or district."""
+    """A member's role in their branch, their district or the party."""
 
     id: str
     member: Member
@@ -78,7 +82,7 @@ class Assignment:
 
 
 def generate(plan: Plan, members: Sequence[Member]) -> list[Assignment]:
-    """Return all assignments up to today, at most one per member."""
+    """Return all assignments up to today. Only an elected chair has two."""
     old: Pool = defaultdict(list)
     new: Pool = defaultdict(list)
     for member in members:
@@ -86,14 +90,18 @@ def generate(plan: Plan, members: Sequence[Member]) -> list[Assignment]:
             (old if member.imported else new)[member.branch.code].append(member)
     for pool in old.values():
         pool.sort(key=lambda member: (member.joined_on, member.id))
+    core = [member for member in members if member.core]
     drafts = [
-        *_in_tried(plan, [member for member in members if member.core]),
+        *_in_tried(plan, [member for member in core if member.branch.is_tried]),
+        *_district_chairs(plan, [member for member in core if not member.branch.is_tried]),
         *_in_associations(plan, old),
         *_in_districts(plan, old),
         *_officers(plan, old, new),
         *_posts(plan, old),
+        *_invited(plan, new),
         *_first_tasks(plan, new),
     ]
+    drafts += _branch_chairs(plan, old, drafts)
     return [
         each
         for each in drafts
@@ -101,46 +109,49 @@ def generate(plan: Plan, members: Sequence[Member]) -> list[Assignment]:
     ]
 
 
-def mentorships(
-    plan: Plan, members: Iterable[Member], assignments: Iterable[Assignment]
-) -> Iterator[Fact]:
-    mentors: dict[str, list[Assignment]] = defaultdict(list)
-    for each in assignments:
-        if each.role == "mentor":
-            mentors[each.unit].append(each)
-    for mentee in members:
-        nearest = next((mentors[unit] for unit in mentee.branch.path if unit in mentors), None)
-        if mentee.imported or nearest is None:
-            continue
-        rng = plan.random(mentee.id, "mentor")
-        mentor = rng.choice(nearest)
-        started_on = mentee.joined_on + timedelta(days=rng.randint(3, 30))
-        ends = [day for day in (mentor.ended_on, mentee.left_on) if day is not None]
-        both_present = mentor.started_on <= started_on < min(ends, default=date.max)
-        share = MENTORED_SHARES[mentee.branch.is_tried]
-        if not both_present or started_on > plan.today or rng.random() >= share:
-            continue
-        body = {
-            "id": plan.id("mentorship", mentee.id),
-            "mentor_id": mentor.member.id,
-            "mentee_id": mentee.id,
-            "unit": mentee.branch.code,
-            "started_on": started_on,
-        }
-        # A mentorship ends when the mentor or mentee leaves the party. A transfer does not end it.
-        leaves = [each.left_on for each in (mentor.member, mentee) if each.left_on is not None]
-        ended_on = min(leaves, default=None)
-        counts = count_between("mentorships", started_on, ended_on, mentee.branch.path)
-        yield Fact(started_on, [Request("membership", "/mentorships", body)], counts)
-
-
 def _in_tried(plan: Plan, core: list[Member]) -> Iterator[Assignment]:
-    for member, role in zip(core, TRIED_ROLES, strict=False):
+    """Yield the tried branch's roles. It also supplies the holders of the posts above it."""
+    above = ((CHAIR, ROOT), ("registrar", ROOT), (CHAIR, plan.tried.district))
+    for member, (role, unit) in zip(core, above, strict=False):
+        yield _new(plan, plan.random(member.id, role), member, role, unit)
+    for member, role in zip(core[len(above) :], TRIED_ROLES, strict=False):
         rng = plan.random(member.id, role)
         if role in POST_SPHERES:
             yield _new(plan, rng, member, "elected_post", plan.tried.code, **_post(plan, role))
         else:
             yield _new(plan, rng, member, role, plan.tried.code)
+
+
+def _invited(plan: Plan, new: Pool) -> Iterator[Assignment]:
+    """Yield a post that began just before the first run, so that its invitation is open."""
+    day, pool = plan.imported_on - timedelta(days=2), new[plan.tried.code]
+    for member in pool:
+        is_recent = 14 <= (day - member.joined_on).days <= 120
+        if is_recent and member.is_member_on(day) and "email" in member.person:
+            pool.remove(member)
+            post = _new(plan, plan.random(member.id), member, "study_organiser", plan.tried.code)
+            yield replace(post, started_on=day)
+            return
+
+
+def _district_chairs(plan: Plan, core: list[Member]) -> Iterator[Assignment]:
+    for member in core:
+        yield _new(plan, plan.random(member.id, CHAIR), member, CHAIR, member.branch.district)
+
+
+def _branch_chairs(plan: Plan, old: Pool, drafts: list[Assignment]) -> list[Assignment]:
+    """Return the chairs of most branches. An elected chair holds the post, if there is one."""
+    chairs = {
+        each.unit: replace(each, id=plan.id(CHAIR, each.id), role=CHAIR, post={})
+        for each in drafts
+        if each.post.get("title") == CHAIR_TITLE
+    }
+    for branch in plan.others:
+        rng = plan.random(branch.code, CHAIR)
+        is_filled = rng.random() < CHAIR_SHARE * plan.tried_size
+        if is_filled and branch.code not in chairs and old[branch.code]:
+            chairs[branch.code] = _new(plan, rng, old[branch.code].pop(), CHAIR, branch.code)
+    return list(chairs.values())
 
 
 def _in_associations(plan: Plan, old: Pool) -> Iterator[Assignment]:

@@ -10,14 +10,15 @@ from infra.config import SERVICES, Config
 from samtal import preflight
 from samtal.client import Client, Refused, sign_token
 from samtal.demo import separation
+from samtal.demo.organisation import PARTY_NAME
 from samtal.demo.plan import DEFAULT_SCALE, DEFAULT_SEED
 from samtal.demo.server_process import LOG_FILE, Process, Stopped, serving, wait_until_ready
 from samtal.terminal import progress
 
 SCOPES = (
     *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),
-    *("access:invite", "access:settings", "campaign:answer", "membership:panel"),
-    *("campaign:read", "metrics:read", "metrics:targets", "events:read"),
+    *("membership:appoint", "access:invite", "access:settings"),
+    *("campaign:read", "metrics:read", "metrics:targets", "events:read", "mail:send"),
 )
 INTERRUPTED = 130
 UNAUTHORIZED = 401
@@ -77,7 +78,7 @@ def _services(settings: Config, client: Client) -> Iterator[Process | None]:
         yield None
         return
     preflight.check(settings, SERVICES)
-    with serving(settings) as process:
+    with serving(settings, SAMTAL_MAIL_FROM=f"{PARTY_NAME} <hej@party.example>") as process:
         try:
             yield process
         except click.ClickException:
@@ -111,7 +112,7 @@ def _check_installation(client: Client) -> None:
 
 def _print_address(settings: Config, *, is_new: bool) -> None:
     # In embedded mode, all services share the address of the web pages.
-    pages = settings.url("access")
+    pages = settings.site
     status = "Serving until Ctrl-C." if is_new else "Samtal was running already, and still is."
     click.echo(f"{status} The API is described at {pages}/metrics/docs.")
     # The token opens the goal board for an hour. Print it only to a terminal, so that it stays out

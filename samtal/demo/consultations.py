@@ -6,7 +6,8 @@ from functools import partial
 from typing import NamedTuple
 
 from infra.organisation.tree import ROOT
-from samtal.client import Client
+from infra.security.auth import Tokens
+from samtal.client import TOKEN_LIFE_SECONDS, Client
 from samtal.demo.facts import Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
@@ -73,9 +74,9 @@ def answers(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
 def _answer(
     consultation_id: str, member_id: str, body: Mapping[str, object], client: Client
 ) -> None:
-    """Answer the consultation as the member, using a token from a new personal link."""
-    link_request = {"consultation_id": consultation_id, "member_ids": [member_id]}
-    [link] = client.post("access", "/consultation-links", link_request)["links"]
-    token = client.post("access", "/consultation-links/token", {"key": link["key"]})["token"]
+    """Answer the consultation as the member, with the token that their link would give."""
+    token = Tokens(client.settings.secrets).sign(
+        member_id, "campaign:answer", ROOT, TOKEN_LIFE_SECONDS, resource=consultation_id
+    )
     headers = {"Authorization": f"Bearer {token}"}
     client.post("campaign", f"/consultations/{consultation_id}/answers", body, headers)

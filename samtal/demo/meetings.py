@@ -83,7 +83,7 @@ class Planning(Request):
 def generate(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
     own = [member for member in members if member.branch.is_tried]
     meetings = list(_calendar(plan))
-    guests = _guests(plan, meetings)
+    guests = _guests(plan)
     later_days = [*(each.day for each in meetings), *[date.max] * TO_REPORT][TO_REPORT:]
     for meeting, later_day in zip(meetings, later_days, strict=True):
         body = _body(plan, meeting)
@@ -159,11 +159,16 @@ def _signups(plan: Plan, meeting: Meeting, own: list[Member], on: date) -> Itera
         yield Request("campaign", f"/activities/{meeting.id}/signups", body)
 
 
-def _guests(plan: Plan, meetings: list[Meeting]) -> dict[str, list[Request]]:
-    """Return the sign-ups from the public page to the first open meetings, by meeting id."""
+def next_open(plan: Plan) -> list[Meeting]:
+    """Return the meetings for guests that were coming on the day of the first run."""
     last_day = plan.imported_on + PLANNED_AHEAD
-    coming = [each for each in meetings if plan.imported_on < each.day <= last_day]
-    chosen = [each for each in coming if each.subject.guests > DOORS.guests][:2]
+    coming = [each for each in _calendar(plan) if plan.imported_on < each.day <= last_day]
+    return [each for each in coming if each.subject.guests > DOORS.guests]
+
+
+def _guests(plan: Plan) -> dict[str, list[Request]]:
+    """Return the sign-ups from the public page to the first open meetings, by meeting id."""
+    chosen = next_open(plan)[:2]
     wishes = WISHES[: round(GUESTS * plan.tried_size)]
     guests: dict[str, list[Request]] = {}
     for phone, wish, meeting in zip(people.MOBILE_NUMBERS, wishes, cycle(chosen), strict=False):

@@ -20,6 +20,9 @@ MEAN_MEMBERSHIP_YEARS = 9
 MAX_MEMBERSHIP_YEARS = 40
 MAX_DRAWS = 20
 CORE_MEMBERS = 30
+MIN_CORE_MEMBERS = 9
+"""Enough for one holder of each post that visitors can try."""
+
 FEE_DAYS = timedelta(days=45)
 PAID_EARLY_SHARE = 0.8
 UNPAID_SHARE = 0.12
@@ -30,6 +33,7 @@ class Member:
     """A demo member, including any transfer or departure up to today.
 
     The tried branch has `core` members, who hold its posts, come to its meetings and never leave.
+    Each other district has one, who is its chair.
     """
 
     id: str
@@ -123,16 +127,26 @@ def generate(plan: Plan) -> list[Member]:
 
 def _imported(plan: Plan) -> Iterator[Member]:
     tried, others = plan.split(plan.scaled(MEMBERS))
-    core = max(4, round(CORE_MEMBERS * plan.tried_size))
+    core = max(MIN_CORE_MEMBERS, round(CORE_MEMBERS * plan.tried_size))
+    missing = max(0, core + 1 - tried)
+    tried, others = tried + missing, others - missing
     rng = plan.random("imported", plan.tried.code)
     for number, unit in enumerate(plan.draw_in_tried(rng, tried)):
         member = _old_member(plan, rng, unit, number)
         member.core = number < core
         yield member
     counts = apportion(others, {branch.code: branch.population for branch in plan.others})
+    seats = {
+        max(branches, key=lambda branch: branch.population)
+        for district, branches in plan.districts.items()
+        if district != plan.tried.district
+    }
     for branch in plan.others:
         rng = plan.random("imported", branch.code)
-        yield from (_old_member(plan, rng, branch, number) for number in range(counts[branch.code]))
+        for number in range(counts[branch.code]):
+            member = _old_member(plan, rng, branch, number)
+            member.core = number == 0 and branch in seats
+            yield member
 
 
 def _old_member(plan: Plan, rng: random.Random, unit: Branch, number: int) -> Member:

@@ -23,6 +23,8 @@ LEADERS_OFFERED_WITHIN_DAYS = 600
 COMPLETED_SHARES = {EDUCATION: 0.1, INTRODUCTION: 0.0}
 COMPLETED_SHARES_IN_TRIED = {EDUCATION: 0.45, INTRODUCTION: 0.7}
 SESSION_DAY = 15
+WELCOMED_FOR = timedelta(days=31)
+"""No member who joined longer ago gets a welcome mail."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,6 +107,13 @@ def _of_imported(plan: Plan, member: Member) -> Iterator[Obligation]:
         yield Obligation(_id(plan, member, kind), member, kind, due_on, None)
 
 
+def introduction(plan: Plan) -> Iterator[Fact]:
+    """Yield the course that is always open. It must exist before the first welcome is sent."""
+    course = {"id": plan.id("introduction"), "kind": INTRODUCTION, "title": "Digital introduktion"}
+    body = {**course, "always_open": True, "link": "https://party.example/introduktion"}
+    yield Fact(plan.imported_on, [Request("training", "/courses", body)])
+
+
 def sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:
     """Yield the completed courses up to today, month by month.
 
@@ -129,8 +138,6 @@ def _session_requests(plan: Plan, day: date, kind: str, days: dict[str, date]) -
     """Yield the requests for one month's course. `days` has the day of completion by member id."""
     if kind == INTRODUCTION:
         session_id = plan.id("introduction")
-        course = {"id": session_id, "title": "Digital introduktion", "always_open": True}
-        yield Request("training", "/courses", {**course, "kind": kind})
     else:
         course_id, session_id = plan.id("course", day.year), plan.id("session", day)
         title = f"Medlemsutbildning {day.year}"
@@ -148,6 +155,11 @@ def _session_requests(plan: Plan, day: date, kind: str, days: dict[str, date]) -
 
 def _draw_offer(plan: Plan, member: Member, kind: str, due_on: date) -> date | None:
     """Return a random date for the training offer, or None if it is never made."""
+    is_welcomed = "email" in member.person and member.joined_on >= plan.imported_on - WELCOMED_FOR
+    if kind == INTRODUCTION and is_welcomed:
+        # The welcome mail is an offer too. This earlier one keeps the totals independent of when
+        # that mail is sent.
+        return member.joined_on
     rng = plan.random(member.id, kind)
     chance = rng.random()
     if chance < ON_TIME_SHARES[kind]:

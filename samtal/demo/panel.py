@@ -6,8 +6,9 @@ There are two survey waves, so that the goal board can show a trend.
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import timedelta
+from http import HTTPStatus
 
-from samtal.client import Client
+from samtal.client import Client, Refused
 from samtal.demo.plan import Plan
 
 PARTICIPATED_SHARES = (0.53, 0.60)
@@ -59,10 +60,10 @@ def generate(plan: Plan) -> list[Wave]:
     return [Wave(ids[wave], names[wave], list(_answers(plan, wave))) for wave in (0, 1)]
 
 
-def invite(client: Client, plan: Plan, wave: Wave) -> list[dict[str, object]]:
-    """Create a survey wave and invite members.
+def invite(client: Client, plan: Plan, wave: Wave) -> int:
+    """Create a survey wave and draw its sample. Returns the number of links that mail will send.
 
-    Returns the members' answers, as request bodies for `POST /panel/answers`.
+    A wave that an earlier run has closed gets none.
     """
     body = {
         "id": wave.id,
@@ -70,14 +71,19 @@ def invite(client: Client, plan: Plan, wave: Wave) -> list[dict[str, object]]:
         "opens_on": plan.imported_on,
         "closes_on": plan.imported_on + timedelta(days=OPEN_DAYS),
     }
-    created = client.post("membership", "/panel/waves", body)
-    unsent = wave.answers[created["answered"] :]
-    if created["closed_on"] is not None or not unsent:
-        return []
-    # An interrupted run loses its invitation tokens, so use a new seed to invite different members.
-    draw = {"seed": created["invited"], "size": round(len(unsent) / REPLY_SHARE)}
-    drawn = client.post("membership", f"/panel/waves/{wave.id}/invitations", draw)["invitations"]
-    return [{"token": each["token"], **answer} for each, answer in zip(drawn, unsent, strict=False)]
+    if client.post("membership", "/panel/waves", body)["closed_on"] is not None:
+        return 0
+    draw = {"seed": 0, "size": round(len(wave.answers) / REPLY_SHARE)}
+    return int(client.post("membership", f"/panel/waves/{wave.id}/invitations", draw)["invited"])
+
+
+def answer(client: Client, body: dict[str, object]) -> None:
+    """Post an answer, unless an interrupted run has already used its token."""
+    try:
+        client.post("membership", "/panel/answers", body)
+    except Refused as refusal:
+        if refusal.status != HTTPStatus.CONFLICT:
+            raise
 
 
 def _answers(plan: Plan, wave: int) -> Iterator[dict[str, int | None]]:

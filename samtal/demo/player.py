@@ -9,9 +9,20 @@ import click
 from rich.progress import Progress
 
 from samtal.client import BATCH_SIZE, Client, describe_errors
-from samtal.demo import campaigns, consultations, conversations, organisation, panel, targets, wheel
+from samtal.demo import (
+    campaigns,
+    consultations,
+    conversations,
+    mailings,
+    obligations,
+    organisation,
+    panel,
+    targets,
+    wheel,
+)
 from samtal.demo.facts import Fact
 from samtal.demo.pacing import PARALLEL_BATCHES, run_all, wait_for_events
+from samtal.demo.panel_links import PanelLinks
 from samtal.demo.plan import Plan
 from samtal.demo.story import Story
 
@@ -26,6 +37,7 @@ class Player:
         self._client = client
         self._bars = bars
         self._played_until = played_until or date.min
+        self._links = PanelLinks(client.settings.home / "mailbox")
 
     def play(self, plan: Plan) -> Story:
         story = Story(plan)
@@ -41,6 +53,7 @@ class Player:
             consultations.generate,
             conversations.workplaces,
             campaigns.generate,
+            obligations.introduction,
         )
         self._play_facts("Plans", chain.from_iterable(generate(plan) for generate in sources))
 
@@ -49,10 +62,11 @@ class Player:
         self._play_facts("Prospects", story.registrations)
         members = [each.body() for each in story.members if self._is_new(each.joined_on)]
         self._send_batches("Members", "membership", "/members/batch", members)
+        # Mail sends the invitations while the rest is played.
+        waves = story.waves if self._is_new(story.plan.imported_on) else []
+        invited = [(wave, panel.invite(self._client, story.plan, wave)) for wave in waves]
         reports = [each.body for each in story.reports if self._is_new(each.held_on)]
         self._send_batches("Conversations", "campaign", "/conversations/batch", reports)
-        if self._is_new(story.plan.imported_on):
-            self._play_panel(story)
         self._wait_for("metrics")
         requests = targets.set_for_party(self._client, story.plan)
         run_all(self._bars, "Targets", requests, lambda request: request(self._client))
@@ -65,7 +79,10 @@ class Player:
         offers = [each.body() for each in story.obligations if self._is_new(each.offered_on)]
         self._send_batches("Offers", "training", "/offers/batch", offers)
         self._play_facts("Courses", story.courses)
+        for wave, count in invited:
+            self._play_panel(wave, min(count, len(wave.answers)))
         self._play_facts("Transfers and leaves", story.endings)
+        self._play_facts("Mailings", mailings.generate(story.plan))
 
     def _is_new(self, day: date | None) -> bool:
         return day is not None and day > self._played_until
@@ -90,13 +107,11 @@ class Player:
 
         run_all(self._bars, title, range(0, len(bodies), BATCH_SIZE), send, PARALLEL_BATCHES)
 
-    def _play_panel(self, story: Story) -> None:
-        waves = [panel.invite(self._client, story.plan, wave) for wave in story.waves]
-        answers = list(chain.from_iterable(waves))
-        post = partial(self._client.post, "membership", "/panel/answers")
-        run_all(self._bars, "Panel", answers, post)
-        for wave in story.waves:
-            self._client.post("membership", f"/panel/waves/{wave.id}/close", {})
+    def _play_panel(self, wave: panel.Wave, count: int) -> None:
+        pairs = zip(self._links.wait_for(wave.id, count), wave.answers, strict=False)
+        bodies: list[dict[str, object]] = [{"token": token, **answer} for token, answer in pairs]
+        run_all(self._bars, "Panel", bodies, partial(panel.answer, self._client))
+        self._client.post("membership", f"/panel/waves/{wave.id}/close", {})
 
     def _wait_for(self, service: str) -> None:
         task = self._bars.add_task(f"Waiting for {service}", total=None)

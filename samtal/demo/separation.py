@@ -42,7 +42,7 @@ def check_no_real_data(settings: Config, client: Client) -> None:
             )
 
 
-def check_not_demo(settings: Config, client: Client) -> None:
+def check_not_demo(settings: Config, client: Client, command: str = "import") -> None:
     """Raise ClickException if this installation contains demo data.
 
     The message explains how to start an empty installation.
@@ -51,10 +51,10 @@ def check_not_demo(settings: Config, client: Client) -> None:
         home = quote(f"{settings.home}-real" if settings.plays_demo else str(settings.home))
         samtal = quote(str(Path(sys.executable).with_name("samtal")))
         raise click.ClickException(
-            "Nothing was imported: this Samtal has the demo, which anybody at this computer can "
+            "Nothing was changed: this Samtal has the demo, which anybody at this computer can "
             "sign in to. Stop the demo, and start an empty installation:\n\n"
             f"  export SAMTAL_HOME={home}\n  {samtal} run\n\n"
-            "Then import in a second terminal, with the same SAMTAL_HOME."
+            f"Then run samtal {command} in a second terminal, with the same SAMTAL_HOME."
         )
 
 

@@ -30,7 +30,7 @@ class Stopped(BaseException):
 
 
 @contextmanager
-def serving(settings: Config) -> Iterator[Process]:
+def serving(settings: Config, **variables: str) -> Iterator[Process]:
     """Run the services for the duration of the block. A stop signal raises Stopped."""
     settings.home.mkdir(parents=True, exist_ok=True)
     addresses = {f"SAMTAL_{name.upper()}_ADDRESS": at for name, at in settings.addresses.items()}
@@ -40,7 +40,7 @@ def serving(settings: Config) -> Iterator[Process]:
         # SIGTERM.
         process = subprocess.Popen(
             [sys.executable, "-m", "samtal", "run"],
-            env=inherited | addresses,
+            env=inherited | addresses | variables,
             stdin=subprocess.DEVNULL,
             stdout=log,
             stderr=log,

@@ -15,6 +15,7 @@ from samtal.demo import (
     follow_ups,
     meetings,
     members,
+    mentorships,
     obligations,
     panel,
     people,
@@ -30,6 +31,7 @@ from samtal.demo.plan import Plan
 from samtal.demo.prospects import Prospect
 
 NUMBERS_OF_RECRUITS = 200
+WITHOUT_ADDRESS_EVERY = 9
 
 
 def _tried(people_of_party: Iterable[Member | Prospect]) -> Iterator[Person]:
@@ -49,7 +51,7 @@ class Story:
         self.obligations = list(obligations.generate(plan, self.members, self.assignments))
         self.waves = panel.generate(plan)
         self.registrations = [prospect.fact(plan) for prospect in self.prospects]
-        self.mentorships = list(assignments.mentorships(plan, self.members, self.assignments))
+        self.mentorships = list(mentorships.generate(plan, self.members, self.assignments))
         self.activities = [
             *(assignment.fact() for assignment in self.assignments),
             *commitments.generate(plan),
@@ -70,12 +72,15 @@ class Story:
         self.endings = [each.departure() for each in self.members if each.moved_on or each.left_on]
 
     def _give_contacts(self) -> None:
-        """Give members e-mail addresses, and the people of the tried branch phone numbers.
+        """Give most members e-mail addresses, and the people of the tried branch phone numbers.
 
         There are too few numbers for all, so those whom an officer calls come first. Each person
         keeps the same details in later runs.
         """
         people.give_addresses(each.person for each in self.members)
+        ordinary = list(_tried(each for each in self.members if not each.core))
+        for person in ordinary[WITHOUT_ADDRESS_EVERY::WITHOUT_ADDRESS_EVERY]:
+            del person["email"]
         waiting = [each for each in self.prospects if each.joined_on is None]
         people.give_numbers(_tried(waiting), people.MOBILE_NUMBERS[meetings.GUESTS :])
         recruits = [each for each in self.members if not each.imported]

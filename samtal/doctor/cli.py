@@ -10,11 +10,11 @@ from infra.config import SERVICES, Config
 from infra.errors import ConfigError
 from samtal.backup import last_backup
 from samtal.client import Client
-from samtal.doctor import broker, data_key, database, first_start, key_location, webhooks
+from samtal.doctor import broker, data_key, database, first_start, key_location, mail, webhooks
 from samtal.doctor.finding import Finding, check
 from samtal.doctor.gateway import check_gateway
 from samtal.doctor.machine import check_clock, check_disk
-from samtal.doctor.sign_in import check_provider
+from samtal.doctor.sign_in import check_address, check_chair, check_provider
 
 RECENT = timedelta(hours=1)
 TOKEN_WARNING = timedelta(days=30)
@@ -26,7 +26,7 @@ MAX_LAG_SECONDS = 10.0
 
 @click.command("doctor")
 def command() -> None:
-    """Check the services, gateway, sign-in, data key, databases, broker, events and webhooks.
+    """Check the services, gateway, sign-in, keys, databases, broker, events, mail and webhooks.
 
     If something is wrong, the output says what to do, and the exit status is 1.
     """
@@ -59,6 +59,8 @@ def findings(settings: Config) -> Iterator[Finding]:
             yield check(f"{service} ready", _check_ready, client, service)
     if "access" in running:
         yield check("gateway", check_gateway, settings, running)
+        yield check("public address", check_address, client)
+        yield check("chair", check_chair, client)
         yield check("sign-in provider", check_provider, client)
     yield data_key.finding(settings)
     if settings.embedded:
@@ -70,6 +72,8 @@ def findings(settings: Config) -> Iterator[Finding]:
         yield from broker.findings(settings)
     for service in running:
         yield from _event_findings(client, service)
+    if "mail" in running:
+        yield from mail.findings(client)
     yield from webhooks.findings(settings)
     if "membership" in running:
         yield check("backup", last_backup.check_recent, settings)

@@ -38,6 +38,8 @@ def check_gateway(settings: Config, services: Sequence[str]) -> str:
         raise click.ClickException(
             f"{url} does not pass on {paths}. {REMEDY}. If it is elsewhere, set {setting}"
         )
+    if url.startswith("https:") and (settings.public_address or "").startswith("http:"):
+        raise click.ClickException(f"{url} needs TLS. Begin SAMTAL_PUBLIC_ADDRESS with https://")
     return f"{url} reaches {', '.join(services)}"
 
 

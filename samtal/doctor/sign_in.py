@@ -1,8 +1,13 @@
-"""Checks the provider of party accounts."""
+"""Checks that people can sign in: the address, the first chair and party accounts."""
+
+import re
 
 import click
 
 from samtal.client import Client
+
+PASSKEY_ORIGIN = re.compile(r"(https://([\w-]+\.)*[^\W\d][\w-]*|http://localhost)(:\d+)?")
+"""Browsers offer passkeys only at these origins. A host whose last part is a number is no name."""
 
 ADVICE = {
     "SSLError": (
@@ -25,11 +30,28 @@ OTHER_ADVICE = (
 )
 
 
+def check_address(client: Client) -> str:
+    """Return the address of the pages as access knows it, if passkeys work there."""
+    address: str = client.get("access", "/sign-in")["address"]
+    if not PASSKEY_ORIGIN.fullmatch(address):
+        raise click.ClickException(
+            f"passkeys do not work at {address}. Set SAMTAL_PUBLIC_ADDRESS to https:// with a host "
+            "name and no path, or to http://localhost:PORT. Then restart access and mail"
+        )
+    return address
+
+
+def check_chair(client: Client) -> str:
+    if client.get("access", "/sign-in")["has_chair"]:
+        return "the party has one"
+    return "none yet, so nobody can appoint officers. Run: samtal setup"
+
+
 def check_provider(client: Client) -> str:
     """Let access call the provider, since its network, settings and certificates decide."""
     status = client.get("access", "/sign-in/provider")
     if status["issuer"] is None:
-        return "none: people sign in with links"
+        return "none: people sign in with passkeys and mailed codes"
     if status["reason"] is not None:
         raise click.ClickException(ADVICE.get(status["reason"], OTHER_ADVICE).format(**status))
     return f"access reaches {status['issuer']}"

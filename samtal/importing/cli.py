@@ -52,7 +52,7 @@ def command() -> None:
 @click.option("--first", is_flag=True, help="Do nothing if there is an organisation already.")
 def units(file: Path, first: bool, **layout: Any) -> None:
     """Load the party's units from an organisation file. A file with errors changes nothing."""
-    client = _client(["membership:read", "membership:write"])
+    client = _client(["membership:read", "membership:appoint"])
     if first and client.get("membership", "/units", limit=1)["items"]:
         click.echo("There is an organisation already. Nothing was loaded.")
         return
@@ -91,7 +91,7 @@ def members(unit: str | None, update: bool, **values: Any) -> None:
     Each row needs an id, a personal_number, a member_number, an email or a phone. A row that
     differs from the stored member is rejected, unless you pass --update.
     """
-    scopes = ["membership:read", "membership:write", "membership:personal"]
+    scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
     options = TableOptions(**values)
     keys = ("personal_number", "member_number", "email", "phone", "id")
     rules = RowRules(keys, {}, unit, HOME_KINDS, options.date_order)
@@ -175,7 +175,8 @@ def _import(
 
 
 def _counts(summary: Summary, mode: str) -> str:
-    statuses = ("created", *(["changed"] if mode == "update" else []), "exists", "rejected")
+    has_changes = mode == "update" or summary.counts["changed"]
+    statuses = ("created", *(["changed"] if has_changes else []), "exists", "rejected")
     return ", ".join(f"{summary.counts[status]} {status}" for status in statuses)
 
 

@@ -13,6 +13,7 @@ from services.campaign.conversations.routes import ConversationRoutes
 from services.campaign.guides.routes import GuideRoutes
 from services.campaign.hand_outs.routes import HandOutRoutes
 from services.campaign.member_events.handlers import MemberHandlers
+from services.campaign.occasions.routes import OccasionRoutes
 from services.campaign.policy_inputs.routes import PolicyInputRoutes
 from services.campaign.signups.routes import SignupRoutes
 from services.campaign.templates.routes import TemplateRoutes
@@ -39,6 +40,7 @@ class CampaignService(
     GuideRoutes,
     HandOutRoutes,
     MemberHandlers,
+    OccasionRoutes,
     PolicyInputRoutes,
     SignupHandlers,
     TemplateRoutes,

@@ -1,10 +1,15 @@
 """The membership service: the organisation, its members and their tasks."""
 
+from services.membership.addresses.jobs import AddressJob
+from services.membership.addresses.routes import AddressRoutes
 from services.membership.assignments.routes import AssignmentRoutes
+from services.membership.audit.handlers import AuditHandlers
 from services.membership.call_lists.routes import CallListRoutes
 from services.membership.commitments.handlers import CommitmentHandlers
 from services.membership.commitments.jobs import CommitmentJob
 from services.membership.commitments.routes import CommitmentRoutes
+from services.membership.correspondence.handlers import CorrespondenceHandlers
+from services.membership.correspondence.routes import CorrespondenceRoutes
 from services.membership.duplicates.jobs import MergeJob
 from services.membership.duplicates.routes import DuplicateRoutes
 from services.membership.follow_ups.routes import FollowUpRoutes
@@ -15,6 +20,8 @@ from services.membership.journeys.routes import JourneyRoutes
 from services.membership.member_calls.routes import MemberCallRoutes
 from services.membership.members.routes import MemberRoutes
 from services.membership.mentorships.routes import MentorshipRoutes
+from services.membership.oversight.jobs import ReadingJob
+from services.membership.oversight.routes import AuditRoutes
 from services.membership.panel.jobs import WaveJob
 from services.membership.panel.routes import PanelRoutes
 from services.membership.privacy.routes import PersonalRoutes
@@ -36,6 +43,8 @@ class MembershipService(
     RegisterRoutes,
     VocabularyHandlers,
     VocabularyRoutes,
+    AddressJob,
+    AddressRoutes,
     MergeJob,
     DuplicateRoutes,
     PersonalRoutes,
@@ -59,6 +68,11 @@ class MembershipService(
     CallListRoutes,
     FollowUpRoutes,
     HarassmentRoutes,
+    CorrespondenceHandlers,
+    CorrespondenceRoutes,
+    AuditHandlers,
+    AuditRoutes,
+    ReadingJob,
 ):
     """The membership service, composed of each feature's routes, handlers and jobs."""
 

@@ -3,9 +3,11 @@ from services.training.calendars.routes import ParticipantCalendarRoutes
 from services.training.completions.routes import CompletionRoutes
 from services.training.courses.routes import CourseRoutes
 from services.training.enrolments.routes import EnrolmentRoutes
+from services.training.mailed_offers.handlers import MailedOfferHandlers
 from services.training.member_changes.handlers import MemberHandlers
 from services.training.obligations.jobs import DeadlineJobs
 from services.training.obligations.routes import ObligationRoutes
+from services.training.occasions.routes import OccasionRoutes
 from services.training.offers.routes import OfferRoutes
 from services.training.sessions.routes import SessionRoutes
 from services.training.study_plans.routes import StudyPlanRoutes
@@ -21,6 +23,8 @@ class TrainingService(
     CompletionRoutes,
     StudyPlanRoutes,
     ParticipantCalendarRoutes,
+    OccasionRoutes,
+    MailedOfferHandlers,
     MemberHandlers,
     UnitHandlers,
 ):

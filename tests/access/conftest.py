@@ -1,24 +1,31 @@
 """Fixtures for the access service tests: sign-in links and simulated browsers."""
 
-from collections.abc import Callable
+import os
+from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
+from ipaddress import IPv4Address
+from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
 import pytest
 import requests
+from sqlalchemy.orm import Session
 
+from tests import process
 from tests.conftest import System
-from tests.process import session
+from tests.databases import new_database
+from tests.mail.conftest import travel  # noqa: F401
 
 
 class Device:
-    """A simulated browser that keeps its own cookies."""
+    """A simulated browser that keeps its own cookies, and has a network address of its own."""
 
     def __init__(self, system: System) -> None:
         self.address = system.url("access")
         self.is_embedded = system.mode == "embedded"
-        self.http = session()
+        self.http = process.session()
+        self.http.headers["X-Forwarded-For"] = str(IPv4Address(os.urandom(4)))
         self.id = str(uuid4())
 
     def post(self, path: str, body: object = None, **headers: str) -> requests.Response:
@@ -44,20 +51,27 @@ class Device:
 
 
 @pytest.fixture
+def session(tmp_path: Path) -> Iterator[Session]:
+    """A transaction in an empty database of access."""
+    with new_database(f"sqlite:///{tmp_path}/access.db", "access").transaction() as session:
+        yield session
+
+
+@pytest.fixture
 def device(embedded: System) -> Device:
     return Device(embedded)
 
 
 @pytest.fixture
 def new_link(embedded: System) -> Callable[..., dict[str, Any]]:
-    """Return a factory that creates a sign-in link for a volunteer in Malmö.
+    """Return a factory that creates an evening's link in Malmö.
 
     Keyword arguments override the request's fields.
     """
 
     def create(**changes: object) -> dict[str, Any]:
         until = (datetime.now(UTC) + timedelta(hours=5)).isoformat()
-        body = {"role": "volunteer", "unit": "1280", "until": until, **changes}
+        body = {"unit": "1280", "until": until, **changes}
         response = embedded.call("POST", "access", "/links", body)
         assert response.status_code == 201, response.text
         link: dict[str, Any] = response.json()

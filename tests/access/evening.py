@@ -78,7 +78,7 @@ def play(browser: Browser, system: System, unit: str, phones: int) -> Evening:
 def _phones(browser: Browser, system: System, unit: str, number: int) -> Iterator[list[Phone]]:
     """Yield a list of simulated phones, each signed in as a volunteer with an area."""
     until = (datetime.now(UTC) + timedelta(hours=5)).isoformat()
-    link = {"role": "volunteer", "unit": unit, "until": until, "devices": number}
+    link = {"unit": unit, "until": until, "devices": number}
     key = system.call("POST", "access", "/links", link).json()["key"]
     network = Network()
     phones = []

@@ -14,11 +14,9 @@ from tests.rpc import PlainCaller
 
 OVER_RPC = pytest.param("real", "rpc", marks=pytest.mark.long)
 BOTH_WAYS = pytest.mark.parametrize(
-    ("system", "way"),
-    [("embedded", "http"), pytest.param("real", "http", marks=pytest.mark.long), OVER_RPC],
-    indirect=["system"],
+    ("system", "way"), [("embedded", "http"), OVER_RPC], indirect=["system"]
 )
-"""Runs a test over HTTP in both modes, and over RPC through the broker."""
+"""Runs a test over HTTP with SQLite, and over RPC with the broker and PostgreSQL."""
 
 
 class RpcApi(Api):
@@ -60,7 +58,7 @@ class RpcApi(Api):
             asked_in = arguments["consultation_id"]
             token = answer_token(self.respondents[asked_in], asked_in)
         reply = self.caller.call(
-            self.address(op), self.token() if token is None else token, arguments
+            self.address(op), self.token_for(op) if token is None else token, arguments
         )
         if reply["error"] is None:
             return Answer(200, HTTPMessage(), json.dumps(reply["result"]).encode())

@@ -2,15 +2,17 @@
 
 from uuid import uuid4
 
+from tests.answer_links import consultation_key
 from tests.contract.api import Api
 from tests.contract.given import Given
 
 
 def token_of_a_link(given: Given, consultation_id: str) -> str:
     """Create a member and a consultation link, and return the link's token."""
-    body = {"consultation_id": consultation_id, "member_ids": [given.known_member()]}
+    key = consultation_key(
+        given.api.system.running["access"], consultation_id, given.known_member()
+    )
     call = given.api.system.call
-    key = call("POST", "access", "/consultation-links", body).json()["links"][0]["key"]
     return str(call("POST", "access", "/consultation-links/token", {"key": key}).json()["token"])
 
 

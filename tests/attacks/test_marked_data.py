@@ -2,7 +2,8 @@
 
 The test runs every flow that handles personal data or secrets, using unique marker values. It then
 searches all output for the markers: responses, events, dead letters, metrics, logs, and the files
-of the services, gateway, broker and databases.
+of the services, gateway, broker and databases. Only the local mailbox, which stands for the
+recipients' own, may hold them.
 
 The test also sends a harmless control marker, which the search must find in every location. This
 proves that the search can read those locations. For example, if compression hid a leak, it would
@@ -11,28 +12,37 @@ hide the control marker too, and the test would fail.
 
 import json
 import random
+import re
 import secrets
 from base64 import b64encode
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from datetime import timedelta
+from email import message_from_bytes, policy
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
+import requests
 
 from infra import clock
 from infra.config import SERVICES
+from infra.security.caller import Person as SignedIn
 from tests import fork_server, process
+from tests.access.people import Member, ok
+from tests.answer_links import consultation_key, panel_tokens
 from tests.attacks.marks import Person, Search, word
 from tests.attacks.sites import Site, embedded, real
+from tests.panel import GRADED
 from tests.process import eventually
 from tests.rpc import PlainCaller
+from tests.secret_mail import code_sent_to, invitation_sent_to
 
 WHY = {"X-Purpose": "Granskning"}
 LEAVING = {"left_on": "2024-09-01", "reason": "own_request"}
+PANEL_ANSWER = {"participated": False, **dict.fromkeys(GRADED, 4)}
 OUTSIDE_DATABASES = ("RabbitMQ", "RabbitMQ, stopped", "the logs", "the gateway", "the answers")
 """Locations where submitted free text must not appear.
 
@@ -216,15 +226,98 @@ def open_links(site: Site, member_id: str) -> list[str]:
     key.
     """
     until = clock.rfc3339(clock.now() + timedelta(days=1))
-    link = {"role": "volunteer", "unit": site.unit, "until": until}
+    link = {"unit": site.unit, "until": until}
     key = site.ask("POST", "access", "/links", link).json()["key"]
     opened = site.ask("POST", "access", "/sessions", {"key": key, "id": str(uuid4())})
     cookie = opened.headers["Set-Cookie"].partition(";")[0]
     assert site.tell("POST", "access", "/token", {}, Cookie=cookie).ok
-    link_request = {"consultation_id": str(uuid4()), "member_ids": [member_id]}
-    (member,) = site.ask("POST", "access", "/consultation-links", link_request).json()["links"]
-    assert site.tell("POST", "access", "/consultation-links/token", {"key": member["key"]}).ok
-    return [key, cookie.partition("=")[2], member["key"]]
+    answer_key = consultation_key(site.system.running["access"], str(uuid4()), member_id)
+    assert site.tell("POST", "access", "/consultation-links/token", {"key": answer_key}).ok
+    return [key, cookie.partition("=")[2], answer_key]
+
+
+def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
+    """Sign in by code and by passkey, then change the address. Returns the secrets.
+
+    Six digits occur anywhere by chance, so the code is returned in quotes.
+    """
+    member = Member(site.system, site.unit, **person.personal())
+    member.http.hooks["response"].append(lambda answer, **_: record_refusal(site, answer))
+    for address in (person.name, moved.email, person.email):
+        member.post("/access/sign-in/code", {"email": address})
+    code = code_sent_to(site.system, person.email)
+    for tried, status in ((person.email, 422), (f"{int(code) ^ 1:06}", 422), (code, 200)):
+        assert member.post("/access/sign-in/code/verify", {"code": tried}).status_code == status
+    cookies = [str(each.value) for each in member.http.cookies]
+    member.appoint("registrar", site.unit)
+    key = invitation_sent_to(site.system, person.email)
+    for path in ("/invitations/accept", "/sign-in/passkey"):
+        for body in ({"credential": person.name}, {"credential": person.name, "key": key}):
+            assert member.post(f"/access{path}", body).status_code == 422
+    ok(member.accept(key))
+    ok(member.use_passkey())
+    cookies += [str(each.value) for each in member.http.cookies]
+    own = {"Authorization": f"Bearer {member.session()['token']}"}
+    for path in ("/me/sessions", "/me/passkeys"):
+        assert site.tell("GET", "access", path, **own).ok
+    assert site.tell("GET", "access", "/holders").ok
+    path = f"/members/{member.member_id}"
+    assert site.tell("PATCH", "membership", path, {"email": moved.email}, **own, **WHY).ok
+    assert site.tell("POST", "access", "/invitations", {"member_id": member.member_id}).ok
+    keys = [key, invitation_sent_to(site.system, moved.email), *cookies]
+    return [*keys, f'"{code}"', f"'{code}'"]
+
+
+def record_refusal(site: Site, answer: requests.Response) -> None:
+    if not answer.ok:
+        site.said.append(answer.text)
+
+
+def send_mail(site: Site, person: Person, text: str) -> None:
+    """Have a new member welcomed, then send a test, a mailing, a consultation and a panel wave."""
+    today, now = str(clock.today()), clock.now()
+    joined = site.tell("POST", "membership", "/members", person.joining(site.unit, joined_on=today))
+    draft = {"unit": site.unit, "subject": text, "text": text}
+    signed_in = SignedIn(UUID(joined.json()["id"]), uuid4())
+    token = site.system.token(subject=str(signed_in.member_id), person=signed_in)
+    assert site.tell("POST", "mail", "/mailings/test", draft, Authorization=f"Bearer {token}").ok
+    broken = draft | {"subject": f"{text}\n{person.email}"}
+    assert site.tell("POST", "mail", "/mailings", broken).status_code == 422
+    assert site.tell("GET", "mail", f"/audience?unit={site.unit}").ok
+    assert site.ask("POST", "mail", "/mailings", draft).ok
+    question = {"unit": site.unit, "question": "Ses vi?", "options": ["Ja", "Nej"]}
+    question |= {"opens_at": clock.rfc3339(now), "closes_at": clock.rfc3339(now + timedelta(1))}
+    about_id = site.ask("POST", "campaign", "/consultations", question).json()["id"]
+    invitation = {"kind": "consultation", "about_id": about_id, "unit": site.unit, "text": text}
+    assert site.ask("POST", "mail", "/invitations", invitation).ok
+    wave = {"name": "Hösten", "opens_on": today, "closes_on": today}
+    path = f"/panel/waves/{site.ask('POST', 'membership', '/panel/waves', wave).json()['id']}"
+    assert site.tell("POST", "membership", f"{path}/invitations", {"seed": 1, "size": 50}).ok
+
+
+def open_mail(site: Site, person: Person) -> list[str]:
+    """Wait for the four messages of `send_mail`, use their links, and return the keys."""
+
+    def all_keys() -> list[tuple[str, str]]:
+        files = (site.home / "mailbox" / "new").glob("*")
+        messages = [message_from_bytes(each.read_bytes(), policy=policy.default) for each in files]
+        theirs = [each.get_body(("plain",)) for each in messages if each["To"] == person.email]
+        texts = " ".join(body.get_content() for body in theirs if body)
+        found = re.findall(r"#([kpr])=([\w-]{20,})", texts)
+        return found if len(found) == 6 else []
+
+    keys = eventually(all_keys, "four unsubscribe links and two answer links have come")
+    latest = dict(keys)
+    assert site.tell("POST", "access", "/consultation-links/token", {"key": latest["r"]}).ok
+    answer = {"token": latest["p"], **PANEL_ANSWER}
+    assert site.tell("POST", "membership", "/panel/answers", answer).ok
+    # The redirect repeats the key, and leads to a page of access.
+    site.ask("GET", "mail", f"/unsubscribe?key={latest['k']}")
+    assert site.tell("POST", "mail", f"/unsubscribe?key={latest['k']}").ok
+    assert site.tell("POST", "mail", f"/unsubscribe?key={latest['k']}x").status_code == 404
+    assert site.tell("PATCH", "mail", "/choices", {"key": latest["k"], "calls": False}).ok
+    assert site.tell("GET", "mail", "/mailbox").status_code == 404
+    return [key for _, key in keys]
 
 
 def use_secrets(site: Site) -> list[str]:
@@ -240,11 +333,11 @@ def use_secrets(site: Site) -> list[str]:
 
     today = str(clock.today())
     wave = {"name": "Våren", "opens_on": today, "closes_on": today}
-    path = f"/panel/waves/{site.ask('POST', 'membership', '/panel/waves', wave).json()['id']}"
-    drawn = site.ask("POST", "membership", f"{path}/invitations", {"seed": 1, "size": 1}).json()
-    invitation = drawn["invitations"][0]["token"]
-    grades = ("voice_matters", "influence_local", "influence_regional", "influence_national")
-    answer = {"token": invitation, "participated": False, **dict.fromkeys(grades, 4)}
+    wave_id = site.ask("POST", "membership", "/panel/waves", wave).json()["id"]
+    path = f"/panel/waves/{wave_id}"
+    site.ask("POST", "membership", f"{path}/invitations", {"seed": 1, "size": 1})
+    (invitation,) = panel_tokens(site.system.running["membership"], wave_id).values()
+    answer = {"token": invitation, **PANEL_ANSWER}
     for body, status in ((answer | {"voice_matters": 9}, 422), (answer, 201), (answer, 409)):
         assert site.tell("POST", "membership", "/panel/answers", body).status_code == status
     site.tell("POST", "membership", f"{path}/close", {})
@@ -304,7 +397,7 @@ def read_all(site: Site) -> None:
 @pytest.mark.long
 def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path) -> None:
     chance = random.Random(secrets.token_hex())
-    people, text = [Person(chance) for _ in range(9)], word(chance)
+    people, text = [Person(chance) for _ in range(12)], word(chance)
     member_id = join_in_every_way(site, people[0], people[1])
     send_what_is_no_request(site, people[2])
     if site.system.mode == "real":
@@ -313,7 +406,10 @@ def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path)
     write_texts(site, people[6], text)
     search_and_report(site, people[0], member_id)
     keys = [*use_secrets(site), use_public_form(site, people[7]), *open_links(site, member_id)]
+    send_mail(site, people[9], text)
+    keys += open_mail(site, people[9])
     assert all(len(key) > 20 for key in keys)
+    keys += sign_in(site, people[10], people[11])
     look_and_go(site, people[0], member_id)
     import_and_rotate(site, people[3], tmp_path)
     fail_in_every_way(site, people[4])
@@ -327,7 +423,10 @@ def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path)
     site.stop()
     found |= {name: search.in_files(*place) for name, place in site.stopped.items()}
     found["the answers"] = {"": search("\n".join(site.said))}
-    found["all of the home"] = search.in_files(site.home)
+    in_home = search.in_files(site.home)
+    mailbox = [in_home.pop(file) for file in [*in_home] if file.startswith("mailbox/")]
+    assert {people[9].mailbox, text} <= set().union(*mailbox)
+    found["all of the home"] = in_home
 
     for name, by_file in found.items():
         assert site.control in set().union(*by_file.values()), f"{name}: not really searched"

@@ -14,12 +14,13 @@ from uuid import uuid4
 import pytest
 
 from infra.config import SERVICES
-from services.access.roles import LEADER
+from services.access.roles import scopes_of
 from tests import fork_server
 from tests.conftest import System
 
 YEAR, DAY = 2025, "2025-04-04"
 BRANCH, OTHER_BRANCH, DISTRICT = "1280", "1281", "skane"
+CHAIR = scopes_of(["chair"])
 CHANGING_FIELDS = ("taken_at", "current", "behind_seconds")
 
 
@@ -86,7 +87,7 @@ def find_differences(worlds: list[System], scopes: str, unit: str) -> set[str]:
 
 @pytest.mark.parametrize(
     ("scopes", "unit"),
-    [("metrics:read", BRANCH), (LEADER, OTHER_BRANCH)],
+    [("metrics:read", BRANCH), (CHAIR, OTHER_BRANCH)],
     ids=["reader of the goals", "officer of another branch"],
 )
 def test_outsiders_cannot_tell_why_a_member_left(
@@ -105,6 +106,6 @@ def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
 
 def test_district_token_cannot_compare_branches_by_number_of_leavers(worlds: list[System]) -> None:
     path = f"/weak-units?goal=members_left&unit={DISTRICT}&year={YEAR}"
-    (behind,) = read(worlds[0], path, LEADER, "SE")["units"]
+    (behind,) = read(worlds[0], path, CHAIR, "SE")["units"]
     assert (behind["unit"], behind["compared_with"]) == (BRANCH, "like")
-    assert read(worlds[0], path, LEADER, DISTRICT)["units"] == []
+    assert read(worlds[0], path, CHAIR, DISTRICT)["units"] == []

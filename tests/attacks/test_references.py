@@ -7,14 +7,15 @@ district. The routes come from the OpenAPI documents, so new routes are covered 
 
 import re
 from collections.abc import Callable, Iterator
-from copy import deepcopy
+from copy import copy, deepcopy
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 import pytest
 
-from tests.attacks.over_rpc import OVER_RPC
-from tests.attacks.test_rights import FROM_ANY_UNIT, FROM_THE_ROOT, place
+from tests.attacks.over_rpc import BOTH_WAYS
+from tests.attacks.test_rights import FROM_ANY_UNIT, is_party_wide, place
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.given import IN_PATHS, Given
@@ -24,6 +25,7 @@ INSTANT = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z|\d{8}T\d{6}Z")
 
 REFERENCES: dict[str, Callable[[Given], object]] = {
     **{name: IN_PATHS[name] for name in IN_PATHS if name.endswith("_id")},
+    "about_id": partial(Given.activity, open=False, closed_reason="Styrelsen"),
     "area_id": lambda given: given.visited["area_id"],
     "areas": Given.area,
     "assignment_id": lambda given: given.visited["id"],
@@ -61,6 +63,7 @@ SHARED = {
     "campaign GET /templates": "it has the templates that others share",
     "campaign GET /units/{code}/calendar.ics": "it has the party's conference",
     "training GET /coverage": "it has the sessions that other units opened to all",
+    "membership GET /audit": "each export adds to it",
     "membership GET /members/{member_id}/access-log": "each read adds to it",
     "membership GET /members/{member_id}/export": "it has the access log",
 }
@@ -90,11 +93,11 @@ class Request:
 @pytest.fixture
 def attacker(given: Given) -> Given:
     """Test data in a different district from the victim's."""
-    return Given(given.api, "0184", "stockholms-lan")
+    return Given(copy(given.api), "0184", "stockholms-lan")
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("system", "way"), [("embedded", "http"), OVER_RPC], indirect=["system"])
+@BOTH_WAYS
 def test_district_token_cannot_read_or_change_another_district(
     given: Given, attacker: Given, api: Api
 ) -> None:
@@ -123,14 +126,13 @@ def test_district_token_cannot_read_or_change_another_district(
 
 def attacked(api: Api) -> list[Operation]:
     """Return the routes that must limit a unit-scoped token to its own units."""
-    open_to_all = FROM_ANY_UNIT | FROM_THE_ROOT
-    with_token = [op for op in api.operations if op.scope not in (None, "campaign:answer")]
-    return [op for op in with_token if place(op) not in open_to_all]
+    with_token = [op for op in api.operations if op.scope not in (None, "campaign:answer", "me")]
+    return [op for op in with_token if place(op) not in FROM_ANY_UNIT and not is_party_wide(op)]
 
 
 def send(caller: Given, op: Operation, request: Request) -> Answer:
     """Send the request with a token that has every scope in the caller's district."""
-    token = caller.api.token(unit=caller.district)
+    token = caller.api.token_for(op, unit=caller.district)
     return caller.api.send(op, request.path, request.body, request.query, token)
 
 
@@ -193,7 +195,7 @@ def is_overdue(given: Given) -> bool:
 
 def read_all(given: Given, reads: list[tuple[Operation, dict[str, str]]]) -> dict[str, str]:
     """Return the GET responses for the unit's own data, with timestamps removed."""
-    given.api.system.settle()
+    given.api.system.settle_mail()
     token, answers = given.api.token(unit=given.home), {}
     for op, path in reads:
         if str(op) not in SHARED:

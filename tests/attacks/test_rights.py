@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 
 from infra.config import SERVICES
-from infra.security.auth import INCLUDED_SCOPES, SCOPES
+from infra.security.scopes import INCLUDED_SCOPES, SCOPES
 from tests.attacks.over_rpc import BOTH_WAYS, RpcApi
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
@@ -35,6 +35,9 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/panel/answers",
     "/interest",
     "/interest/withdraw",
+    "/unsubscribe",
+    "/choices",
+    "/choices/lookup",
     "/links/preview",
     "/consultation-links/token",
     "/sessions",
@@ -42,10 +45,17 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/token",
     "/codes",
     "/sign-in/begin",
-    "/sign-in/session",
+    "/sign-in/code",
+    "/sign-in/code/verify",
+    "/sign-in/passkey",
+    "/sign-in/passkey/options",
+    "/sign-out",
+    "/invitations/preview",
+    "/invitations/accept",
+    "/me/token",
     "/leave",
 }
-"""Routes that use an invitation, link or cookie instead of a bearer token."""
+"""Routes that use an invitation, link, code, passkey or cookie instead of a bearer token."""
 
 FROM_ANY_UNIT = {
     "GET /units",
@@ -80,6 +90,7 @@ FROM_ANY_UNIT = {
     "GET /targets",
     "GET /weak-units",
     "GET /freshness",
+    "GET /transport",
 }
 """Routes that accept a token for any unit, such as those for units and goals."""
 
@@ -105,10 +116,15 @@ FROM_THE_ROOT = {
     "POST /dead-letters/discard",
     "POST /events/revoke",
     "GET /sign-in/provider",
-    "POST /consultation-links",
+    "POST /invitations/setup",
     "PUT /organisation",
+    "GET /status",
+    "mail GET /templates",
+    "PUT /templates/{kind}",
+    "DELETE /templates/{kind}",
+    "POST /templates/{kind}/preview",
 }
-"""Routes that need a party-wide token."""
+"""Routes that need a party-wide token. The service is named if another has the same path."""
 
 ELSEWHERE = ("stockholms-lan", "1281", "nowhere", "se", "")
 """Unit codes that are outside the test data or do not exist."""
@@ -119,10 +135,21 @@ def place(op: Operation) -> str:
     return f"{op.method} {op.path}"
 
 
+def is_party_wide(op: Operation) -> bool:
+    return place(op) in FROM_THE_ROOT or str(op) in FROM_THE_ROOT
+
+
 def asked(given: Given, op: Operation) -> Callable[[str], Answer]:
     """Return a function that sends the same valid request with any given token."""
     path, body = given.unsent(op)
     return lambda token: given.api.send(op, path, body, given.query(op), token)
+
+
+def is_out_of_reach(op: Operation, answer: Answer) -> bool:
+    """Access answers about a holder in another unit as it does about a member without a post."""
+    if str(op) == "access POST /invitations":
+        return answer.status_code == 422 and "holds no post in your units" in answer.text
+    return refused(answer)
 
 
 def refused(answer: Answer) -> bool:
@@ -142,6 +169,7 @@ def test_all_routes_except_public_ones_require_token(given: Given, api: Api) -> 
         status = 200 if op.path in OPEN else 422
         # No identity provider is configured, so the callback returns 404.
         status = 404 if op.path == "/sign-in/callback" else status
+        status = 303 if place(op) == "GET /unsubscribe" else status
         assert answer.status_code == (status if op.scope is None else 401), str(op)
         if not isinstance(api, RpcApi):
             assert op.scope is None or answer.headers["WWW-Authenticate"] == "Bearer"
@@ -157,6 +185,9 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
         if op.path.startswith("/unit-tree"):
             # Access names the units for everybody who can read their goals.
             assert op.scope == "metrics:read"
+        elif str(op) in ("access GET /holders", "access POST /invitations"):
+            # An invitation hands over a post, so it takes the same right as appointing.
+            assert op.scope == "membership:appoint"
         # Any member may report harassment, so that route needs only the read scope.
         elif area in SERVICES and place(op) != "POST /harassment-reports":
             assert area == op.service, str(op)
@@ -193,14 +224,14 @@ def test_token_for_another_unit_is_refused(given: Given, api: Api, service: str)
     for op in acting:
         send = asked(given, op)
         for unit in ELSEWHERE:
-            assert refused(send(api.token(op.scope, unit))), f"{op} from {unit}"
+            assert is_out_of_reach(op, send(api.token(op.scope, unit))), f"{op} from {unit}"
 
 
 @BOTH_WAYS
 def test_unit_parameter_defaults_to_the_unit_in_the_token(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and "{" not in op.path]
     assert lists
-    api.system.settle()
+    api.system.settle_mail()
     for op in lists:
         if place(op) not in FROM_ANY_UNIT:
             query = {name: value for name, value in given.query(op).items() if name != "unit"}
@@ -215,7 +246,7 @@ def test_unit_parameter_defaults_to_the_unit_in_the_token(given: Given, api: Api
 @BOTH_WAYS
 def test_party_wide_routes_refuse_unit_scoped_tokens(given: Given, api: Api, service: str) -> None:
     for op in api.of(service):
-        if op.scope and place(op) in FROM_THE_ROOT:
+        if op.scope and is_party_wide(op):
             send = asked(given, op)
             for unit in ("skane", "1280", given.home):
                 assert refused(send(api.token(op.scope, unit))), f"{op} from {unit}"
@@ -240,7 +271,7 @@ def test_branch_token_cannot_list_district_wide_data(given: Given, api: Api) -> 
 
 
 def test_branch_token_cannot_move_members_or_units_between_branches(given: Given, api: Api) -> None:
-    token = api.token("membership:write", "1280")
+    token = api.token("membership:write membership:appoint", "1280")
     member, unit = given.member(), given.unit()
     for path, method, body in (
         (f"/members/{member}/transfer", "POST", {"unit": "1281", "on": "2026-11-01"}),

@@ -1,9 +1,11 @@
-"""RPC offers exactly the JSON operations that take a token, and shows no more than HTTP."""
+"""RPC offers the JSON operations that take a token, and shows callers no more than HTTP."""
 
 import pytest
 
 from infra.config import SERVICES
+from infra.security.scopes import CALLING_SCOPES, SCOPES
 from samtal.run import service_class
+from services.access.roles import SCOPES_OF_POSTS
 from tests.attacks.over_rpc import OVER_RPC, RpcApi
 from tests.contract.given import Given
 from tests.process import answer_token
@@ -15,8 +17,34 @@ def test_only_json_operations_with_token_are_methods(api: RpcApi) -> None:
     expected = {api.address(op) for op in api.operations if api.is_method(op)}
     names = [f"{name}.{each}" for name in SERVICES for each in dir(service_class(name))]
     errors = {name: api.caller.call(name, "", {})["error"]["exc_type"] for name in names}
+    # The calls between the services are missing from `api`.
+    expected |= {name for name in names if ".internal_" in name}
     assert {name for name in names if errors[name] != "MethodNotFound"} == expected
     assert {errors[name] for name in expected} == {"Unauthorized"}
+
+
+def test_no_role_or_other_service_may_call_internal_methods(api: RpcApi) -> None:
+    names = [f"{name}.{each}" for name in SERVICES for each in dir(service_class(name))]
+    internal = [name for name in names if ".internal_" in name]
+    assert internal
+    calling = set(" ".join(CALLING_SCOPES.values()).split())
+    others = " ".join(scope for scope in SCOPES if scope not in calling)
+    assert not any(calling & scopes for scopes in SCOPES_OF_POSTS.values())
+    for name in internal:
+        reply = api.caller.call(name, api.system.token(others), {"body": {}})
+        assert reply["error"]["exc_type"] == "Forbidden", name
+
+
+def test_mail_and_access_cannot_make_each_others_calls(api: RpcApi) -> None:
+    names = [f"{name}.{each}" for name in SERVICES for each in dir(service_class(name))]
+    of_access = {
+        "membership.internal_find_address_owners",
+        "membership.internal_get_identities",
+        "mail.internal_send_secret",
+    }
+    for name in (name for name in names if ".internal_" in name):
+        other = api.system.token(CALLING_SCOPES["mail" if name in of_access else "access"])
+        assert api.caller.call(name, other, {"body": {}})["error"]["exc_type"] == "Forbidden", name
 
 
 def test_reads_have_the_same_fields_both_ways(

@@ -12,13 +12,14 @@ from random import Random
 from tests.chaos.disk import disk, may_mount
 from tests.chaos.faults import ALL, Fault
 from tests.chaos.faults.database import DISK_FULL
+from tests.chaos.post import Correspondent
 from tests.chaos.report import line, table
-from tests.chaos.run import Outcome, Strike, conclude, schedule, under_faults, until
+from tests.chaos.run import Outcome, Strike, conclude, conclude_mail, schedule, under_faults, until
 from tests.chaos.stage import stage, watched
 from tests.chaos.traffic import traffic
 from tests.chaos.truth import Truth
 
-MUTATIONS = ("no-marks", "ack-first")
+MUTATIONS = ("no-marks", "ack-first", "send-again")
 
 
 def main() -> int:
@@ -54,12 +55,14 @@ def run(home: Path, options: argparse.Namespace, chosen: Sequence[Fault]) -> Out
         full = stack.enter_context(disk()) if DISK_FULL in chosen else None
         platform = stack.enter_context(stage(home, full, options.mutate))
         watch = stack.enter_context(watched(platform))
-        with traffic(platform.urls, platform.token, truth, options.seed) as busy:
+        writer = Correspondent(platform, truth, options.seed)
+        with traffic(platform.urls, platform.token, truth, options.seed, writer) as busy:
             watch.await_progress("at the start")
             under_faults(platform, watch, busy, plan, outcome, chance, options.pace, _tell)
             until(options.events, truth, busy)
         outcome.asked = busy.asked
         conclude(platform, truth, outcome)
+        conclude_mail(platform, writer, outcome)
     outcome.lasted = time.monotonic() - start
     return outcome
 

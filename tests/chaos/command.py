@@ -6,6 +6,7 @@ The first argument names the bug, which the chaos suite is expected to detect. F
 
 import sys
 from collections.abc import Callable, Sequence
+from datetime import timedelta
 from typing import Any
 
 from eventlet.hubs import poll
@@ -17,6 +18,8 @@ from infra.events.event import Event
 from infra.events.subscription import Message
 from infra.rabbitmq.deliveries import Deliveries
 from samtal.main import main
+from services.mail.deliveries import use_cases as deliveries
+from services.mail.deliveries.models import Delivery
 
 
 def sleep_as_before() -> None:
@@ -25,6 +28,11 @@ def sleep_as_before() -> None:
     The usual `time.sleep` does not work under libfaketime.
     """
     poll.time.sleep = lambda seconds: poll.select.select([], [], [], seconds)
+
+
+def hurry_mail() -> None:
+    """Shorten mail's waits, so that they also run out during a short fault."""
+    deliveries.LEASE = deliveries.SENDING_LIMIT = deliveries.FIRST_RETRY = timedelta(seconds=2)
 
 
 def no_marks() -> None:
@@ -51,14 +59,26 @@ def ack_first() -> None:
     Deliveries.acknowledge = lambda _: None  # type: ignore[method-assign]
 
 
+def send_again() -> None:
+    """Inject a bug that repeats a message which may have been sent."""
+    settling = deliveries.settle
+
+    def settle(session: Session, delivery: Delivery, state: str, reason: str | None) -> None:
+        settling(session, delivery, "waiting" if state == "unknown" else state, reason)
+
+    deliveries.settle = settle
+
+
 MUTATIONS: dict[str, Callable[[], None]] = {
     "as-promised": lambda: None,
     "no-marks": no_marks,
     "ack-first": ack_first,
+    "send-again": send_again,
 }
 
 
 if __name__ == "__main__":
     sleep_as_before()
+    hurry_mail()
     MUTATIONS[sys.argv.pop(1)]()
     main()

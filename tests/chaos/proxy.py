@@ -21,14 +21,16 @@ Side = Literal["client", "broker"]
 
 
 class Withheld(NamedTuple):
-    """A rule that selects which AMQP acknowledgements the proxy blocks.
+    """A rule that selects which acknowledgements the proxy blocks.
 
     The `side` field is the sender: "client" or "broker". The `named` field is a queue or exchange
-    name. The rule applies to connections whose first bytes contain that name.
+    name. The rule applies to connections whose first bytes contain that name. The `marker` field
+    identifies an acknowledgement. A mail server counts as the broker.
     """
 
     side: Side
     named: bytes
+    marker: bytes = ACK
 
 
 class Network:
@@ -112,7 +114,7 @@ class Proxy:
         self._network.run(self._heal())
 
     def withhold(self, what: Withheld | None) -> None:
-        """Stall each connection at the first AMQP acknowledgement that matches the rule.
+        """Stall each connection at the first acknowledgement that matches the rule.
 
         Stalled connections never resume. Pass None to clear the rule.
         """
@@ -177,12 +179,12 @@ class Proxy:
 
     def _withholds(self, side: Side, data: bytes, said: bytearray) -> bool:
         rule = self._withheld
-        return rule is not None and side == rule.side and ACK in data and rule.named in said
+        return rule is not None and side == rule.side and rule.marker in data and rule.named in said
 
 
 @contextmanager
 def withheld(proxies: Sequence[Proxy], what: Withheld) -> Iterator[None]:
-    """Block matching AMQP acknowledgements for the duration of the `with` block.
+    """Block matching acknowledgements for the duration of the `with` block.
 
     The block starts once a proxy has blocked one acknowledgement.
     """

@@ -48,6 +48,8 @@ def _sums(outcome: Outcome) -> Iterator[str]:
         ("counters that are wrong", len(outcome.differences)),
         ("dead letters expected", outcome.letters_expected),
         ("dead letters found", outcome.letters_found),
+        *((f"mail {state}", count) for state, count in sorted(outcome.deliveries.items())),
+        ("mail received twice", outcome.received_twice),
         ("seconds to catch up", f"{outcome.catch_up:.1f}"),
         ("seconds in all", f"{outcome.lasted:.0f}"),
     ):

@@ -2,12 +2,14 @@
 
 import threading
 import time
+from collections import Counter
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 from random import Random
 
+from tests.chaos import post
 from tests.chaos.faults.fault import ALONE, Fault
 from tests.chaos.stage import Stage
 from tests.chaos.traffic import Traffic
@@ -50,6 +52,8 @@ class Outcome:
     redelivered: int = 0
     letters_expected: int = 0
     letters_found: int = 0
+    deliveries: Counter[str] = field(default_factory=Counter)
+    received_twice: int = 0
     catch_up: float = 0.0
     lasted: float = 0.0
 
@@ -130,6 +134,14 @@ def conclude(stage: Stage, truth: Truth, outcome: Outcome) -> None:
     outcome.nodes_restarted = stage.nodes_restarted
     outcome.redelivered += stage.broker.counted("redelivered")
     outcome.complaints += stage.complaints
+
+
+def conclude_mail(stage: Stage, writer: post.Correspondent, outcome: Outcome) -> None:
+    """Wait until no mail is on its way, then verify every delivery. Call `conclude` first."""
+    deliveries, copies = post.settled_deliveries(stage, SETTLED), post.received(stage)
+    outcome.deliveries = Counter(state for _, state in deliveries)
+    outcome.received_twice = sum(count > 1 for count in copies.values())
+    outcome.complaints += post.mistakes(writer.due, deliveries, copies)
 
 
 STATUSES = ("open", "met", "met_late", "overdue", "cancelled")

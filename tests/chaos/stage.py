@@ -1,4 +1,4 @@
-"""The system under test: a broker cluster, a database, services and network proxies."""
+"""The system under test: a broker cluster, a database, a mail server, services and proxies."""
 
 import hashlib
 import signal
@@ -13,7 +13,8 @@ from typing import Any
 import requests
 
 from infra.config import SERVICES
-from infra.security.auth import SCOPES, Tokens
+from infra.security.auth import Tokens
+from infra.security.scopes import SCOPES
 from infra.security.secrets import Secrets
 from tests import process
 from tests.chaos.clock import Clock
@@ -23,6 +24,7 @@ from tests.chaos.watch import Watch
 from tests.process import PROJECT, Running, eventually
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 from tests.servers.guard import Guard
+from tests.servers.smtp import SmtpServer
 
 NODES = 3
 # Make the cluster drop an unresponsive node within seconds, as docs/operating/configure.md
@@ -52,9 +54,13 @@ class Stage:
         self.network = Network()
         self.to_broker = [self.network.proxy(node.port) for node in broker.nodes]
         self.to_database = self.network.proxy(database.port)
+        self.smtp = SmtpServer(home / "smtp", free_ports(1)[0]).start()
+        self.to_smtp = self.network.proxy(self.smtp.port)
         self.ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
         self.env = {
             **self.clock.env,
+            **self.smtp.env,
+            "SAMTAL_SMTP_URL": f"smtp+plain://127.0.0.1:{self.to_smtp.port}",
             "SAMTAL_AMQP_URI": ";".join(
                 f"amqp://guest:guest@127.0.0.1:{proxy.port}/" for proxy in self.to_broker
             ),
@@ -155,7 +161,8 @@ class Stage:
 
     def is_current(self) -> bool:
         """Whether every event has reached its subscribers."""
-        reports = [self.get(name, "/freshness") for name in ("campaign", "training", "metrics")]
+        subscribers = ("campaign", "training", "metrics", "mail")
+        reports = [self.get(name, "/freshness") for name in subscribers]
         behind = [s["behind_events"] for report in reports for s in report["sources"]]
         # Events that are waiting for a retry have not been handled yet.
         tried_again = [report["kept"] - report["set_aside"] for report in reports]
@@ -167,10 +174,11 @@ class Stage:
         eventually(lambda: self.waiting() == 0, "the queues are empty", seconds)
 
     def close(self) -> None:
-        """Stop all services and proxies."""
+        """Stop all services, the proxies and the mail server."""
         for running in self.running.values():
             running.close()
         self.network.close()
+        self.smtp.stop()
 
     def _answers(self, service: str, path: str) -> list[requests.Response]:
         try:
@@ -198,6 +206,8 @@ def stage(home: Path, disk: Disk | None = None, mutation: str | None = None) -> 
         found = Stage(home, cluster.result(), database, disk, mutation)
         stack.callback(found.close)
         process.samtal(["migrate"], home, found.env)
+        # Mail ignores events that are older than its database, and a fault sets the clock back.
+        database.execute("UPDATE feed_head SET created_at = '2020-01-01'", database="mail")
         found.start(*SERVICES, probe="ready")
         organisation = ["import", "units", str(process.ORGANISATION)]
         process.samtal(organisation, home, found.running["membership"].env)

@@ -13,8 +13,9 @@ import pytest
 
 from tests.chaos.faults import ALL, messages
 from tests.chaos.faults.services import is_held_up
+from tests.chaos.post import Correspondent
 from tests.chaos.report import line, table
-from tests.chaos.run import Outcome, Strike, conclude, under_faults
+from tests.chaos.run import Outcome, Strike, conclude, conclude_mail, under_faults
 from tests.chaos.stage import Stage, stage, watched
 from tests.chaos.traffic import traffic
 from tests.chaos.truth import Difference, Truth, lost_and_double
@@ -25,10 +26,10 @@ pytestmark = [pytest.mark.long, pytest.mark.timeout(1800)]
 SEED = 20_261_123
 PACE = 0.3
 PLAN = [
-    ["kill-leader", "kill-unacknowledged", "twice"],
-    ["cut-database", "poison"],
-    ["cut-broker", "restart-database", "backwards"],
-    ["clock-set-back", "kill-unconfirmed"],
+    ["kill-leader", "kill-unacknowledged", "twice", "freeze-smtp"],
+    ["cut-database", "poison", "kill-mail-unanswered"],
+    ["cut-broker", "restart-database", "backwards", "kill-smtp"],
+    ["clock-set-back", "kill-unconfirmed", "cut-smtp-unanswered"],
     ["rolling-restart"],
 ]
 
@@ -69,17 +70,20 @@ def tell(done: Strike) -> None:
 def test_nothing_is_lost_or_counted_twice_under_faults(short: Short) -> None:
     outcome, chance = Outcome(SEED), Random(SEED)
     plan = [[ALL[name] for name in names] for names in PLAN]
+    writer = Correspondent(short.stage, short.truth, SEED)
     with (
         watched(short.stage) as watch,
-        traffic(short.stage.urls, short.stage.token, short.truth, SEED) as busy,
+        traffic(short.stage.urls, short.stage.token, short.truth, SEED, writer) as busy,
     ):
         under_faults(short.stage, watch, busy, plan, outcome, chance, PACE, tell)
     conclude(short.stage, short.truth, outcome)
+    conclude_mail(short.stage, writer, outcome)
     # Ignore time limits, which a busy machine can miss. `make chaos` checks them.
     outcome.complaints = [c for c in outcome.complaints if "more than" not in c]
     assert outcome.good, table(outcome)
     assert outcome.events > 500
     assert outcome.letters_found == 7
+    assert outcome.deliveries["sent"] > outcome.deliveries["unknown"] >= 2
 
 
 def killed_while_counting(short: Short, seed: int) -> None:

@@ -15,11 +15,14 @@ from tests.chaos.truth import Truth
 ARENAS = ("door", "workplace", "neighbourhood", "online", "phone")
 SOURCES = ("digital", "recruiter", "conversation")
 REASONS = ("own_request", "unpaid")
+NOT_KNOWN_YET = "A new member is known here after a few seconds."
 STEPS = {"one": 8, "batch": 5, "join": 4, "joins": 2, "leave": 2, "transfer": 2, "void": 3}
 
 
 class Reporter(threading.Thread):
     """A thread that keeps sending random conversation reports and membership changes."""
+
+    steps: tuple[tuple[str, int], ...] = tuple(STEPS.items())
 
     def __init__(self, urls: Mapping[str, str], token: str, truth: Truth, seed: int) -> None:
         super().__init__(daemon=True)
@@ -39,7 +42,7 @@ class Reporter(threading.Thread):
 
     def run(self) -> None:
         """Send random requests until stopped. A request in progress is always completed."""
-        names, weights = list(STEPS), list(STEPS.values())
+        names, weights = zip(*self.steps, strict=True)
         try:
             while not self.stopping and self.failure is None:
                 (step,) = self._random.choices(names, weights)
@@ -48,6 +51,10 @@ class Reporter(threading.Thread):
         # Store the error for the main thread, which would not see it otherwise.
         except Exception as error:
             self.failure = f"{type(error).__name__}: {error}"
+
+    def hurry(self) -> None:
+        """Send large batches without pausing."""
+        self.pause, self.most = 0.0, 400
 
     def _one(self) -> None:
         report = self._report()
@@ -112,7 +119,7 @@ class Reporter(threading.Thread):
     def _ask(self, service: str, path: str, body: dict[str, Any]) -> Any:
         """Send a POST request, retry until it succeeds, and return the JSON response.
 
-        Raises AssertionError for any error status except 503.
+        Raises AssertionError for any error status except 503, and a member who is not known yet.
         """
         self.asked += 1
         while True:
@@ -123,7 +130,7 @@ class Reporter(threading.Thread):
             else:
                 if answer.status_code in (200, 201):
                     return answer.json()
-                if answer.status_code != 503:
+                if answer.status_code != 503 and NOT_KNOWN_YET not in answer.text:
                     refusal = f"{path}: {answer.status_code} {answer.text[:300]}"
                     raise AssertionError(f"{refusal} for {str(body)[:500]}")
             self.asked_again += 1
@@ -177,15 +184,15 @@ class Traffic:
     def hurry(self) -> None:
         """Make all reporters send large batches without pausing."""
         for reporter in self.reporters:
-            reporter.pause, reporter.most = 0.0, 400
+            reporter.hurry()
 
 
 @contextmanager
 def traffic(
-    urls: Mapping[str, str], token: str, truth: Truth, seed: int, threads: int = 4
+    urls: Mapping[str, str], token: str, truth: Truth, seed: int, *others: Reporter
 ) -> Iterator[Traffic]:
     """Run reporter threads during the block, then wait for their requests to finish."""
-    busy = Traffic([Reporter(urls, token, truth, seed * 1000 + n) for n in range(threads)])
+    busy = Traffic([*(Reporter(urls, token, truth, seed * 1000 + n) for n in range(4)), *others])
     for reporter in busy.reporters:
         reporter.start()
     try:

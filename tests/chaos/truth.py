@@ -104,7 +104,7 @@ class Truth:
             for unit, measure, day, amount in increments:
                 first = date.fromisoformat(day).year
                 # The member count is a running total, so it carries over into later years.
-                years = [y for y in YEARS if y >= first] if measure == "members" else [first]
+                years = [y for y in YEARS if y == first or (y > first and measure == "members")]
                 for above in self.above[unit]:
                     for year in years:
                         self._counts[above, measure, year] += amount

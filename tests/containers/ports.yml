@@ -15,3 +15,4 @@ services:
   campaign: *patient
   training: *patient
   metrics: *patient
+  mail: *patient

@@ -13,7 +13,8 @@ from typing import Any
 
 import requests
 
-from infra.security.auth import SCOPES, Tokens
+from infra.security.auth import Tokens
+from infra.security.scopes import SCOPES
 from infra.security.secrets import Secrets
 from tests.process import PROJECT, eventually
 from tests.servers import free_ports
@@ -125,8 +126,9 @@ class Site:
         try:
             self.compose("up", "--detach", "--wait", *arguments)
         except Failed as error:
-            logs = self.compose("logs", "--tail", "15", "--no-color")
-            raise Failed(f"{error}\n{logs}"[-20_000:]) from error
+            logs = self.compose("logs", "--tail", "5", "--no-color")
+            states = self.compose("ps", "--all", "--format", "{{.Name}}: {{.Status}}")
+            raise Failed(f"{error}\n{logs[-12_000:]}\n{states}") from error
 
     def samtal(self, *arguments: str) -> str:
         """Run a `samtal` command in the `migrate` container, which has all the keys."""

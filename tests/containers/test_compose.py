@@ -11,7 +11,8 @@ import pika
 import pytest
 import requests
 
-from infra.config import SERVICES
+from infra import clock
+from infra.config import DEFAULT_PORTS, SERVICES
 from tests.containers.site import BRANCH, DAY, Caller, Failed, Site
 from tests.process import eventually
 from tests.slow_clients import crowd, drip
@@ -36,16 +37,17 @@ def report(count: int = 1) -> dict[str, object]:
     return {"id": str(uuid4()), "unit": BRANCH, "arena": "door", "held_on": DAY, "count": count}
 
 
-def test_first_start_prints_address_and_sign_in_command(site: Site) -> None:
+def test_first_start_prints_address_and_setup_command(site: Site) -> None:
     output = site.compose("logs", "--no-color", "--no-log-prefix", "organisation")
-    assert "Samtal is ready at http://127.0.0.1:8080" in output
-    command = output.strip().splitlines()[-1]
-    link = site.samtal(*command.partition(" samtal ")[2].split()).strip()
-    address, _, token = link.partition("/goals#token=")
-    assert address == "http://127.0.0.1:8080"
-    headers = {"Authorization": f"Bearer {token}"}
-    goals = requests.get(f"{site.url()}/metrics/goals?unit=SE", headers=headers, timeout=60)
-    assert goals.json()["unit"] == "SE"
+    assert "Samtal is ready at http://localhost:8080" in output
+    command = output.strip().splitlines()[-1].partition(" samtal ")[2].split()
+    chair = ("--name", "Åsa Öberg", "--email", "asa.oberg@example.org", "--branch", "Lund")
+    address, _, key = site.samtal(*command, *chair).strip().partition("/start#i=")
+    assert address == "http://localhost:8080"
+    preview = requests.post(
+        f"{site.url()}/access/invitations/preview", json={"key": key}, timeout=60
+    )
+    assert preview.json()["name"] == "Åsa Öberg"
     assert requests.get(site.url(), timeout=60).text.startswith("<!doctype html>")
 
 
@@ -112,7 +114,7 @@ def test_events_are_counted_once_with_two_replicas(site: Site, caller: Caller) -
     for _ in range(100):
         caller.log(report())
     # Scale down under load. The remaining replica must take over the unacknowledged events.
-    site.up("--scale", "campaign=1", "--scale", "metrics=1")
+    site.up("--no-deps", "--scale", "campaign=1", "--scale", "metrics=1", "campaign", "metrics")
     caller.await_count(total + 100)
 
 
@@ -174,12 +176,27 @@ def test_1500_slow_clients_do_not_delay_other_requests(caller: Caller) -> None:
     assert min(times) < 0.5
 
 
+def test_welcome_message_is_kept_in_the_mailbox_volume(site: Site, caller: Caller) -> None:
+    member = {"name": "Kim Öst", "email": "kim@party.example", "unit": BRANCH, "source": "digital"}
+    joined = caller.post("/membership/members", {**member, "joined_on": str(clock.today())})
+    joined.raise_for_status()
+    read = ("exec", "-T", "mail", "sh", "-c", "cat /var/lib/samtal/mailbox/new/* || true")
+    eventually(lambda: "kim@party.example" in site.compose(*read), "the message is there", 180)
+
+
+def test_each_port_of_the_gateway_reaches_its_service(site: Site) -> None:
+    urls = [f"http://gateway:{port}/openapi.json" for port in DEFAULT_PORTS.values()]
+    code = f"import requests\nfor url in {urls}: print(requests.get(url).json()['info']['title'])"
+    titles = site.compose("exec", "-T", "mail", "python", "-c", code).splitlines()
+    assert titles == [f"Samtal {name}" for name in SERVICES]
+
+
 def test_gateway_returns_503_for_stopped_service(site: Site, caller: Caller) -> None:
     site.compose("stop", "training")
     response = caller.get("/training/health/live")
     assert response.status_code == 503
     assert response.headers["Retry-After"] == "1"
-    site.up()
+    site.up("--no-deps", "training")
     eventually(lambda: caller.get("/training/health/live").ok, "the gateway finds it again")
 
 

@@ -1,19 +1,23 @@
 """Reads the operations from each service's `/openapi.json` and sends requests to them."""
 
 import json
+import os
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from ipaddress import IPv4Address
 from typing import Any
 from urllib.parse import quote, urlencode
 from uuid import uuid4
 
 import requests
 
+from infra import clock
 from infra.api.declaration import PATH_VARIABLE
 from infra.config import SERVICES
 from infra.http.openapi import is_documented, list_routes
-from infra.security.auth import SCOPES
+from infra.security.caller import NO_UNIT, Person
+from infra.security.scopes import SCOPES
 from samtal.run import service_class
 from tests.conftest import System
 from tests.contract.client import Answer, Client
@@ -28,6 +32,9 @@ JSON_TYPES: dict[type, str] = {
     list: "array",
     dict: "object",
 }
+
+ONLY_IN_THE_DEMO = {"mail GET /mailbox"}
+"""Routes that return 404 to every valid request here. The demo's tests cover them."""
 
 HEADERS = {"membership PATCH /members/{member_id}": {"X-Purpose": "kontraktet"}}
 """Extra headers that a route needs in order to accept its request body."""
@@ -82,10 +89,13 @@ class Api:
     def __init__(self, system: System) -> None:
         self.system = system
         self.documents = {name: self._document(name) for name in SERVICES}
-        self.operations = [op for name in SERVICES for op in self._operations(name)]
+        operations = (op for name in SERVICES for op in self._operations(name))
+        self.operations = [op for op in operations if str(op) not in ONLY_IN_THE_DEMO]
         self.operations += [op for name in SERVICES for op in _pages(name)]
         self.respondents: dict[str, str] = {}
         """Maps each consultation id to the id of the member who answers it."""
+        self.person = Person(uuid4(), uuid4())
+        """The member who calls the routes of a member's own pages."""
         self._tokens: dict[tuple[str, str], str] = {}
         self._clients: dict[str, Client] = {}
 
@@ -98,6 +108,15 @@ class Api:
         if (scopes, unit) not in self._tokens:
             self._tokens[scopes, unit] = self.system.token(scopes, unit)
         return self._tokens[scopes, unit]
+
+    def token_for(self, op: Operation, scopes: str = " ".join(SCOPES), unit: str = "SE") -> str:
+        """Return a token for the route, which is a member's if the route needs a person."""
+        if op.scope == "me":
+            scopes, unit = "me", NO_UNIT
+        elif str(op) != "mail POST /mailings/test":
+            return self.token(scopes, unit)
+        person = replace(self.person, posts=(), verified_at=clock.now())
+        return self.system.token(scopes, unit, subject=str(person.member_id), person=person)
 
     def send(
         self,
@@ -128,8 +147,11 @@ class Api:
         """Send a request to an already encoded path, without normalising it."""
         said = {**op.said(), **HEADERS.get(str(op), {}), **(more_headers or {})}
         headers = {"Content-Type": "application/json", **said}
+        if op.service == "access" and op.scope is None:
+            # Attempts to sign in are limited for each client.
+            headers["X-Forwarded-For"] = str(IPv4Address(os.urandom(4)))
         if token != "":
-            headers["Authorization"] = f"Bearer {token or self.token()}"
+            headers["Authorization"] = f"Bearer {token or self.token_for(op)}"
         # Use the standard `json` module, because some tests send lone surrogates.
         data = None if op.body is None else json.dumps(body).encode()
         return self._client(op.service).request(op.method, address, data, headers)
@@ -166,7 +188,7 @@ class Api:
         while True:
             page = self.send(op, query=query).json()
             items += page["items"]
-            if page["next"] is None:
+            if "cursor" not in op.query or page["next"] is None:
                 return items
             query["cursor"] = page["next"]
 

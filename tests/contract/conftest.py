@@ -14,6 +14,7 @@ from tests.contract.stored import Stored
 from tests.process import eventually
 
 TIMERS = {
+    "membership.reading_limit_passed.v1",
     "campaign.consultation_closed.v1",
     "campaign.volunteers_counted.v1",
     "campaign.year_counted.v1",
@@ -31,6 +32,9 @@ TIMERS = {
 
 TABLES_OF_JOBS = {"published_commitment"}
 """Tables that background jobs write to when they publish the `TIMERS` events."""
+
+EXPIRING = {"attempt", "challenge", "sign_in_code"}
+"""Tables from which a job deletes rows that earlier tests left. Only new rows are a change."""
 
 Unchanged = Callable[[], AbstractContextManager[None]]
 
@@ -90,11 +94,11 @@ def unchanged(api: Api, stored: Stored) -> Unchanged:
 
 def _changed(before: dict[str, Any], after: dict[str, Any]) -> dict[str, Any]:
     """Return the rows that differ between two snapshots, by table."""
-    return {
-        name: rows ^ before[name]
+    changes = {
+        name: rows - before[name] if name in EXPIRING else rows ^ before[name]
         for name, rows in after.items()
-        if rows != before[name] and name not in TABLES_OF_JOBS
     }
+    return {name: rows for name, rows in changes.items() if rows and name not in TABLES_OF_JOBS}
 
 
 def _still(api: Api, stored: Stored) -> None:
@@ -103,9 +107,14 @@ def _still(api: Api, stored: Stored) -> None:
     def published() -> bool:
         return not any(map(stored.waits, SERVICES))
 
+    def invited() -> bool:
+        holders = api.listed(api.operation("access GET /holders"))
+        return all(holder["state"] != "waiting" for holder in holders)
+
     def settled() -> bool:
         eventually(published, "every outbox is empty")
-        api.system.settle()
-        return published()
+        eventually(invited, "mail has every invitation")
+        api.system.settle_mail()
+        return published() and invited()
 
     eventually(settled, "nothing goes on any more")

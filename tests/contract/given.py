@@ -7,7 +7,7 @@ contract tests then cover the route automatically, and they fail if an entry is 
 from collections.abc import Callable
 from dataclasses import asdict
 from datetime import timedelta
-from functools import partial
+from functools import cached_property, partial
 from random import choices
 from string import ascii_lowercase
 from typing import Any
@@ -17,10 +17,20 @@ import pytest
 
 from infra import clock
 from infra.config import SERVICES
+from infra.security.auth import Tokens
+from infra.security.caller import Person
+from infra.security.secrets import Secrets
 from services.membership.units.organisation_file import reference_units
 from tests import people
+from tests.access.authenticator import Authenticator
+from tests.access.conftest import Device
+from tests.access.people import Member, ok, signed_in
+from tests.answer_links import consultation_key, panel_tokens
+from tests.attacks.officers import other_browser
 from tests.contract.api import HEADERS, Api, Operation
-from tests.process import eventually
+from tests.mail.stored import key_sent_to
+from tests.process import TOKEN_KEY, eventually
+from tests.secret_mail import code_sent_to
 
 TODAY = clock.today()
 TOMORROW = TODAY + timedelta(days=1)
@@ -57,6 +67,10 @@ class Given:
             asked = partial(api.send, op, {"key": "conversations"}, self.body(op))
             eventually(lambda asked=asked: asked().ok, f"{op.service} knows the unit")
         self.member_id = self.member()
+        self.officer = self.holder()
+        api.person = _person_of(self.officer)
+        export = api.operation("membership GET /members/{member_id}/export")
+        assert api.send(export, {"member_id": self.officer.member_id}).ok
         self.prospect()
         # The training service marks this member's obligations as overdue within a minute.
         self.overdue_id = self.member(joined_on=str(LONG_AGO))
@@ -115,6 +129,8 @@ class Given:
     def query(self, op: Operation) -> dict[str, str]:
         """Return valid query parameters for the route. `unit` defaults to `self.home`."""
         good = {"unit": self.home, "goal": "conversations"} | QUERY_OF.get(str(op), {})
+        if op.path == "/unsubscribe":
+            good["key"] = self.unsubscribe_key
         return {name: value for name, value in good.items() if name in op.query}
 
     def unit(self) -> str:
@@ -174,6 +190,15 @@ class Given:
         assert self.api.system.call("POST", "membership", "/interest", body).ok
         return str(body["key"])
 
+    @cached_property
+    def unsubscribe_key(self) -> str:
+        """The key of a mailing that has reached the local mailbox."""
+        unit, address = self.unit(), f"{uuid4().hex}@example.se"
+        self.member(unit=unit, email=address, joined_on=str(RECENT))
+        self.api.system.settle()
+        self._done("POST", "mail", "/mailings", {"unit": unit, "subject": "Nytt", "text": "Hej."})
+        return key_sent_to(self.api.system, address)
+
     def curious_prospect(self) -> str:
         """Register one prospect via both the public form and the API, and return the id."""
         form = _interest(self) | {"phone": None}
@@ -200,8 +225,9 @@ class Given:
     def token(self, wave_id: str) -> str:
         """Invite one member to a survey round and return the invitation token."""
         path = f"/panel/waves/{wave_id}/invitations"
-        drawn = self._done("POST", "membership", path, {"seed": 1, "size": 1})
-        return str(drawn["invitations"][0]["token"])
+        self._done("POST", "membership", path, {"seed": 1, "size": 1})
+        (token,) = panel_tokens(self.api.system.running["membership"], wave_id).values()
+        return token
 
     def follow_up(self) -> str:
         """Create a follow-up agreement and return its id."""
@@ -269,9 +295,9 @@ class Given:
         """Create a policy input and return its id."""
         return str(self._done("POST", "campaign", "/policy-inputs", _policy_input(self))["id"])
 
-    def activity(self) -> str:
+    def activity(self, **changes: Any) -> str:
         """Create an ongoing activity and return its id."""
-        return str(self._done("POST", "campaign", "/activities", _activity(self))["id"])
+        return str(self._done("POST", "campaign", "/activities", _activity(self) | changes)["id"])
 
     def held_activity(self) -> str:
         """Create an activity with recorded attendance and return its id."""
@@ -309,8 +335,8 @@ class Given:
 
     def key_to_answer(self) -> str:
         """Create a link that lets `self.member_id` answer a consultation. Return its key."""
-        links = self._done("POST", "access", "/consultation-links", _consultation_links(self))
-        return str(links["links"][0]["key"])
+        access = self.api.system.running["access"]
+        return consultation_key(access, self.consultation(), self.member_id)
 
     def cookie(self) -> str:
         """Sign in with a new volunteer link and return the session cookie."""
@@ -323,6 +349,26 @@ class Given:
         self.cookie()
         devices = self.api.system.call("GET", "access", f"/sessions?unit={self.home}").json()
         return str(devices["items"][0]["id"])
+
+    def holder(self) -> Member:
+        """Return a new study organiser in `self.home`, who has signed in with a passkey."""
+        return signed_in(self.api.system, "study_organiser", self.home)
+
+    def setup_key(self) -> str:
+        """Return the key of a new member's invitation."""
+        body = {"member_id": self.member()}
+        return str(self._done("POST", "access", "/invitations/setup", body)["key"])
+
+    def other_session(self) -> str:
+        """Sign the officer in from another browser, and return the session's id."""
+        browser = other_browser(self.officer)
+        ok(browser.use_passkey())
+        return str(_person_of(browser).session_id)
+
+    def other_passkey(self) -> str:
+        """Register another passkey for the officer, and return its id."""
+        op = self.api.operation("access POST /me/passkeys")
+        return str(self.api.send(op, body=self.body(op)).json()["id"])
 
     def area(self) -> str:
         """Create an unassigned area and return its id."""
@@ -349,6 +395,10 @@ class Given:
         """Set a conversation target for the branch, so that tests can split the target."""
         self._done("PUT", "metrics", f"/targets/conversations/2031/{self.branch}", {"target": 1000})
 
+    def invitation(self) -> str:
+        """Invite `self.member_id` to a meeting, and return the message's id."""
+        return str(self._done("POST", "mail", "/invitations", _invitation(self))["id"])
+
     def snapshot(self) -> str:
         """Create a snapshot and return its name."""
         return str(self._done("POST", "metrics", "/snapshots", _snapshot(self))["name"])
@@ -358,6 +408,24 @@ class Given:
         assert response.status_code in (200, 201), response.text
         found: Body = response.json()
         return found
+
+
+def _draft(given: Given) -> Body:
+    return {"unit": given.home, "subject": "Höstens program", "text": "Kom på torsdag."}
+
+
+def _mailing(given: Given) -> Body:
+    return {"id": str(uuid4()), **_draft(given), "member_list": "new"}
+
+
+def _invitation(given: Given) -> Body:
+    about = {"kind": "meeting", "about_id": given.activity_id, "text": "Ta med en vän."}
+    audience = {"unit": given.home, "member_list": "all", "member_ids": [given.member_id]}
+    return {"id": str(uuid4()), **about, **audience}
+
+
+def _mail_template(_: Given) -> Body:
+    return {"subject": "Snart: {{ title }}", "text": "{{ details }}"}
 
 
 def _unit(given: Given) -> Body:
@@ -694,7 +762,12 @@ def _offer(given: Given) -> Body:
 
 
 def _course(given: Given) -> Body:
-    about = {"kind": "academy", "title": "Akademi", "unit": given.home}
+    about = {
+        "kind": "academy",
+        "title": "Akademi",
+        "unit": given.home,
+        "link": "https://example.se/kurs",
+    }
     return {"id": str(uuid4()), **about, "required": given.required, "always_open": False}
 
 
@@ -766,17 +839,51 @@ def _interest(given: Given) -> Body:
 
 def _link(given: Given) -> Body:
     until = f"{TODAY + timedelta(days=30)}T20:00:00Z"
-    about = {"role": "volunteer", "unit": given.home, "until": until, "devices": 3}
+    about = {"unit": given.home, "until": until, "devices": 3}
     return {"id": str(uuid4()), **about}
-
-
-def _consultation_links(given: Given) -> Body:
-    return {"consultation_id": given.consultation(), "member_ids": [given.member_id]}
 
 
 def _signed_in(path: str, given: Given) -> Body:
     HEADERS[f"access POST {path}"] = {"Cookie": given.cookie()}
     return {}
+
+
+def _person_of(member: Member) -> Person:
+    tokens = Tokens(Secrets(token_key=TOKEN_KEY))
+    return tokens.caller(f"Bearer {member.session()['token']}").require_person()
+
+
+def _send_cookies(path: str, browser: Device) -> None:
+    cookies = "; ".join(f"{each.name}={each.value}" for each in browser.http.cookies)
+    HEADERS[f"access POST {path}"] = {"Cookie": cookies}
+
+
+def _person_token(given: Given) -> Body:
+    _send_cookies("/me/token", given.officer)
+    return {"unit": given.home, "is_active": True}
+
+
+def _mailed_code(given: Given) -> Body:
+    member = Member(given.api.system, given.home)
+    ok(member.post("/access/sign-in/code", {"email": member.email}))
+    _send_cookies("/sign-in/code/verify", member)
+    return {"code": code_sent_to(member.system, member.email), "member_id": member.member_id}
+
+
+def _passkey_answer(given: Given) -> Body:
+    options = ok(given.officer.post("/access/sign-in/passkey/options"))["options"]
+    return {"credential": given.officer.authenticator.get(options), "is_own_device": True}
+
+
+def _new_passkey(given: Given, path: str, body: Body) -> Body:
+    options = given.api.send(given.api.operation(f"access POST {path}"), body=body).json()
+    authenticator = Authenticator(given.officer.authenticator.origin)
+    return {**body, "credential": authenticator.create(options["options"])}
+
+
+def _acceptance(given: Given) -> Body:
+    invitation = {"key": given.setup_key()}
+    return {**_new_passkey(given, "/invitations/preview", invitation), "is_own_device": True}
 
 
 BODIES: dict[str, Callable[[Given], Body]] = {
@@ -997,6 +1104,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "title": "En annan kurs",
         "description": "Fem kvällar om kommunen.",
         "partners": ["Studieförbundet"],
+        "link": "https://example.se/annan-kurs",
         "always_open": True,
     },
     "training PUT /courses/{course_id}/required": lambda given: {"required": [given.course_id]},
@@ -1040,6 +1148,12 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     },
     "metrics POST /rebuild": lambda _: {"id": str(uuid4())},
     "metrics POST /snapshots": _snapshot,
+    "mail POST /mailings": _mailing,
+    "mail POST /mailings/test": _draft,
+    "mail POST /invitations": _invitation,
+    "mail POST /messages/{message_id}/stop": lambda _: {},
+    "mail PUT /templates/{kind}": _mail_template,
+    "mail POST /templates/{kind}/preview": _mail_template,
     "access POST /links": _link,
     "access POST /links/preview": lambda given: {"key": given.link()["key"], "id": str(uuid4())},
     "access POST /links/{link_id}/revoke": lambda _: {},
@@ -1052,15 +1166,29 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "logo": "data:image/jpeg;base64,/9j/4AAQ",
     },
     "access POST /leave": lambda _: {},
-    "access POST /sign-in/begin": lambda _: {},
-    "access POST /sign-in/session": lambda _: {
-        "assignment_id": str(uuid4()),
-        "id": str(uuid4()),
-    },
-    "access POST /consultation-links": _consultation_links,
+    "access POST /sign-in/begin": lambda _: {"is_own_device": True},
+    "access POST /sign-in/code": lambda _: {"email": f"{uuid4().hex}@example.se"},
+    "access POST /sign-in/code/verify": _mailed_code,
+    "access POST /sign-in/passkey/options": lambda _: {},
+    "access POST /sign-in/passkey": _passkey_answer,
+    "access POST /sign-out": lambda _: {},
+    "access POST /invitations": lambda given: {"member_id": given.holder().member_id},
+    "access POST /invitations/setup": lambda given: {"member_id": given.member()},
+    "access POST /invitations/preview": lambda given: {"key": given.setup_key()},
+    "access POST /invitations/accept": _acceptance,
+    "access POST /me/token": _person_token,
+    "access POST /me/sessions/{session_id}/end": lambda _: {},
+    "access POST /me/passkeys/options": lambda _: {},
+    "access POST /me/passkeys": lambda given: _new_passkey(given, "/me/passkeys/options", {}),
+    "access POST /me/passkeys/{passkey_id}/remove": lambda _: {},
     "access POST /consultation-links/token": lambda given: {"key": given.key_to_answer()},
     "access POST /trials/begin": lambda _: {"role": "volunteer", "unit": "1293"},
     "access POST /sessions/{session_id}/revoke": lambda _: {},
+    "mail POST /choices/lookup": lambda given: {"key": given.unsubscribe_key},
+    "mail PATCH /choices": lambda given: {
+        "key": given.unsubscribe_key,
+        **dict.fromkeys(("reminders", "invitations", "questions", "mailings", "calls"), False),
+    },
     "membership POST /interest": _interest,
     "membership POST /prospects/{prospect_id}/discard": lambda _: {},
     "membership POST /interest/withdraw": lambda given: {"key": given.interest_key()},
@@ -1127,7 +1255,6 @@ NOT_THERE = {
     "access POST /trials/begin",
     # Signing in with a party account needs an identity provider.
     "access POST /sign-in/begin",
-    "access POST /sign-in/session",
     "access GET /sign-in/callback",
 }
 """Routes that return 404 in these tests, because the resource or feature is absent."""
@@ -1151,12 +1278,15 @@ IN_PATHS: dict[str, Callable[[Given], object]] = {
     "follow_up_id": Given.follow_up,
     "input_id": Given.policy_input,
     "key": lambda _: "conversations",
+    "kind": lambda _: "reminder",
+    "message_id": Given.invitation,
     "link_id": lambda given: given.link()["id"],
     "letter_id": lambda _: uuid4(),
     "member_id": Given.member,
     "mentorship_id": Given.mentorship,
     "offer_id": Given.offer,
     "name": lambda _: "swagger-ui.css",
+    "passkey_id": Given.other_passkey,
     "prospect_id": Given.prospect,
     "session_id": lambda given: given.session_id,
     "signup_id": Given.signup,
@@ -1184,6 +1314,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     "access GET /unit-tree/{code}": {"code": lambda given: given.district},
     "access GET /web/{name}": {"name": lambda _: "start/page.js"},
     "access POST /sessions/{session_id}/revoke": {"session_id": Given.device},
+    "access POST /me/sessions/{session_id}/end": {"session_id": Given.other_session},
     "metrics GET /snapshots/{name}": {"name": Given.snapshot},
     "metrics GET /goals/{key}/waves": {"key": lambda _: "voice_matters"},
     "campaign POST /conferences/{activity_id}/attendance": {

@@ -42,6 +42,8 @@ PLUMBING = {
     # A background job uses these tables to mark commitments as fulfilled, after a short delay.
     "fact_change",
     "fact_count",
+    # A background job empties this table when it has checked the readers.
+    "unchecked_reading",
 }
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}(\.\d+)?(\+00)?")
 """Matches timestamps, which comparisons ignore because a replay may update them."""

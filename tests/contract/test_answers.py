@@ -9,7 +9,7 @@ import pytest
 from jsonschema import Draft202012Validator, FormatChecker
 
 from infra.config import SERVICES
-from tests.attacks.test_rights import FROM_THE_ROOT, place
+from tests.attacks.test_rights import is_party_wide
 from tests.conftest import IN_BOTH_MODES
 from tests.contract.api import WHY, Api, Operation
 from tests.contract.client import Answer
@@ -30,6 +30,7 @@ OTHERS: dict[str, dict[str, Any]] = {
     "membership POST /prospects/{prospect_id}/decline": {"declined_on": str(RECENT)},
     "membership POST /members/{member_id}/calls": {"answer": "later"},
     "membership POST /panel/waves": {"name": "Hösten"},
+    "membership POST /panel/waves/{wave_id}/invitations": {"size": 2},
     "membership POST /units/{code}/commitments/{commitment}": {"fulfilled_on": str(TODAY)},
     "membership POST /follow-ups": {"text": "Något annat."},
     "membership POST /follow-ups/{follow_up_id}/end": {"ended_on": str(RECENT)},
@@ -66,6 +67,8 @@ OTHERS: dict[str, dict[str, Any]] = {
     "training POST /sessions/{session_id}/completions": {
         "completed_on": str(TODAY - timedelta(days=1))
     },
+    "mail POST /mailings": {"subject": "Ett annat"},
+    "mail POST /invitations": {"text": "Något annat."},
     "metrics POST /snapshots": {"as_of": "2025-01-02"},
     "membership POST /assignments": {"area": "Ett annat"},
     "membership POST /assignments/{assignment_id}/end": {"ended_on": str(RECENT)},
@@ -86,7 +89,11 @@ REPEATABLE = {
     "access POST /links/preview",
     "access POST /links/{link_id}/revoke",
     "access POST /leave",
+    "access POST /sign-out",
     "access POST /sessions/{session_id}/revoke",
+    "mail PATCH /choices",
+    "mail POST /choices/lookup",
+    "mail POST /unsubscribe",
     "membership POST /interest",
     "membership POST /interest/withdraw",
     "membership POST /prospects/{prospect_id}/discard",
@@ -161,6 +168,10 @@ REPEATABLE = {
     "metrics POST /targets/{key}/{year}/{unit}/break-down",
     "metrics PUT /baselines/{key}",
     "access PUT /organisation",
+    "mail POST /messages/{message_id}/stop",
+    "mail PUT /templates/{kind}",
+    "mail DELETE /templates/{kind}",
+    "mail POST /templates/{kind}/preview",
 }
 """Routes that do not return 409 when a request is resent with a different body.
 
@@ -173,17 +184,28 @@ IF_ASKED = {"personal", "contact"}
 NOT_REPLAYED = {
     "access POST /links",
     "access POST /sessions",
-    "access POST /consultation-links",
     "access POST /consultation-links/token",
     "access POST /token",
     "access POST /codes",
     "access POST /sign-in/begin",
-    "access POST /sign-in/session",
+    "access POST /sign-in/code",
+    "access POST /sign-in/code/verify",
+    "access POST /sign-in/passkey",
+    "access POST /sign-in/passkey/options",
+    "access POST /invitations",
+    "access POST /invitations/setup",
+    "access POST /invitations/preview",
+    "access POST /invitations/accept",
+    "access POST /me/token",
+    "access POST /me/sessions/{session_id}/end",
+    "access POST /me/passkeys",
+    "access POST /me/passkeys/options",
+    "access POST /me/passkeys/{passkey_id}/remove",
     "access POST /trials/begin",
+    "mail POST /mailings/test",
     "membership POST /members/search",
     "membership POST /prospects/search",
     "membership POST /call-list/search",
-    "membership POST /panel/waves/{wave_id}/invitations",
     "membership POST /panel/answers",
     "campaign POST /units/{code}/calendar",
     "campaign DELETE /areas/{area_id}",
@@ -193,9 +215,7 @@ NOT_REPLAYED = {
 
 MORE_SCOPES = {
     "access POST /links": "campaign:report",
-    "access POST /links/{link_id}/revoke": "campaign:report",
-    "access POST /sessions/{session_id}/revoke": "campaign:report",
-    "access POST /consultation-links": "campaign:answer",
+    "access POST /invitations/setup": "membership:appoint",
     "membership POST /members": "membership:write",
     "membership PATCH /members/{member_id}": "membership:write",
     "membership POST /assignments": "membership:appoint",
@@ -236,13 +256,19 @@ def check(op: Operation, answer: Answer) -> None:
     assert documented - IF_ASKED <= set(answer.json()) <= documented, str(op)
 
 
+def without_progress(response: Answer) -> dict[str, Any]:
+    """Return a response's fields, except those that change while mail is sent."""
+    progress = ("is_prepared", "is_finished", "deliveries")
+    return {name: value for name, value in response.json().items() if name not in progress}
+
+
 def ask(given: Given, op: Operation) -> Answer:
     """Send a valid request with the least privileged token that should be accepted."""
     body = None if op.body is None else given.body(op)
-    unit = "SE" if place(op) in FROM_THE_ROOT else "skane"
+    unit = "SE" if is_party_wide(op) else "skane"
     scopes = f"{op.scope} {MORE_SCOPES.get(str(op), '')}"
     # If the token is None, `send` uses the token of the consultation's respondent.
-    token = None if op.scope in (None, "campaign:answer") else given.api.token(scopes, unit)
+    token = None if op.scope in (None, "campaign:answer") else given.api.token_for(op, scopes, unit)
     return given.api.send(op, given.path_values(op), body, given.query(op), token)
 
 
@@ -277,6 +303,9 @@ def test_valid_request_returns_documented_response(given: Given, api: Api, servi
         if str(op) in NOT_THERE:
             assert response.status_code == 404
             continue
+        if str(op) == "mail GET /unsubscribe":
+            assert response.status_code == 303
+            continue
         check(op, response)
         # Only JSON responses can be batch results.
         of_a_batch = response.headers["Content-Type"] == "application/json" and response.json()
@@ -288,6 +317,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     assert lists
     given.device()
     given.follow_up()
+    given.invitation()
     for op in lists:
         query = {"limit": "500"} if "limit" in op.query else {}
         response = api.send(op, query=query)
@@ -300,6 +330,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
 
 @IN_BOTH_MODES
 def test_small_pages_return_same_items_as_one_large_page(given: Given, api: Api) -> None:
+    api.system.settle_mail()
     for op in api.operations:
         if "cursor" not in op.query:
             continue
@@ -327,7 +358,7 @@ def test_request_can_be_replayed_only_with_same_body(given: Given, api: Api, nam
     path, body = given.path_values(op), given.body(op)
     first, again = api.send(op, path, body), api.send(op, path, body)
     assert first.status_code == (201 if 201 in op.answers else 200), first.text
-    assert (again.status_code, again.json()) == (200, first.json())
+    assert (again.status_code, without_progress(again)) == (200, without_progress(first))
     other = api.send(op, path, {**body, **OTHERS[name]})
     assert other.status_code == 409, other.text
     assert other.headers["Content-Type"] == "application/problem+json"
@@ -339,7 +370,7 @@ def test_request_can_be_replayed_only_with_same_body(given: Given, api: Api, nam
         assert of_another.status_code == 409, of_another.text
         of_another_unit = api.send(op, path, body, token=api.system.token(unit="skane"))
         assert of_another_unit.status_code in (403, 409), of_another_unit.text
-    assert api.send(op, path, body).json() == first.json()
+    assert without_progress(api.send(op, path, body)) == without_progress(first)
 
 
 @pytest.mark.parametrize("service", SERVICES)
@@ -351,9 +382,8 @@ def test_repeating_idempotent_request_changes_nothing(
     # training offer.
     for op in reversed(api.of(service)):
         if str(op) in REPEATABLE and "batch" not in op.path:
-            sent_requests.append(
-                (op, given.path_values(op), None if op.body is None else given.body(op))
-            )
+            body = None if op.body is None else given.body(op)
+            sent_requests.append((op, given.path_values(op), body, given.query(op)))
             assert api.send(*sent_requests[-1]).status_code == 200, str(op)
     with unchanged():
         for request in sent_requests:
@@ -370,4 +400,5 @@ def test_server_generates_id_when_request_omits_it(given: Given, api: Api, name:
     else:
         created = api.send(op, body=body)
         assert created.status_code == 201
-        assert api.send(op, body={**body, "id": created.json()["id"]}).json() == created.json()
+        again = api.send(op, body={**body, "id": created.json()["id"]})
+        assert without_progress(again) == without_progress(created)

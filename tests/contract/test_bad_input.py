@@ -38,7 +38,7 @@ CURSORS = (
     "[1e400]",
 )
 IN_QUERY = {"unit": "1280", "parent": "skane", "cursor": "x", "campaign_id": str(uuid4())}
-FREE_TEXTS = {"assignee", "search"}
+FREE_TEXTS = {"assignee", "creator", "search"}
 """Query parameters that accept invalid UTF-8, such as `%ff`.
 
 Werkzeug passes such input on as the literal text "%ff", which is a valid value for these
@@ -70,6 +70,9 @@ OF_THE_PAST = {
     "metrics POST /snapshots",
 }
 """Routes that accept the code of a unit that has been closed down."""
+
+ANY_UNIT = "access POST /me/token"
+"""A page asks for the unit in its address. Where the member has no post, they get their highest."""
 
 HOSTILE = {
     "code": NO_CODE,
@@ -126,6 +129,7 @@ def test_every_body_field_rejects_invalid_values(
         (op, path, wrong)
         for op, path, good in bodies
         for wrong in spoiled(op, good, "" if str(op) in OF_THE_PAST else given.closed)
+        if str(op) != ANY_UNIT or wrong.value not in (given.closed, f"{MARK}nowhere")
     )
     faults, sent = [], 0
     with unchanged():

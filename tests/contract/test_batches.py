@@ -4,6 +4,7 @@ The batch routes are discovered from the OpenAPI documents.
 """
 
 from collections import Counter
+from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
@@ -13,8 +14,10 @@ from tests.conftest import IN_BOTH_MODES
 from tests.contract.api import Api
 from tests.contract.client import Answer
 from tests.contract.conftest import Unchanged
-from tests.contract.given import Given
+from tests.contract.given import TODAY, Given
 from tests.contract.wrong import ANY_KIND, MARK, spoiled
+
+LONG_AGO = TODAY - timedelta(days=40)
 
 OTHER: dict[str, dict[str, Any]] = {
     "membership /members": {"name": "Någon annan"},
@@ -43,7 +46,9 @@ class Batch:
 
     def item(self, **changes: Any) -> dict[str, Any]:
         """Return a valid item with a fresh id."""
-        return {**self.given.body(self.one), **changes}
+        # A thousand welcomes would keep mail busy for minutes.
+        long_ago = {"joined_on": str(LONG_AGO)} if self.service == "membership" else {}
+        return {**self.given.body(self.one), **long_ago, **changes}
 
     def other(self, item: dict[str, Any]) -> dict[str, Any]:
         """Return an item with the same id but different content."""

@@ -6,7 +6,7 @@ See docs/events.md and docs/subscribing.md.
 import json
 import re
 from collections.abc import Iterator
-from contextlib import suppress
+from contextlib import closing, suppress
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
@@ -16,13 +16,17 @@ import pika
 import pytest
 from jsonschema import Draft202012Validator, FormatChecker
 
-from infra import clock
+from infra import clock, context
 from infra.config import SERVICES
+from infra.security.caller import Person
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from samtal.published import documents
+from services.mail.deliveries.use_cases import record_bounce, record_offer
+from tests.answer_links import database_of
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.given import LONG_AGO, RECENT, TODAY, TOMORROW, Body, Given
+from tests.mail.stored import key_sent_to, stored_delivery, stored_message
 from tests.panel import answered_wave
 from tests.process import PROJECT, eventually
 from tests.servers import PostgresServer, RabbitServer
@@ -44,6 +48,9 @@ SEGMENTS = (*TRAITS, *(f"{trait}_recruited" for trait in TRAITS))
 ARENAS = ("door", "workplace", "neighbourhood", "online", "member_activity", "own_network", "phone")
 ROLES = (
     "elected_post",
+    "chair",
+    "registrar",
+    "study_organiser",
     "welcome_officer",
     "programme_officer",
     "union_leader",
@@ -90,6 +97,9 @@ CONVERSATION: Body = {
     "campaign_id?": "id",
 }
 ATTENDANCE: Body = {"activity_id": "id", "member_id": "id", "unit": "unit", "held_on": "day"}
+SIGNUP: Body = {"activity_id": "id", "signup_id": "id", "member_id?": "id", "prospect_id?": "id"}
+ENROLMENT: Body = {"session_id": "id", "enrolment_id": "id", "member_id": "id"}
+MAILED_OFFER: Body = {"offer_id": "id", "member_id": "id", "session_id": "id", "offered_on": "day"}
 ACTIVITY: Body = {
     "activity_id": "id",
     "unit": "unit",
@@ -196,7 +206,9 @@ EVENTS: dict[str, Body] = {
         "on": "day",
         "revision?": int,
     },
+    "membership.address_changed.v1": {"change_id": "id", "member_id": "id", "had_address": bool},
     "membership.member_erased.v1": {"member_id": "id"},
+    "membership.reading_limit_passed.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.member_merged.v1": {**MEMBERSHIP, "into_id": "id", "revision?": int},
     "membership.prospect_registered.v1": {
         "prospect_id": "id",
@@ -244,6 +256,7 @@ EVENTS: dict[str, Body] = {
         "started_on": "day",
         "ended_on": "day",
     },
+    "membership.panel_sample_drawn.v1": {"wave_id": "id", "draw_id": "id"},
     "membership.panel_answered.v1": {
         "wave_id": "id",
         "unit": "unit",
@@ -275,6 +288,9 @@ EVENTS: dict[str, Body] = {
     "campaign.activity_held.v1": {**ACTIVITY, "corrected?": bool},
     "campaign.activity_reopened.v1": ACTIVITY,
     "campaign.activity_cancelled.v1": ACTIVITY,
+    "campaign.activity_moved.v1": {"activity_id": "id", "version": int},
+    "campaign.signup_recorded.v1": {**SIGNUP, "waiting": bool},
+    "campaign.seat_assigned.v1": SIGNUP,
     "campaign.activity_attended.v1": ATTENDANCE,
     "campaign.attendance_voided.v1": ATTENDANCE,
     "campaign.area_assigned.v1": {**AREA, "until": "instant"},
@@ -302,8 +318,24 @@ EVENTS: dict[str, Body] = {
     "training.obligation_due_soon.v1": {**OBLIGATION, "days": int},
     "training.obligation_reopened.v1": OBLIGATION,
     "training.obligation_moved.v1": OBLIGATION,
+    "training.enrolment_recorded.v1": {**ENROLMENT, "waiting": bool},
+    "training.seat_assigned.v1": ENROLMENT,
+    "training.session_moved.v1": {"session_id": "id", "version": int},
+    "training.session_cancelled.v1": {"session_id": "id", "version": int},
     "training.course_completed.v1": COMPLETION,
     "training.course_completion_voided.v1": COMPLETION,
+    "access.invitation_issued.v1": {
+        "invitation_id": "id",
+        "member_id": "id",
+        "unit": "unit",
+        "cause": ("appointment", "reset", "setup"),
+        "sender_id?": "id",
+    },
+    "access.passkey_registered.v1": {"passkey_id": "id", "member_id": "id", "unit": "unit"},
+    "mail.address_bounced.v1": {"person_id": "id", "address_id": "id"},
+    "mail.call_choice_changed.v1": {"person_id": "id", "do_not_call": bool, "version": int},
+    "mail.course_offered.v1": MAILED_OFFER,
+    "mail.course_offer_bounced.v1": MAILED_OFFER,
     "metrics.goal_status_changed.v1": {
         "goal": "kind",
         "unit": "unit",
@@ -321,6 +353,7 @@ EVENTS: dict[str, Body] = {
 IN_THEIR_TIME = {
     "campaign.year_counted.v1",
     "membership.commitment_reopened.v1",
+    "membership.reading_limit_passed.v1",
     "membership.segment_counted.v1",
     "metrics.goal_status_changed.v1",
 }
@@ -437,7 +470,10 @@ def drive(given: Given) -> None:
         ("membership POST /members/{member_id}/leave/void", {"member_id": given.former_mentee()}),
         ("membership POST /members/{member_id}/merge/void", {"member_id": given.merged_member()}),
         ("membership POST /prospects/{prospect_id}/asks", {"prospect_id": given.prospect()}),
+        ("membership POST /asks/{ask_id}/void", {}),
         ("membership POST /interest/withdraw", {}),
+        ("mail PATCH /choices", {}),
+        ("access POST /invitations", {}),
         (
             "membership POST /prospects/{prospect_id}/discard",
             {"prospect_id": given.curious_prospect()},
@@ -488,6 +524,41 @@ def drive(given: Given) -> None:
     ):
         op = api.operation(name)
         assert api.send(op, path or given.path_values(op), given.body(op)).ok, name
+    drive_seats(given)
+    drive_bounce(given)
+
+
+def drive_bounce(given: Given) -> None:
+    """Store a welcome that offered a course and bounced. This system has no mail server."""
+    member_id = UUID(given.known_member())
+    with (
+        closing(database_of(given.api.system.running["mail"], "mail")) as database,
+        context.working_on(context.of_request("mail", None, None)),
+        database.transaction() as session,
+    ):
+        delivery = stored_delivery(session, stored_message(session, "welcome"), member_id)
+        record_offer(session, delivery, UUID(given.session_id))
+        record_bounce(session, delivery.id, is_address_dead=True)
+
+
+def drive_seats(given: Given) -> None:
+    """Free the only seat of an activity and of a course session, then move both and cancel one."""
+
+    def send(service: str, path: str, body: Body, method: str = "POST") -> str:
+        answer = given.api.system.call(method, service, path, body)
+        assert answer.ok, answer.text
+        return f"{path}/{answer.json().get('id')}"
+
+    members = [given.known_member(), given.known_member()]
+    activity = f"/activities/{given.activity()}"
+    send("campaign", activity, {"limit": 1, "place": "Biblioteket"}, "PATCH")
+    signups = [send("campaign", f"{activity}/signups", {"member_id": each}) for each in members]
+    send("campaign", f"{signups[0]}/cancel", {})
+    course_session = f"/sessions/{given.session()}"
+    send("training", course_session, {"capacity": 1, "ends_at": f"{TOMORROW}T19:00:00Z"}, "PATCH")
+    send("training", f"{course_session}/enrolments", {"member_ids": members})
+    send("training", course_session, {"capacity": 2}, "PATCH")
+    send("training", f"{course_session}/cancel", {"reason": "weather"})
 
 
 def test_personal_data_is_stored_only_in_encrypted_column(
@@ -545,6 +616,7 @@ def handled(given: Given) -> Iterator[str]:
         query = f"/members?{name}={PERSON['personal_number']}"
         yield api.system.call("GET", "membership", query).text
         yield api.system.call("GET", "membership", f"{query}&{name}=2").text
+    yield from mailed(given, member_body["id"], member_body["unit"])
     left = api.operation("membership POST /members/{member_id}/leave")
     path = {"member_id": member_body["id"]}
     yield api.send(left, path, {"left_on": str(LONG_AGO), "reason": PERSON["name"]}).text
@@ -552,11 +624,24 @@ def handled(given: Given) -> Iterator[str]:
     yield api.send(api.operation("membership GET /members/{member_id}"), path).text
 
 
+def mailed(given: Given, member_id: str, unit: str) -> Iterator[str]:
+    """Send `PERSON` a mailing and a test message, and yield the response bodies."""
+    system, draft = given.api.system, {"unit": unit, "subject": "Nytt", "text": "Hej."}
+    yield system.call("POST", "mail", "/mailings", draft).text
+    key = key_sent_to(system, PERSON["email"])
+    yield system.call("POST", "mail", "/choices/lookup", {"key": key}).text
+    token = system.token(subject=member_id, person=Person(UUID(member_id), uuid4()))
+    yield system.call("POST", "mail", "/mailings/test", draft, token).text
+
+
 def folder(top: Path) -> Iterator[bytes]:
-    """Yield the content of each file under `top`. Skip files deleted during the scan."""
+    """Yield the content of each file under `top`. Skip files deleted during the scan.
+
+    The local mailbox stands for the recipients' own, so it holds their addresses.
+    """
     for path in sorted(top.rglob("*")):
         try:
-            if path.is_file():
+            if path.is_file() and not path.is_relative_to(top / "mailbox"):
                 yield path.read_bytes()
         except FileNotFoundError:
             continue

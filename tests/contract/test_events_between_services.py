@@ -49,6 +49,8 @@ def test_subscriptions_are_discovered_in_every_service() -> None:
         "assignment_ended",
         "assignment_voided",
         "member_erased",
+        "course_offered",
+        "course_offer_bounced",
         "unit_registered",
         "unit_changed",
     }

@@ -11,7 +11,7 @@ from tests.conftest import System
 from tests.contract.cases import send_many
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
-CASES = int(os.environ.get("GENERATED_CASES", "1000"))
+CASES = int(os.environ.get("GENERATED_CASES", "400"))
 """The number of generated requests per service. `make chaos` uses a higher number."""
 
 

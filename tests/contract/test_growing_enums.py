@@ -11,7 +11,7 @@ from samtal.published.samples import bodies
 from samtal.published.schema import GROWING_ENUM
 from samtal.published.subscriptions import subscriptions
 
-NEW_VALUE = "study_organiser"
+NEW_VALUE = "treasurer"
 
 
 def enums_of(schema: dict[str, Any]) -> dict[str, Any]:

@@ -11,6 +11,7 @@ tests:
       - {series: 'samtal_database_up{service="campaign"}', values: "1x40"}
       - {series: 'samtal_database_up{service="training"}', values: "1x40"}
       - {series: 'samtal_database_up{service="access"}', values: "1x40"}
+      - {series: 'samtal_database_up{service="mail"}', values: "1x40"}
       - {series: 'samtal_database_up{service="metrics"}', values: "1x40"}
       - {series: 'samtal_outbox_age_seconds{service="campaign"}', values: "29x40"}
       - {series: 'samtal_feed_lag_seconds{subscription="metrics", source="campaign"}', values: "0 80 0 0 4.9x36"}
@@ -80,6 +81,7 @@ tests:
       - {series: 'samtal_database_up{service="campaign"}', values: "1x40"}
       - {series: 'samtal_database_up{service="training"}', values: "1x40"}
       - {series: 'samtal_database_up{service="access"}', values: "1x40"}
+      - {series: 'samtal_database_up{service="mail"}', values: "1x40"}
       - {series: 'samtal_database_up{service="metrics"}', values: "1 1 stale"}
     alert_rule_test:
       - {eval_time: 5m, alertname: ServiceDown}
@@ -180,3 +182,50 @@ tests:
             exp_annotations:
               summary: 100001 events wait for atlas, which will lose the oldest
               runbook: docs/operating/runbook.md#subscriberstandsstill
+
+  - name: the mail server is down
+    interval: 1m
+    input_series:
+      - {series: 'samtal_mail_wait_seconds', values: "0+60x15"}
+      - {series: 'samtal_mail_deliveries_total{state="sent"}', values: "7x15"}
+    alert_rule_test:
+      - {eval_time: 11m, alertname: MailWaits}
+      - eval_time: 12m
+        alertname: MailWaits
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A message has waited for 12m 0s
+              runbook: docs/operating/runbook.md#mailwaits
+
+  - name: a large mailing is slow, and one in fifty bounces
+    interval: 1m
+    input_series:
+      - {series: 'samtal_mail_wait_seconds', values: "0+60x65"}
+      - {series: 'samtal_mail_deliveries_total{state="sent"}', values: "0+100x65"}
+      - {series: 'samtal_mail_deliveries_total{state="bounced"}', values: "0+2x65"}
+    alert_rule_test:
+      - {eval_time: 60m, alertname: MailFails}
+      - {eval_time: 60m, alertname: MailWaits}
+      - eval_time: 62m
+        alertname: MailWaits
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A message has waited for 1h 2m 0s
+              runbook: docs/operating/runbook.md#mailwaits
+
+  - name: the relay refuses every other message
+    interval: 1m
+    input_series:
+      - {series: 'samtal_mail_deliveries_total{state="sent"}', values: "0+2x15"}
+      - {series: 'samtal_mail_deliveries_total{state="failed"}', values: "0+2x15"}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: MailFails}
+      - eval_time: 12m
+        alertname: MailFails
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: Many deliveries bounce or fail
+              runbook: docs/operating/runbook.md#mailfails

@@ -44,7 +44,7 @@ class Machine:
     def __init__(self, root: Path) -> None:
         self.root = root
         self.port, *ports = free_ports(1 + len(SERVICES))
-        self.url = f"https://127.0.0.1:{self.port}"
+        self.url = f"https://localhost:{self.port}"
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.http = session()
         self.http.verify = certificate = str(root / "root/fullchain.pem")
@@ -99,7 +99,7 @@ class Machine:
     def create_databases(self, databases: PostgresServer, broker: RabbitServer) -> None:
         """Follow that section of the guide, with names that no other test uses."""
         [script] = steps("Create the databases and the broker's user")
-        script = re.sub(r"(?<!/etc/)\bsamtal", f"guide{uuid4().hex[:8]}", script)
+        script = re.sub(r"(?<!/etc/)(?<!/opt/)\bsamtal", f"guide{uuid4().hex[:8]}", script)
         ports = {5432: databases.port, 5672: broker.nodes[0].port}
         for old, new in {**ports, 15672: broker.api.rpartition(":")[2]}.items():
             script = script.replace(f"127.0.0.1:{old}", f"127.0.0.1:{new}")
@@ -155,6 +155,7 @@ class Machine:
         name, at, instance = unit.partition("@")
         text = (folder / f"{name}{at}.service").read_text().replace("%i", instance)
         text += (folder / "samtal-.service.d/hardening.conf").read_text()
+        text += "".join(each.read_text() for each in folder.glob(f"{unit}.service.d/*.conf"))
         lines = ["set -a", f"CREDENTIALS_DIRECTORY={shlex.quote(str(self.root))}"]
         lines += [f". {file}" for file in re.findall(r"EnvironmentFile=(.*)", text)]
         lines += [f"cp {b} {a}" for a, b in re.findall(r"LoadCredential=(.*):(.*)", text)]

@@ -1,16 +1,22 @@
 """Tests the gateway's configuration in a local nginx, without real services behind it."""
 
 import re
+import shutil
 import socket
 import subprocess
+from contextlib import ExitStack
 from pathlib import Path
 from select import select
+from wsgiref.types import WSGIApplication
 
 import pytest
 import requests
+from werkzeug.wrappers import Request, Response
 
-from tests.gateway import gateway
+from infra.config import SERVICES
+from tests.gateway import GATEWAY, gateway
 from tests.process import PROJECT, eventually
+from tests.samtal.doctor.test_cli import serve
 from tests.slow_clients import crowd
 
 COMPOSE_FILES = sorted(PROJECT.glob("docker-compose*.yml"))
@@ -20,6 +26,7 @@ def test_url_keys_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:
     with gateway(tmp_path) as (url, log):
         calendar = f"{url}/campaign/units/1280/calendar.ics?key=opensesame"
         assert requests.get(calendar, timeout=60).status_code == 503
+        requests.post(f"{url}/mail/unsubscribe?key=opensesame", timeout=60)
         for size, status in ((10, 503), (7_000_000, 413)):
             answer = requests.post(f"{url}/membership/panel/answers", b"x" * size, timeout=60)
             assert answer.status_code == status
@@ -28,6 +35,7 @@ def test_url_keys_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:
         eventually(lambda: "metrics" in log.read_text(), "the last request is logged")
     lines = log.read_text()
     assert "campaign" in lines
+    assert '"path":"/mail/"' in lines
     assert "opensesame" not in lines
     assert "membership" not in lines
 
@@ -54,6 +62,43 @@ def test_rate_limit_cannot_be_bypassed_by_changing_authorization_header(tmp_path
             for n in range(10)
         ]
     assert {answer.status_code for answer in answers} == {503, 429}
+
+
+def test_form_limit_does_not_apply_to_unsubscribing(tmp_path: Path) -> None:
+    with gateway(tmp_path) as (url, _):
+        statuses = [
+            {requests.post(url + path, timeout=60).status_code for _ in range(20)}
+            for path in ("/membership/interest", "/mail/unsubscribe?key=k")
+        ]
+    assert statuses == [{503, 429}, {503}]
+
+
+def test_each_path_reaches_its_service_without_the_prefix(tmp_path: Path) -> None:
+    def echo(name: str) -> WSGIApplication:
+        return Request.application(lambda request: Response(f"{name} {request.full_path}"))
+
+    expected = {f"/{name}/a/b?c=d": f"{name} /a/b?c=d" for name in SERVICES}
+    expected["/membership/interest?c=d"] = "membership /interest?c=d"
+    expected["/mailings/a?c=d"] = "access /mailings/a?c=d"
+    with ExitStack() as stack:
+        addresses = {name: stack.enter_context(serve(echo(name))) for name in SERVICES}
+        ports = {name: int(address.partition(":")[2]) for name, address in addresses.items()}
+        url, _ = stack.enter_context(gateway(tmp_path, services=ports))
+        assert {path: requests.get(url + path, timeout=60).text for path in expected} == expected
+
+
+@pytest.mark.parametrize(("is_proxied", "client"), [(False, "127.0.0.1"), (True, "10.1.2.3")])
+def test_client_cannot_choose_its_forwarded_address(
+    tmp_path: Path, is_proxied: bool, client: str
+) -> None:
+    if is_proxied:
+        shutil.copy(GATEWAY / "proxies.conf", tmp_path)
+    echo = Request.application(lambda request: Response(request.headers["X-Forwarded-For"]))
+    with serve(echo) as address:
+        ports = dict.fromkeys(SERVICES, int(address.partition(":")[2]))
+        with gateway(tmp_path, services=ports) as (url, _):
+            headers = {"X-Forwarded-For": "192.0.2.1, 10.1.2.3"}
+            assert requests.get(f"{url}/access/sign-in", headers=headers, timeout=60).text == client
 
 
 def test_https_is_enforced_when_tls_is_on(tmp_path: Path) -> None:

@@ -14,13 +14,15 @@ from playwright.sync_api import expect
 
 from infra.clock import today
 from infra.config import DEMO_FILE, SERVICES
-from infra.security.auth import SCOPES
+from infra.security.scopes import SCOPES
+from tests.access.authenticator import Authenticator
 from tests.browser import launched
 from tests.deploy.machine import UNITS, Machine, steps
 from tests.process import PROJECT, eventually
 from tests.servers import PostgresServer, RabbitServer
 
 MEMBER = {"unit": "1280", "joined_on": str(today()), "source": "digital", "name": "Åsa Öberg"}
+CHAIR = "--name 'Kim Öst' --email kim@example.org --branch Malmö"
 
 
 @pytest.fixture
@@ -47,14 +49,28 @@ def settle(machine: Machine) -> None:
         eventually(lambda s=service: call(machine, f"/{s}/freshness")["current"], service)
 
 
-def check_pages(machine: Machine, link: str) -> None:
+def set_up(machine: Machine, block: str = "samtal setup\n") -> Authenticator:
+    """Run a block that ends with `samtal setup`, and create a passkey with its link."""
+    link = machine.run(block.replace("samtal setup", f"samtal setup {CHAIR}")).split()[-1]
+    address, _, key = link.partition("/start#i=")
+    assert address == machine.url
+    passkey = Authenticator(address)
+    credential = passkey.create(
+        call(machine, "/access/invitations/preview", {"key": key})["options"]
+    )
+    body = {"key": key, "credential": credential, "is_own_device": True}
+    call(machine, "/access/invitations/accept", body)
+    return passkey
+
+
+def check_pages(machine: Machine, passkey: Authenticator) -> None:
+    credential = passkey.get(call(machine, "/access/sign-in/passkey/options", {})["options"])
     with launched() as browser:
         page = browser.new_context(ignore_https_errors=True, locale="sv-SE").new_page()
-        page.goto(link)
-        with page.expect_response(lambda r: r.url.endswith("/access/token") and r.ok):
-            page.get_by_role("button", name="Börja").click()
+        body = {"credential": credential, "is_own_device": True}
+        assert page.request.post(f"{machine.url}/access/sign-in/passkey", data=body).ok
         assert [cookie["secure"] for cookie in page.context.cookies()] == [True]
-        page.goto(f"{machine.url}/meetings")
+        page.goto(f"{machine.url}/meetings?unit=1280")
         expect(page.get_by_role("button", name="Skapa en adress")).to_be_visible()
 
 
@@ -131,7 +147,7 @@ def test_guide_without_containers_serves_pages_and_calendars(
     start, load = steps("Start the services")
     machine.run(start)
     machine.wait_until_ready()
-    check_pages(machine, machine.run(load).split()[-1])
+    check_pages(machine, set_up(machine, load))
     authorise(machine)
     check_calendars(machine, create_calendars(machine))
     machine.run("systemctl start samtal-backup\n")
@@ -146,7 +162,8 @@ def test_embedded_guide_works_and_all_data_moves_to_postgresql(
     start, check = steps("Start it")
     machine.run(start)
     machine.wait_until_ready()
-    link = machine.run(check).split()[-1]
+    # The demo plays only where there are no members yet.
+    machine.run(check.removesuffix("samtal setup\n"))
     assert len(list(machine.root.glob("var/backups/samtal/*.zip"))) == 1
     assert not (home / "secrets.json").exists()
     # The demo fills most tables.
@@ -156,7 +173,8 @@ def test_embedded_guide_works_and_all_data_moves_to_postgresql(
     authorise(machine)
     calendars = create_calendars(machine)
     check_calendars(machine, calendars)
-    check_pages(machine, machine.run("samtal invite --unit 1280 --role leader").strip())
+    passkey = set_up(machine)
+    check_pages(machine, passkey)
     conversations, before = count_conversations(machine), read_state(machine)
     assert "Åsa Öberg" in json.dumps(before["members"], ensure_ascii=False)
     assert before["webhooks"] == 1
@@ -172,7 +190,7 @@ def test_embedded_guide_works_and_all_data_moves_to_postgresql(
     assert read_state(machine) == before
     check_feeds(machine, databases)
     check_calendars(machine, calendars)
-    check_pages(machine, link)
+    check_pages(machine, passkey)
     check_calendars(machine, create_calendars(machine))
     conversation = {"unit": "1280", "held_on": str(today()), "arena": "door"}
     call(machine, "/campaign/conversations", conversation)

@@ -13,12 +13,20 @@ import kubernetes_validate
 import pytest
 import yaml
 
-from infra.config import SERVICES
+from infra.config import DEFAULT_PORTS, SERVICES
 from tests.process import PROJECT
 from tests.samtal.promql import unknown_names
 
 FOLDER = PROJECT / "infra/deploy/kubernetes"
 COMPOSE = yaml.safe_load((PROJECT / "docker-compose.yml").read_text(encoding="utf-8"))["services"]
+OWN_SECRETS = {
+    "data_key",
+    "mail_data_key",
+    "signing_key",
+    "oidc_client_secret",
+    "smtp_url",
+    "bounce_url",
+}
 VERSIONS = ("1.31", "1.37")
 """The oldest and newest Kubernetes versions that the manifests are validated against."""
 
@@ -80,6 +88,10 @@ def test_each_service_is_selected_by_its_own_labels(name: str) -> None:
     assert list(unknown_names(query)) == []
 
 
+OF_THE_PLATFORM = {"SAMTAL_LISTEN_ADDRESS", "SAMTAL_PUBLIC_ADDRESS"}
+"""The settings that may differ. Only Compose knows where its gateway is reached."""
+
+
 def test_services_are_configured_as_in_compose() -> None:
     ours = RESOURCES["ConfigMap samtal"]["data"]
     for name in SERVICES:
@@ -87,9 +99,9 @@ def test_services_are_configured_as_in_compose() -> None:
         container = pod_containers(name)[-1]
         given = ours | {one["name"]: one["value"] for one in container["env"] if "value" in one}
         differ = {key for key in given | theirs if given.get(key) != theirs.get(key)}
-        assert differ <= {"SAMTAL_LISTEN_ADDRESS"}
+        assert differ <= OF_THE_PLATFORM
         port = RESOURCES[f"Service {name}"]["spec"]["ports"][0]["port"]
-        assert ours[f"SAMTAL_{name.upper()}_ADDRESS"] == f"{name}:{port}"
+        assert (given["SAMTAL_DEFAULT_HOST"], port) == ("{service}", DEFAULT_PORTS[name])
 
 
 def test_webhook_sender_is_configured_as_in_compose() -> None:
@@ -100,7 +112,7 @@ def test_webhook_sender_is_configured_as_in_compose() -> None:
     given = {one["name"]: one["value"] for one in container["env"] if "value" in one}
     settings = {k: v for k, v in (RESOURCES["ConfigMap samtal"]["data"] | given).items() if v}
     differ = settings.keys() ^ {k for k, v in compose_environment("webhooks").items() if v}
-    assert differ == {"SAMTAL_LISTEN_ADDRESS"}
+    assert differ == OF_THE_PLATFORM
     assert given["SAMTAL_AMQP_URI"] == theirs["environment"]["SAMTAL_AMQP_URI"]
     assert secret_keys("webhooks", container) == compose_secrets("webhooks")
 
@@ -109,18 +121,18 @@ def test_each_service_has_same_secrets_as_in_compose() -> None:
     for name in SERVICES:
         migrating, running = (secret_keys(name, each) for each in pod_containers(name))
         assert running == compose_secrets(name) <= made_secrets()
-        assert migrating == running - {"data_key", "signing_key", "oidc_client_secret"}
+        assert migrating == running - OWN_SECRETS
         for container in pod_containers(name):
-            given = {one["mountPath"] for one in container["volumeMounts"]} - {"/tmp"}
+            given = {one["mountPath"] for one in container["volumeMounts"] if one["name"] != "tmp"}
             env = [one["value"] for one in container["env"] if "value" in one]
             values = [*RESOURCES["ConfigMap samtal"]["data"].values(), *env]
             assert given == {path for path in values if path.startswith("/run/secrets/")}
 
 
 def compose_environment(name: str) -> dict[str, str]:
-    """Return a service's Compose environment, with operator-supplied values left empty."""
+    """Return a service's Compose environment, with operator-supplied values at their defaults."""
     variables: dict[str, str] = COMPOSE[name]["environment"]
-    return {key: re.sub(r"\$\{\w+:-\}", "", value) for key, value in variables.items()}
+    return {key: re.sub(r"\$\{\w+:-(\w*)\}", r"\1", value) for key, value in variables.items()}
 
 
 def compose_secrets(name: str) -> set[str]:

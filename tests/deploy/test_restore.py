@@ -24,7 +24,8 @@ from tests.servers.process import folder_for
 
 pytestmark = pytest.mark.long
 VHOST = "restore"
-PUBLISHERS, SUBSCRIBERS = ("membership", "campaign"), ("training", "metrics", "access")
+PUBLISHERS = ("membership", "campaign")
+SUBSCRIBERS = tuple(name for name in SERVICES if name not in PUBLISHERS)
 BRANCH, YEAR = "1280", 2025
 
 

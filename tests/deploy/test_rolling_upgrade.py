@@ -20,11 +20,11 @@ from tests.process import PROJECT, Running, environment, eventually
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-03-03", "count": 1}
 JOIN = {"unit": "1280", "joined_on": "2026-03-03", "source": "digital", "name": "Kim Öst"}
 REQUESTS: dict[str, tuple[str, str, Any, int]] = {
+    **dict.fromkeys(SERVICES, ("GET", "/freshness", None, 200)),
     "membership": ("POST", "/members", JOIN, 201),
     "campaign": ("POST", "/conversations", REPORT, 201),
     "training": ("GET", "/courses", None, 200),
     "metrics": ("GET", "/goals/conversations?unit=SE&year=2026", None, 200),
-    "access": ("GET", "/freshness", None, 200),
 }
 """One request per service: its method, path, body and expected status."""
 

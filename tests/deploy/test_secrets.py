@@ -20,6 +20,7 @@ from infra import config
 from infra.config import SERVICES, Config
 from infra.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
+from infra.security.scopes import CALLING_SCOPES
 from samtal.migrate import open_database
 from tests.fork_server import samtal
 from tests.process import PROJECT
@@ -29,7 +30,7 @@ from tests.servers.postgres import command as command_of_postgresql
 
 COMPOSE = yaml.safe_load((PROJECT / "docker-compose.yml").read_text(encoding="utf-8"))["services"]
 DATABASES = (*SERVICES, "webhooks")
-WITH_DATA_KEY = {"membership", "webhooks", "migrate", "organisation"}
+WITH_DATA_KEY = {"membership", "mail", "webhooks", "migrate", "organisation"}
 WITH_SIGNING_KEY = {"access", "migrate", "organisation"}
 HBA = f"host all {SUPERUSER} all trust\nhost all all all scram-sha-256"
 
@@ -177,7 +178,11 @@ def test_container_receives_only_keys_it_needs(
 ) -> None:
     secrets = load(name, folder, monkeypatch).secrets
     assert bool(secrets.data_keys) == (name in WITH_DATA_KEY)
+    register_key = (folder / "data_key").read_text("utf-8").strip()
+    assert (register_key in secrets.data_keys) == (name in WITH_DATA_KEY - {"mail"})
     assert secrets.can_sign == (name in WITH_SIGNING_KEY)
+    for url in ("smtp_url", "bounce_url"):
+        assert (url in mounted(name).values()) == (name == "mail")
 
 
 def test_metrics_service_verifies_tokens_but_cannot_sign_them(
@@ -201,7 +206,8 @@ def test_service_token_is_valid_for_one_year(folder: Path, monkeypatch: pytest.M
     for name in DATABASES:
         tokens = Tokens(load(name, folder, monkeypatch).secrets)
         caller = tokens.caller(f"Bearer {tokens.for_service(name)}")
-        assert (caller.subject, caller.scopes) == (f"service:{name}", {"events:read"})
+        scopes = {"events:read", *CALLING_SCOPES.get(name, "").split()}
+        assert (caller.subject, caller.scopes) == (f"service:{name}", scopes)
         assert 364 * 86400 < caller.expires - time.time() <= 365 * 86400
 
 

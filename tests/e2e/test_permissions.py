@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -15,7 +16,7 @@ from tests import fork_server, process
 from tests.conftest import System, migrate, own_databases
 from tests.e2e.test_subscribers import Subscriber
 from tests.process import eventually
-from tests.rpc import stock_proxy
+from tests.rpc import PlainCaller, payload, stock_proxy
 from tests.servers import PostgresServer, RabbitServer, free_ports
 
 pytestmark = pytest.mark.long
@@ -158,6 +159,44 @@ def test_every_service_answers_calls_with_restricted_permissions(site: Site) -> 
     with stock_proxy(site.uri(CALLER), site.system.token()) as rpc:
         for name in SERVICES:
             assert "current" in rpc[name].get_lag()
+
+
+def test_only_access_and_mail_reach_an_internal_method(site: Site) -> None:
+    body = {"person_ids": [str(uuid4())], "purpose": "mail"}
+    call = ("membership.internal_get_recipients", site.system.token(), {"body": body})
+    for name in ("access", "mail"):
+        with closing(PlainCaller(site.uri(name), name)) as service:
+            assert service.call(*call)["result"]["unreachable"][0]["obstacle"] == "not_member"
+    with closing(PlainCaller(site.uri(CALLER))) as other:
+        other.channel.confirm_delivery()
+        with pytest.raises(ChannelClosedByBroker, match=r"ACCESS_REFUSED.*internal_"):
+            other.call(*call)
+
+
+@pytest.mark.parametrize("detour", ["copy", "dead letter"])
+def test_detour_around_topic_permissions_reaches_no_internal_method(
+    site: Site, detour: str
+) -> None:
+    body = payload(body={"person_ids": [str(uuid4())], "purpose": "mail"})
+    token = site.system.token()
+    with closing(PlainCaller(site.uri(CALLER))) as caller:
+        address, copy = "membership.x.internal_get_recipients", "membership.x"
+        if detour == "dead letter":
+            address, copy, queue = "membership.x.x", str(uuid4()), f"rpc.reply-{uuid4()}"
+            forward = {
+                "x-message-ttl": 0,
+                "x-dead-letter-exchange": "nameko-rpc",
+                "x-dead-letter-routing-key": "membership.internal_get_recipients",
+            }
+            caller.channel.queue_declare(queue, exclusive=True, arguments=forward)
+            caller.channel.queue_bind(queue, "nameko-rpc", copy)
+        try:
+            caller.send(address, body, headers={"nameko.auth_token": token, "CC": [copy]})
+            refusal = caller.reply()["error"]["exc_type"]
+        except ChannelClosedByBroker as error:
+            # Newer brokers check the keys in `CC` themselves.
+            refusal = error.reply_code
+        assert refusal in ("MethodNotFound", 403)
 
 
 FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {

@@ -248,7 +248,7 @@ def test_rebuild_command_prints_the_number_of_events(system: System) -> None:
 
 
 def counted_heads(system: System) -> int:
-    return sum(head for name, head in heads(system).items() if name != "metrics")
+    return sum(heads(system)[name] for name in ("membership", "campaign", "training"))
 
 
 @pytest.mark.long

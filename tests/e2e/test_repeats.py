@@ -24,7 +24,7 @@ def test_poison_message_is_not_redelivered(platform: Platform, before: int) -> N
 
 def test_counts_stay_exact_when_service_stops_under_load(platform: Platform, before: int) -> None:
     reported = 0
-    for _ in range(examples(3)):
+    for _ in range(examples(9)):
         stopping = platform.running["metrics"].process
         for n in range(10**6):
             platform.report()

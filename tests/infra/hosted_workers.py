@@ -13,7 +13,9 @@ from examples.private_tracer import PrivateTracer
 from infra import clock, config
 from infra.errors import Problem
 from infra.rpc.client import RpcClient
-from infra.security.auth import SCOPES, Caller, Tokens
+from infra.security.auth import Tokens
+from infra.security.caller import Caller
+from infra.security.scopes import SCOPES
 from services.campaign.service import CampaignService
 from services.membership.members import routes
 from services.membership.service import MembershipService

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from infra import config
-from infra.config import read_map_tiles
 from infra.errors import ConfigError
+from infra.map_tiles import read_map_tiles
 from tests.process import DATA_KEY, TOKEN_KEY
 
 REAL = {
@@ -55,6 +55,16 @@ def test_each_service_has_own_database_in_real_mode(monkeypatch: pytest.MonkeyPa
     settings = config.load()
     assert not settings.embedded
     assert settings.database("metrics") == "postgresql+psycopg2://postgres@127.0.0.1/metrics"
+
+
+def test_default_host_yields_to_a_service_address(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("SAMTAL_DEFAULT_HOST", "{service}.internal")
+    monkeypatch.setenv("SAMTAL_METRICS_ADDRESS", "board:9000")
+    addresses = config.load().addresses
+    assert (addresses["mail"], addresses["metrics"]) == ("mail.internal:8005", "board:9000")
+    monkeypatch.setenv("SAMTAL_DEFAULT_HOST", "host:80")
+    with pytest.raises(ConfigError, match=r"SAMTAL_DEFAULT_HOST.*without a port"):
+        config.load()
 
 
 def test_secret_can_be_read_from_a_file(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:

@@ -24,7 +24,7 @@ from tests.servers import PostgresServer
 
 RESET_TABLES = (
     "member, unit, outbox, prospect, prospect_ask, segment_count, journey, journey_owed, "
-    "panel_drawn, panel_draw, panel_invitation, panel_tally, panel_wave"
+    "panel_drawn, panel_draw, panel_used_token, panel_tally, panel_wave"
 )
 
 

@@ -7,7 +7,7 @@ from nameko.testing.services import entrypoint_hook, worker_factory
 
 from infra import clock, config
 from infra.errors import Forbidden
-from infra.security.auth import Caller
+from infra.security.caller import Caller
 from infra.workers import container_config
 from services.membership.members.schemas import MemberRequest
 from services.membership.service import MembershipService

@@ -134,14 +134,14 @@ def test_unit_can_be_registered_changed_and_closed(membership: Running) -> None:
 def test_branch_cannot_register_unit_code_outside_its_own_prefix(
     membership: Running, code: str
 ) -> None:
-    token = membership.token("membership:write", "1281")
+    token = membership.token("membership:appoint", "1281")
     body = {"code": code, "name": "Ny", "kind": "association", "parent": "1281"}
     response = membership.call("POST", "membership", "/units", body, token)
     assert (response.status_code, set(response.json()["errors"])) == (422, {"code"})
 
 
 def test_member_can_join_newly_registered_unit_immediately(membership: Running) -> None:
-    token = membership.token("membership:write membership:read", "skane")
+    token = membership.token("membership:write membership:appoint membership:read", "skane")
     code = f"1281-{uuid4().hex[:8]}"
     body = {"code": code, "name": "Ny", "kind": "association", "parent": "1281"}
 
@@ -229,7 +229,7 @@ def test_members_are_listed_by_unit_and_status(membership: Running) -> None:
 
 
 def test_district_token_is_limited_to_its_district(membership: Running) -> None:
-    token = membership.token("membership:write membership:read", "skane")
+    token = membership.token("membership:write membership:appoint membership:read", "skane")
     here, there = post_new_person(membership), post_new_person(membership, unit="0114")
     leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
     unit = {"code": "0114-by", "name": "By", "kind": "association", "parent": "0114"}

@@ -9,14 +9,12 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator
-from datetime import timedelta
 from pathlib import Path
 from uuid import uuid4
 
 import click
 import pytest
 
-from infra import clock
 from infra.config import SERVICES
 from samtal.main import COMMANDS, cli
 from tests import fork_server, process
@@ -36,55 +34,6 @@ def samtal(
 ) -> subprocess.CompletedProcess[str]:
     home = Path(running.env["SAMTAL_HOME"])
     return fork_server.samtal(arguments, home, running.env, ok=ok)
-
-
-def test_invitation_works_until_revoked(running: Running) -> None:
-    result = samtal(running, "invite", "--unit", "1280", "--address", "https://samtal.example/")
-    address, key = result.stdout.strip().split("/start#k=")
-
-    device_id = str(uuid4())
-
-    def state() -> str:
-        preview = running.call(
-            "POST", "access", "/links/preview", {"key": key, "id": device_id}
-        ).json()
-        return f"{preview['unit_name']} {preview['state']}"
-
-    assert (address, state()) == ("https://samtal.example", "Malmö open")
-    samtal(running, "invite", "--revoke", result.stderr.split()[-1])
-    assert state() == "Malmö revoked"
-
-
-def test_member_with_protected_identity_gets_no_consultation_link(running: Running) -> None:
-    common = {"unit": "0126", "joined_on": "2026-01-02", "source": "digital"}
-    for changes in (
-        {"name": "Åsa Öberg", "email": "asa@example.se"},
-        {"name": "Bo Ek"},
-        {"name": "Kim Dold", "protected": True},
-    ):
-        assert running.call("POST", "membership", "/members", common | changes).ok
-    now = clock.now()
-    times = {"opens_at": now, "closes_at": now + timedelta(days=1)}
-    question = {"unit": "0126", "question": "Vilket?", "options": ["A", "B"]}
-    question |= {name: clock.rfc3339(time) for name, time in times.items()}
-    consultation_id = running.call("POST", "campaign", "/consultations", question).json()["id"]
-
-    command = ("consultation-links", consultation_id)
-    result = samtal(running, *command, "--address", "https://samtal.example/")
-    rows = list(csv.DictReader(result.stdout.splitlines()))
-    assert {(row["name"], row["email"]) for row in rows} == {
-        ("Åsa Öberg", "asa@example.se"),
-        ("Bo Ek", ""),
-    }
-    assert "protected identity, who got no link: 1" in result.stderr
-    assert len({row["link"] for row in rows}) == 2
-    page, key = rows[0]["link"].split("#r=")
-    assert page == "https://samtal.example/svara"
-    assert running.call("POST", "access", "/consultation-links/token", {"key": key}).ok
-
-    withdrawal = f"/consultations/{consultation_id}/withdraw"
-    assert running.call("POST", "campaign", withdrawal, {"reason": "Fel fråga."}).ok
-    assert "is withdrawn" in samtal(running, *command, ok=False).stderr
 
 
 def conversations(folder: Path, *rows: str) -> str:

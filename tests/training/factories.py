@@ -178,6 +178,8 @@ HANDLERS: list[tuple[Callable[[Session, list[Event[Any]]], None], tuple[str, ...
     (SERVICE.void_merges, ("merge_voided",)),
     (SERVICE.follow_posts, ("assignment_started", "assignment_ended", "assignment_voided")),
     (SERVICE.erase_members, ("member_erased",)),
+    (SERVICE.record_mailed_offers, ("course_offered",)),
+    (SERVICE.withdraw_bounced_offers, ("course_offer_bounced",)),
 ]
 
 

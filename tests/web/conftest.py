@@ -1,5 +1,6 @@
 """Browsers for the web application, and ways to sign in."""
 
+import csv
 import json
 import os
 import re
@@ -10,19 +11,18 @@ from contextlib import ExitStack, contextmanager
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
-from uuid import uuid4
 
 import pytest
-import requests
 from axe_playwright_python.sync_playwright import Axe  # type: ignore[import-untyped]
 from playwright.sync_api import Browser, Page, Playwright, expect, sync_playwright
 
 from infra.clock import now, rfc3339, today
-from tests.access.conftest import device, new_link  # noqa: F401
+from tests.access.conftest import Device, device, new_link  # noqa: F401
+from tests.access.people import Member, ok, signed_in
 from tests.browser import OPTIONS, installed
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
-from tests.process import eventually
+from tests.process import ORGANISATION, eventually
 
 UNIT = "1282"
 """A branch, Landskrona, that no other test reports from."""
@@ -153,7 +153,7 @@ def new_page(browser: Browser, system: System, **options: Any) -> Iterator[Page]
     """Open a small phone in another time zone. Its scripts must not fail or break the policy."""
     phone = {"locale": "sv-SE", "viewport": {"width": 320, "height": 568}}
     options = {**phone, "timezone_id": "America/Los_Angeles", **options}
-    context = browser.new_context(base_url=system.url("access"), **options)
+    context = browser.new_context(base_url=site_of(system), **options)
     page = context.new_page()
     page.set_default_timeout(60_000)
     errors: list[str] = []
@@ -170,21 +170,56 @@ def page(browser: Browser, embedded: System) -> Iterator[Page]:
         yield page
 
 
+def site_of(system: System) -> str:
+    """The address of the pages. Passkeys need a host name."""
+    return system.url("access").replace("127.0.0.1", "localhost")
+
+
+def share_cookies(page: Page, simulated: Device) -> None:
+    """Give the browser the sessions of a simulated one."""
+    for each in simulated.http.cookies:
+        page.context.add_cookies(
+            [
+                {
+                    "name": each.name,
+                    "value": str(each.value),
+                    "domain": "localhost",
+                    "path": each.path,
+                }
+            ]
+        )
+
+
 def sign_in(
-    page: Page, system: System, role: str = "leader", unit: str = "1280", **more: Any
-) -> None:
-    """Give the browser a session without the start page. Officers need an `assignment_id`."""
-    body = {"role": role, "unit": unit, "until": rfc3339(now() + timedelta(hours=5)), **more}
-    link = system.call("POST", "access", "/links", body)
-    assert link.status_code == 201, link.text
-    session = {"key": link.json()["key"], "id": str(uuid4())}
-    response = requests.post(f"{system.url('access')}/sessions", json=session, timeout=90)
-    assert response.ok, response.text
-    # The browser is not on the tests' clock, so it gets the cookie without its expiry.
-    [(name, value)] = response.cookies.items()
-    page.context.add_cookies(
-        [{"name": name, "value": value, "domain": "127.0.0.1", "path": "/access"}]
-    )
+    page: Page, system: System, role: str = "chair", unit: str = "1280", **details: Any
+) -> Member:
+    """Sign the browser in as a new member with a post, without the start page. See `signed_in`."""
+    with ORGANISATION.open(encoding="utf-8") as file:
+        branches = {row["district_code"]: row["municipality_code"] for row in csv.DictReader(file)}
+    home = details.pop("home", {**branches, "SE": "1280", "skane": "1280"}.get(unit))
+    person = signed_in(system, role, unit, home, **details)
+    share_cookies(page, person)
+    return person
+
+
+def join_evening(page: Page, system: System, link: dict[str, Any]) -> None:
+    """Give the browser the session of an evening's link, without the start page."""
+    simulated = Device(system)
+    ok(simulated.open(link["key"]))
+    share_cookies(page, simulated)
+
+
+def add_authenticator(page: Page) -> Callable[..., Any]:
+    """Give the page a device for passkeys, whose owner always agrees.
+
+    Returns a function that sends the device a command of Chromium's `WebAuthn` domain.
+    """
+    protocol = page.context.new_cdp_session(page)
+    protocol.send("WebAuthn.enable")
+    options = {"protocol": "ctap2", "transport": "internal", "hasResidentKey": True}
+    owner = {"hasUserVerification": True, "isUserVerified": True}
+    added = protocol.send("WebAuthn.addVirtualAuthenticator", {"options": {**options, **owner}})
+    return lambda command, **values: protocol.send(f"WebAuthn.{command}", {**added, **values})
 
 
 def wait_until_loaded(page: Page) -> None:
@@ -203,7 +238,9 @@ def check(page: Page) -> None:
     # The phone's bar covers what is scrolled behind it, and axe would report that as too small.
     set_bar = "(to) => document.querySelector('.bottom')?.style.setProperty('position', to)"
     page.evaluate(set_bar, "static")
-    results = Axe().run(page, options={"runOnly": {"type": "tag", "values": WCAG}})
+    # Without `resultTypes`, axe also describes every element that passes, which takes far longer.
+    options = {"runOnly": {"type": "tag", "values": WCAG}, "resultTypes": ["violations"]}
+    results = Axe().run(page, options=options)
     page.evaluate(set_bar, "")
     assert results.violations_count == 0, results.generate_report()
     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")

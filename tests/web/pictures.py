@@ -2,13 +2,16 @@
 
 import base64
 from collections.abc import Iterator
-from contextlib import contextmanager
-from uuid import uuid4
+from contextlib import closing, contextmanager
+from uuid import UUID, uuid4
 
 from playwright.sync_api import Browser, Page
 
 from infra import config
+from infra.correspondence.recipients import AnswerLinksRequest
+from infra.database import Database
 from samtal.client import Client
+from services.access.consultation_links.use_cases import create_links
 from services.access.demo_roles.schemas import TRIED_BRANCH as BRANCH
 from tests.browser import launched
 from tests.process import PROJECT
@@ -23,11 +26,12 @@ IS_DRAWN = """() => document.querySelector("h1") && !document.querySelector(".lo
 @contextmanager
 def visit(browser: Browser, role: str | None = None, unit: str = BRANCH) -> Iterator[Page]:
     """Open a browser, signed in with one of the demo's roles or not at all."""
-    context = browser.new_context(base_url=config.load().url("access"), locale="sv-SE")
+    context = browser.new_context(base_url=config.load().site, locale="sv-SE")
     if role:
         trial = context.request.post("/access/trials/begin", data={"role": role, "unit": unit})
-        session = {"key": trial.json()["key"], "id": str(uuid4())}
-        context.request.post("/access/sessions", data=session, fail_on_status_code=True)
+        if key := trial.json()["key"]:
+            session = {"key": key, "id": str(uuid4())}
+            context.request.post("/access/sessions", data=session, fail_on_status_code=True)
     yield context.new_page()
     context.close()
 
@@ -59,32 +63,50 @@ def first_row(page: Page, address: str) -> str:
 
 
 def consultation_link() -> str:
-    scopes = ("access:invite", "campaign:answer", "campaign:read", "membership:read")
-    client = Client(config.load(), scopes)
+    settings = config.load()
+    client = Client(settings, ("campaign:read", "membership:read"))
     consultation = next(client.pages("campaign", "/consultations", status="open"))
     *_, member = client.pages("membership", "/members", unit=BRANCH, status="member")
-    request = {"consultation_id": consultation["id"], "member_ids": [member["id"]]}
-    return f"/svara#r={client.post('access', '/consultation-links', request)['links'][0]['key']}"
+    request = AnswerLinksRequest(
+        question_id=UUID(consultation["id"]), member_ids=[UUID(member["id"])]
+    )
+    database = Database(settings.database("access"), "access")
+    with closing(database), database.transaction() as session:
+        return create_links(session, request).links[0].path
+
+
+def unsubscribe_link() -> str:
+    client = Client(config.load(), ("mail:invite",))
+    text = client.get("mail", "/mailbox", search="Välkommen till", limit=1)["items"][0]["text"]
+    return str(text[text.index("/avregistrera") :].split()[0])
 
 
 def take_all(browser: Browser) -> None:
-    with visit(browser, "leader") as page:
+    with visit(browser, "chair") as page:
         take(page, "overview", "/")
-        for name in ("goals", "calls", "meetings", "doors", "plan", "behorighet"):
+        for name in ("goals", "calls", "meetings", "doors", "plan", "posts", "mailings"):
             take(page, name, f"/{name}")
         take(page, "meeting", first_row(page, "/meetings"))
+        take(page, "posts-log", "/posts/log")
+        take(page, "phones", "/doors/phones")
+        take(page, "mailbox", "/mailbox")
+        take(page, "new-mailing", "/mailings/new")
+        take(page, "mailing", first_row(page, "/mailings"))
         take(page, "area", first_row(page, "/doors"))
-    with visit(browser, "leader", "SE") as page:
+    with visit(browser, "chair", "SE") as page:
         take(page, "goal", "/goals?goal=members_recruited")
         take(page, "units", "/units?unit=skane")
         take(page, "unit", f"/units/{BRANCH}")
         take(page, "settings", "/settings")
+    with visit(browser, "registrar") as page:
+        take(page, "me", "/me")
     with visit(browser, "volunteer") as page:
         take(page, "ute", "/ute")
     with visit(browser) as page:
         take(page, "start", "/start")
         take(page, "mot-oss", f"/mot-oss/{BRANCH}")
         take(page, "svara", consultation_link())
+        take(page, "avregistrera", unsubscribe_link())
         take(page, "not-found", "/nowhere")
 
 

@@ -2,20 +2,25 @@
 
 import random
 import re
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 from playwright.sync_api import Locator, Page, Playwright, expect
 
 from infra.clock import now, rfc3339, today
+from infra.security.encryption import Cipher
+from services.membership.personal_data.vault import Vaults
+from tests.answer_links import database_of
 from tests.attacks.marks import Person, Search, word
 from tests.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.conftest import System
-from tests.process import eventually
-from tests.web.conftest import check, sign_in
+from tests.membership.factories.mail import bounce, choose_calls
+from tests.process import DATA_KEY, eventually
+from tests.web.conftest import check, sign_in, site_of
 
 pytestmark = pytest.mark.long
 
@@ -71,8 +76,8 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     activity_id = create(embedded, "campaign", "/activities", {**meeting, **times})
     send_form(embedded, unit)
     send_form(embedded, unit, wish="come", activity_id=activity_id)
-    before = figures(embedded, unit)
     sign_in(page, embedded, unit=unit)
+    before = figures(embedded, unit)
     page.goto("/calls")
     expect(row_of(page, name)).to_contain_text(
         re.compile("Bli medlem.*Komma på möte.*Kafé", re.DOTALL)
@@ -104,8 +109,8 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     add_member(embedded, unit, name)
     # The mentor's role fulfils a commitment, which a job publishes later.
     eventually(lambda: figures(embedded, unit)["commitments_fulfilled"][0], "the role is counted")
-    before = figures(embedded, unit)
     sign_in(page, embedded, unit=unit)
+    before = figures(embedded, unit)
     page.goto("/calls?list=newcomers")
 
     answer(page, name, "Svarade inte")
@@ -154,6 +159,29 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
     expect(page.get_by_text("Be den som sköter medlemsregistret")).to_be_visible()
 
 
+def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System) -> None:
+    unit = "2404"
+    about = {"joined_on": "2020-01-01", "paid_until": str(today()), "email": "hemma@example.se"}
+    bounced, quiet = (
+        UUID(add_member(embedded, unit, name, phone=phone, **about))
+        for name, phone in (("Rut Retur", "+46701740641"), ("Tyra Tyst", "+46701740642"))
+    )
+    with closing(database_of(embedded.running["membership"], "membership")) as database:
+        bounce(database, Vaults(Cipher([DATA_KEY])).open(database), bounced)
+        choose_calls(database, quiet, 1)
+    sign_in(page, embedded, unit=unit)
+
+    page.goto("/calls?list=fees")
+    expect(row_of(page, "Rut Retur")).to_contain_text("Be om ny e-post")
+    expect(row_of(page, "Tyra Tyst")).to_have_count(0)
+    search(page, "Tyra")
+    expect(row_of(page, "Tyra Tyst")).to_contain_text("Ring inte")
+    press(page, "Öppna: Tyra Tyst")
+    expect(page.get_by_role("dialog")).to_contain_text("har bett om att inte bli uppringd")
+    expect(page.locator("a[href^='tel:']")).to_have_count(0)
+    check(page)
+
+
 def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System) -> None:
     unit = "2425"
     for number in range(3):
@@ -194,7 +222,7 @@ def test_officers_browser_stores_nothing_about_a_member(
         page = context.pages[0]
         page.set_default_timeout(60_000)
         sign_in(page, embedded, unit=unit)
-        page.goto(f"{embedded.url('access')}/calls")
+        page.goto(f"{site_of(embedded)}/calls")
         search(page, person.family)
         press(page, f"Öppna: {person.name}")
         expect(page.get_by_role("dialog")).to_contain_text(person.name)

@@ -6,6 +6,7 @@ import re
 
 import requests
 
+from infra.config import SERVICES
 from services.access.pages.files import WORKER, read_files
 from tests.conftest import System
 
@@ -65,7 +66,7 @@ def test_worker_has_a_version_and_controls_one_page(embedded: System) -> None:
 
 def test_all_services_answer_at_one_address(embedded: System) -> None:
     address = embedded.url("access")
-    for service in ("membership", "campaign", "training", "metrics", "access"):
+    for service in SERVICES:
         document = requests.get(f"{address}/{service}/openapi.json", timeout=90).json()
         assert document["info"]["title"] == f"Samtal {service}"
     assert requests.get(f"{address}/nowhere/", timeout=90).status_code == 404

@@ -11,6 +11,7 @@ from marionette_driver.errors import ElementNotInteractableException, StaleEleme
 from marionette_driver.marionette import Marionette
 
 from infra.clock import today
+from tests.access.people import signed_in
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 
@@ -20,8 +21,8 @@ UNIT = "1291"
 """Simrishamn, a branch that no other test reports from."""
 
 PAGES = (
-    *("/", "/goals", "/calls", "/meetings", "/doors", "/plan", "/units", "/behorighet"),
-    *(f"/mot-oss/{UNIT}", "/svara#p=token"),
+    *("/", "/goals", "/calls", "/meetings", "/doors", "/plan", "/units", "/posts"),
+    *(f"/mot-oss/{UNIT}", "/svara#p=token", "/me"),
 )
 IGNORED = (ElementNotInteractableException, StaleElementException)
 
@@ -93,12 +94,12 @@ def test_reports_survive_a_time_without_coverage(
     assert goal.json()["value"] == 2
 
 
-def test_every_page_opens(
-    firefox: Marionette, embedded: System, new_link: Callable[..., dict[str, Any]]
-) -> None:
+def test_every_page_opens(firefox: Marionette, embedded: System) -> None:
     address = embedded.url("access")
-    firefox.navigate(f"{address}/start#k={new_link(role='leader', unit=UNIT)['key']}")
-    click(firefox, "Börja")
+    firefox.navigate(f"{address}/start")
+    for cookie in signed_in(embedded, "chair", UNIT).http.cookies:
+        firefox.add_cookie({"name": cookie.name, "value": cookie.value, "path": cookie.path})
+    firefox.navigate(address)
     wait(firefox, lambda: firefox.find_elements(By.TAG_NAME, "nav"))
     for path in PAGES:
         firefox.navigate("about:blank")

@@ -62,7 +62,9 @@ def test_every_screen_survives_services_that_are_down(
     page: Page, embedded: System, addresses: list[str]
 ) -> None:
     sign_in(page, embedded, unit="SE")
-    page.route(re.compile(r":\d+/(membership|campaign|training|metrics)/"), lambda to: to.abort())
+    page.route(
+        re.compile(r":\d+/(membership|campaign|training|metrics|mail)/"), lambda to: to.abort()
+    )
     for address in addresses:
         page.goto(f"{address}?unit={BRANCH}")
         wait_until_loaded(page)

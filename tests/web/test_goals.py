@@ -21,7 +21,7 @@ BRANCH = "2523"
 
 def with_token(system: System, query: str = "", unit: str = "SE") -> str:
     """Return an address such as `samtal goals --link` prints."""
-    return f"{system.url('access')}/goals{query}#token={system.token('metrics:read', unit)}"
+    return f"/goals{query}#token={system.token('metrics:read', unit)}"
 
 
 def expect_unit(page: Page, name: str) -> None:
@@ -94,7 +94,7 @@ def test_departures_show_only_within_the_readers_reach(page: Page, embedded: Sys
     expect(page.locator(".goal-card")).to_have_count(3)
     expect(page.get_by_text("Utträden")).to_have_count(0)
     for own, coloured in (("skane", 33), ("1280", 1)):
-        sign_in(page, embedded, "leader", own)
+        sign_in(page, embedded, "chair", own)
         # The party-wide token must not replace the device's session.
         page.goto(with_token(embedded, f"?goal=members_left&unit={own}"))
         expect(page.locator("h1")).to_have_text("Utträden")
@@ -130,7 +130,7 @@ def test_overview_shows_goals_and_meetings_independently(page: Page, embedded: S
     meeting = {"unit": BRANCH, "kind": "social", "title": "<b>Fika</b>", "mode": "physical"}
     times = {"starts_at": f"{day}T18:00:00+01:00", "ends_at": f"{day}T19:00:00+01:00"}
     planned = embedded.call("POST", "campaign", "/activities", {**meeting, **times}).json()
-    sign_in(page, embedded, "leader", BRANCH)
+    sign_in(page, embedded, "chair", BRANCH)
     link, cards = page.get_by_role("link", name="<b>Fika</b>"), page.locator(".goal-card")
     page.route("**/metrics/**", lambda route: route.abort())
     page.goto("/")

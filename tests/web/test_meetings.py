@@ -8,7 +8,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.web.conftest import check, just_ended, sign_in
+from tests.web.conftest import check, just_ended, sign_in, site_of
 
 pytestmark = pytest.mark.long
 
@@ -74,7 +74,7 @@ def test_meeting_is_planned_moved_and_cancelled_in_stockholm_time(
     click(page, "Återställ mötet")
     expect(page.locator("h1")).to_have_text(title)
     link = page.get_by_role("textbox", name="Länk")
-    expect(link).to_have_value(f"{embedded.url('access')}/mot-oss/{unit}#a={meeting['id']}")
+    expect(link).to_have_value(f"{site_of(embedded)}/mot-oss/{unit}#a={meeting['id']}")
     check(page)
     click(page, "Ändra")
     field(page, "Dag").fill("2040-10-28")  # Summer time ends at 03:00.

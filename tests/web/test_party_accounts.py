@@ -1,27 +1,66 @@
-"""The whole way of an officer who signs in with a party account, in a browser."""
+"""Party accounts in a browser, against the certified provider `oidc-provider`."""
 
+import subprocess
 from collections.abc import Iterator
+from contextlib import ExitStack
+from pathlib import Path
+from uuid import uuid4
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.access.party_accounts.provider import Site, running_site
-from tests.web.conftest import check
+from infra.config import SERVICES
+from tests import fork_server
+from tests.access.people import Member
+from tests.conftest import System
+from tests.servers import free_ports
+from tests.web.conftest import add_authenticator, check, new_page, site_of
+from tests.web.sessions import age_sessions
+
+pytestmark = pytest.mark.long
 
 SIGN_IN = "Logga in med partikonto"
+SECRET = "the-secret-of-the-client"
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    with running_site(tmp_path_factory.mktemp("browser")) as site:
-        site.add_officer("anna", "1280", "welcome_officer", "programme_officer")
-        yield site
+def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
+    """Samtal at localhost. To the browser, the provider at 127.0.0.1 is another site."""
+    port, *others = free_ports(len(SERVICES) + 1)
+    ports = dict(zip(SERVICES, others, strict=True))
+    address = f"http://localhost:{ports['access']}"
+    env = {
+        "SAMTAL_PUBLIC_ADDRESS": address,
+        "SAMTAL_OIDC_ISSUER": f"http://127.0.0.1:{port}",
+        "SAMTAL_OIDC_CLIENT_ID": "samtal",
+        "SAMTAL_OIDC_CLIENT_SECRET": SECRET,
+        "SAMTAL_OIDC_MEMBER_CLAIM": "party_member",
+    }
+    script = str(Path(__file__).with_name("party_provider.mjs"))
+    command = ["node", script, str(port), SECRET, f"{address}/access/sign-in/callback"]
+    with ExitStack() as stack:
+        provider = stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE, text=True))
+        stack.callback(provider.kill)
+        home = tmp_path_factory.mktemp("party_accounts")
+        running = fork_server.start(["membership", "access"], home, env, ports=ports)
+        stack.callback(running.close)
+        assert "listening\n" in (provider.stdout or ())
+        yield System(dict.fromkeys(SERVICES, running), "embedded")
 
 
-def authorize(page: Page, name: str) -> None:
+@pytest.fixture
+def page(browser: Browser, site: System) -> Iterator[Page]:
+    with new_page(browser, site) as page:
+        # The provider's own pages ask for a font.
+        page.context.route("https://**", lambda route: route.abort())
+        yield page
+
+
+def log_in(page: Page, member_id: str) -> None:
     """Sign in on the provider's own page."""
-    page.get_by_placeholder("sub").fill(name)
-    page.get_by_role("button", name="Authorize", exact=True).click()
+    page.locator("[name=login]").fill(member_id)
+    page.locator("[name=password]").fill("any")
+    page.get_by_role("button", name="Sign-in").click()
 
 
 def visited(page: Page) -> str:
@@ -30,59 +69,41 @@ def visited(page: Page) -> str:
     return " ".join(entry["url"] for entry in history["entries"])
 
 
-@pytest.mark.long
-def test_officer_signs_in_and_chooses_a_post(page: Page, site: Site) -> None:
-    home = site.url("access")
-    for screen in (f"{home}/calls", f"{home}/"):  # They have their own tests.
-        page.route(screen, lambda route: route.fulfill(content_type="text/html", body=""))
-    page.goto(f"{home}/start?next=/calls")
-    expect(page.get_by_role("button", name=SIGN_IN)).to_be_visible()
-    check(page)
+def test_officer_signs_in_and_confirms_in_another_tab(page: Page, site: System) -> None:
+    anna = Member(site, name="Anna Provgren")
+    anna.appoint("welcome_officer", "1280")
+    page.goto("/start?next=/me")
     page.get_by_role("button", name=SIGN_IN).click()
-    authorize(page, "anna")
-    expect(page.locator("h1")).to_have_text("Vilket av dina uppdrag gäller det nu?")
-    check(page)
-    page.get_by_role("button", name="Medlemsansvarig i Malmö").click()
-    page.wait_for_url(f"{home}/calls")
-    page.context.clear_cookies()
-    page.goto(f"{home}/start")
-
-    page.get_by_role("button", name=SIGN_IN).click()
-    page.get_by_role("button", name="Deny").click()
+    page.get_by_role("link", name="Cancel").click()
     expect(page.get_by_role("alert")).to_have_text("Du avbröt inloggningen.")
     check(page)
     page.get_by_role("button", name=SIGN_IN).click()
-    authorize(page, "anna")
-    page.get_by_role("button", name="Verksamhetsansvarig i Malmö").click()
-    page.wait_for_url(f"{home}/")
+    log_in(page, anna.member_id)
+    page.get_by_role("button", name="Continue").click()
+    expect(page.locator("h1")).to_have_text("Hej Anna")
+    expect(page.get_by_role("link", name="Att ringa")).to_be_visible()
     assert "code=" not in visited(page)
     assert "problem" not in visited(page)
 
+    add_authenticator(page)
+    age_sessions(site, anna)
+    page.reload()
+    page.get_by_role("button", name="Lägg till en nyckel").click()
+    with page.expect_popup() as opened:
+        page.get_by_role("button", name="Bekräfta med partikonto").click()
+    log_in(opened.value, anna.member_id)
+    expect(page.get_by_text("Nyckeln är tillagd.")).to_be_visible()
 
-@pytest.mark.long
-def test_back_from_the_provider_the_buttons_work(page: Page, site: Site) -> None:
+
+def test_account_without_membership_is_told_so(page: Page, site: System) -> None:
     page.goto(f"{site.url('access')}/start")
+    expect(page.get_by_text("samtal setup")).to_be_visible()
+    page.get_by_role("link", name="Fortsätt på localhost").click()
+    page.wait_for_url(f"{site_of(site)}/start")
     page.get_by_role("button", name=SIGN_IN).click()
-    page.wait_for_url(f"{site.provider.url}/**")
+    expect(page.locator("[name=login]")).to_be_visible()
     page.go_back()
-    expect(page.get_by_role("button", name=SIGN_IN)).to_be_enabled()
-
-
-@pytest.mark.long
-def test_other_host_name_leads_to_the_public_address(page: Page, site: Site) -> None:
-    address = site.url("access")
-    page.goto(address.replace("127.0.0.1", "localhost") + "/start")
     page.get_by_role("button", name=SIGN_IN).click()
-    page.wait_for_url(f"{address}/start")
-    page.get_by_role("button", name=SIGN_IN).click()
-    page.wait_for_url(f"{site.provider.url}/**")
-
-
-def test_party_account_is_not_offered_without_a_provider(browser: Browser, site: Site) -> None:
-    page = browser.new_page(locale="sv-SE")
-    answer: dict[str, object] = {"address": None, "posts": []}
-    page.route("**/access/sign-in", lambda route: route.fulfill(json=answer))
-    page.goto(f"{site.url('access')}/start")
-    expect(page.get_by_role("button", name="Öppna")).to_be_visible()
-    expect(page.get_by_role("button", name=SIGN_IN)).to_have_count(0)
-    page.context.close()
+    log_in(page, str(uuid4()))
+    page.get_by_role("button", name="Continue").click()
+    expect(page.get_by_role("alert")).to_contain_text("inte kopplat till ditt medlemskap")

@@ -1,4 +1,4 @@
-"""The party's leader sets the name, colour and logo."""
+"""The party's chair sets the name, colour and logo."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -28,10 +28,10 @@ def test_settings_brand_public_page_and_can_be_undone(page: Page, embedded: Syst
     page.get_by_label("Färg").fill("#ffd500")
     logo = page.get_by_label("Logotyp")
     logo.set_input_files({"name": "logo.png", "mimeType": "image/png", "buffer": b"<svg/>"})
-    page.get_by_role("button", name="Spara").click()
+    page.get_by_role("button", name="Spara", exact=True).click()
     expect(page.get_by_role("alert")).to_contain_text("PNG, JPEG eller WebP")
     logo.set_input_files(LOGO)
-    page.get_by_role("button", name="Spara").click()
+    page.get_by_role("button", name="Spara", exact=True).click()
     expect(page.get_by_text("Inställningarna är sparade.")).to_be_visible()
 
     public = page.context.new_page()

@@ -1,4 +1,4 @@
-"""Signing in at `/start` with a link or a code, and where it leads."""
+"""Joining an evening at `/start`, with its link or a code."""
 
 from collections.abc import Callable
 from typing import Any
@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.conftest import System
-from tests.web.conftest import check, new_page
+from tests.web.conftest import check, new_page, sign_in
 
 NewLink = Callable[..., dict[str, Any]]
 
@@ -28,7 +28,7 @@ def test_way_from_link_to_report_is_accessible(
     titles: tuple[str, str],
 ) -> None:
     with new_page(browser, embedded, locale=locale, color_scheme=scheme) as page:
-        trials = {"items": [{"role": "leader", "unit": "SE", "unit_name": "Partiet"}]}
+        trials = {"items": [{"role": "chair", "unit": "SE", "unit_name": "Partiet"}]}
         page.route("**/access/trials", lambda route: route.fulfill(json=trials))
         page.goto("/start")
         expect(page.locator(".roles button")).to_be_visible()
@@ -56,21 +56,24 @@ def test_mangled_link_works_or_says_what_to_do(page: Page, new_link: NewLink) ->
         expect(page.get_by_role("alert")).to_contain_text("Länken är ofullständig")
 
 
-def test_officer_goes_on_only_to_pages_of_this_site(
+def test_evening_and_person_are_signed_in_side_by_side(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:
-    home = embedded.url("access")
-    # The pages that it leads to have their own tests.
-    page.route(
-        lambda url: "/start" not in url and "/web/" not in url and "/access/" not in url,
-        lambda route: route.fulfill(content_type="text/html", body=""),
-    )
-    page.goto(f"/start?next=%2Fgoals%3Funit%3Dskane#k={new_link(role='leader')['key']}")
+    files: list[str] = []
+    page.on("request", lambda request: files.append(request.url))
+    page.goto(f"/start#k={new_link()['key']}")
     page.get_by_role("button", name="Börja").click()
-    page.wait_for_url(f"{home}/goals?unit=skane")
-    for elsewhere in ("//evil.example", "/%5Cevil.example", "@evil.example", "javascript:1"):
-        page.goto(f"/start?next={elsewhere}", wait_until="commit")
-        page.wait_for_url(f"{home}/")
+    page.wait_for_url("**/ute")
+    assert not [name for name in files if "/person/" in name or "passkey" in name]
+    page.goto("/")
+    expect(page.get_by_role("link", name="Fortsätt knacka dörr i Malmö")).to_be_visible()
+    sign_in(page, embedded, "registrar")
+    page.goto("/start?next=%2Fgoals%3Funit%3Dskane")
+    page.wait_for_url("/goals?unit=skane")
+    page.get_by_role("button", name="Mer", exact=True).click()
+    page.get_by_role("button", name="Logga ut").click()
+    page.get_by_role("link", name="Fortsätt knacka dörr i Malmö").click()
+    expect(page.locator("h1")).to_have_text("0 samtal i dag")
 
 
 @pytest.mark.long
@@ -91,7 +94,8 @@ def test_used_link_leads_on_and_code_opens_another_browser(
         other.goto(address)
         expect(other.get_by_role("alert")).to_contain_text("Länken är redan använd")
         other.get_by_role("link", name="Logga in på annat sätt").click()
-        code = other.get_by_label("Jag har en kod")
+        other.get_by_role("button", name="Jag knackar dörr och har en kod").click()
+        code = other.get_by_label("Kod")
         code.fill("AAAA AAAA")
         code.press("Enter")
         expect(other.get_by_role("alert")).to_contain_text("Koden är fel")
@@ -100,4 +104,4 @@ def test_used_link_leads_on_and_code_opens_another_browser(
         code.press("Enter")
         other.get_by_role("button", name="Meny").click()
         other.get_by_role("button", name="Logga ut").click()
-        expect(code).to_be_visible()
+        expect(other.get_by_label("E-postadress")).to_be_visible()

@@ -9,6 +9,7 @@ from playwright.sync_api import Page, Route, expect
 from infra import clock
 from infra.clock import today
 from tests.access.consultation_links.asked_member import UNIT, Asked
+from tests.answer_links import panel_tokens
 from tests.conftest import System
 from tests.process import eventually
 from tests.web.conftest import check
@@ -120,7 +121,7 @@ def test_link_that_cannot_be_answered_says_why(page: Page, embedded: System) -> 
     day = clock.now() + timedelta(days=1)
     times = {"opens_at": day, "closes_at": day + timedelta(days=1)}
     asked = Asked(embedded, **{name: clock.rfc3339(time) for name, time in times.items()})
-    for fragment in ("#r=", f"#r={asked.key[:-1]}", f"#p={'x' * 42}"):
+    for fragment in ("#r=", f"#r={asked.key[:-1]}", f"#p={'x' * 63}"):
         open_anew(page, f"/svara{fragment}")
         expect(page.locator("h1")).to_have_text("Länken är ofullständig")
         expect(page.get_by_role("link", name="Se öppna möten")).to_be_visible()
@@ -143,10 +144,12 @@ def test_member_answers_panel_once(page: Page, embedded: System) -> None:
     wave = {"name": f"Omgång {uuid4()}", "opens_on": str(today()), "closes_on": str(today())}
     wave_id = embedded.call("POST", "membership", "/panel/waves", wave).json()["id"]
     member = {"unit": UNIT, "joined_on": str(today()), "source": "digital", "name": "Kim Öst"}
+    member["email"] = f"{uuid4().hex}@example.se"
     assert embedded.call("POST", "membership", "/members", member).ok
     path = f"/panel/waves/{wave_id}/invitations"
-    drawn = embedded.call("POST", "membership", path, {"seed": 1, "size": 1}).json()
-    link = f"/svara#p={drawn['invitations'][0]['token']}"
+    assert embedded.call("POST", "membership", path, {"seed": 1, "size": 1}).ok
+    (token,) = panel_tokens(embedded.running["membership"], wave_id).values()
+    link = f"/svara#p={token}"
     for choice, count, ending in (("Ja", 5, "Tack för ditt svar"), ("Nej", 4, "Länken är använd")):
         open_anew(page, link)
         page.get_by_label(choice, exact=True).check()

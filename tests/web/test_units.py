@@ -1,4 +1,4 @@
-"""A district's leader supports its branches, and divides its targets among them."""
+"""A district's chair supports its branches, and divides its targets among them."""
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -58,8 +58,9 @@ def test_breakdown_needs_members_and_names_its_consequence(page: Page, embedded:
     def target_of_karlskrona() -> object:
         return embedded.call("GET", "metrics", "/goals/conversations?unit=1080").json()["target"]
 
-    sign_in(page, embedded, unit="blekinge")
-    page.goto("/units")
+    # The district's own chair would be a member in it.
+    sign_in(page, embedded, unit="SE")
+    page.goto("/units?unit=blekinge")
     page.get_by_role("button", name="Bryt ner målen").click()
     page.get_by_role("radio", name="40 i år").check()
     page.get_by_role("button", name="Fortsätt").click()

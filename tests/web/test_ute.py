@@ -13,7 +13,7 @@ from infra import clock
 from tests.chaos.proxy import Proxy
 from tests.conftest import System
 from tests.process import eventually
-from tests.web.conftest import ALL_SENT, UNIT, Phone, check, sign_in
+from tests.web.conftest import ALL_SENT, UNIT, Phone, check, join_evening
 
 HAS_ASKED = """async () => {
   const { readState } = await import("/web/ute/queue.js");
@@ -368,10 +368,12 @@ def test_withdrawn_phone_forgets_everything(phone: Phone) -> None:
 
 
 @pytest.mark.long
-def test_report_from_before_the_first_area_can_be_undone(page: Page, embedded: System) -> None:
+def test_report_from_before_the_first_area_can_be_undone(
+    page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
+) -> None:
     waiting: list[Route] = []
     page.route("**/areas/hand-out", waiting.append)
-    sign_in(page, embedded, "volunteer")
+    join_evening(page, embedded, new_link())
     with page.expect_request("**/areas/hand-out"):
         page.goto("/ute")
     page.locator("form .primary").click()
@@ -390,12 +392,14 @@ def test_phone_without_session_or_coverage_says_so(page: Page) -> None:
     check(page)
     page.unroute("**/access/token")
     page.get_by_role("button", name="Försök igen").click()
-    expect(page.get_by_label("Jag har en kod")).to_be_visible()
+    expect(page.get_by_label("E-postadress")).to_be_visible()
 
 
-def test_end_is_shown_in_stockholm_time_and_stops_reports(page: Page, embedded: System) -> None:
+def test_end_is_shown_in_stockholm_time_and_stops_reports(
+    page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
+) -> None:
     until = clock.now() + timedelta(hours=5)
-    sign_in(page, embedded, "volunteer", until=clock.rfc3339(until))
+    join_evening(page, embedded, new_link(until=clock.rfc3339(until)))
     page.add_init_script("navigator.storage.persist = async () => console.log('persist')")
     # Then the page knows the server's time, by the clock of before.
     with page.expect_console_message(lambda message: message.text == "persist"):

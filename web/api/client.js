@@ -1,11 +1,14 @@
 /**
  * The typed API client. Every function raises ApiError if the service refuses, and Unreachable if it is down.
+ * If the service wants the passkey again, the client asks for it and repeats the request.
  *
  *     const area = await get("/campaign/areas/{area_id}", { path: { area_id: id } });
  */
 
 /** @import { Call, Extras, Item, Options, Path } from "./types.js" */
-import { readAll, request, requestSigned, unreachable } from "./requests.js";
+import { confirmIdentity } from "../frame/confirmation.js";
+import { ApiError, readAll, request, unreachable } from "./requests.js";
+import { requestAsPerson } from "./token.js";
 
 /** @typedef {Extras & { path?: object, query?: object, body?: unknown }} AnyOptions */
 
@@ -26,13 +29,18 @@ function addressOf(template, { path = {}, query = {} }) {
  * @param {string} address
  * @param {AnyOptions} options
  */
-function fetchResponse(method, address, { body, purpose, token }) {
+async function fetchResponse(method, address, { body, purpose, token }) {
   /** @type {Record<string, string>} */
   const headers = {};
   if (purpose) headers["X-Purpose"] = purpose;
   if (token) headers.Authorization = `Bearer ${token}`;
   if (token !== undefined) return request(address, body, headers, method);
-  return requestSigned(() => {}, address, body, headers, method);
+  try {
+    return await requestAsPerson(address, body, headers, method);
+  } catch (error) {
+    if (!(error instanceof ApiError && error.more.needs === "confirmation" && (await confirmIdentity()))) throw error;
+    return requestAsPerson(address, body, headers, method);
+  }
 }
 
 /** @param {Parameters<typeof fetchResponse>} parts */

@@ -1,9 +1,8 @@
-/** Requests to the services, untyped. Screens use `client.js`; only `/ute` and `/start` use this directly. */
+/** Requests to the services, untyped, and the token of an evening's phone. Screens use `client.js`. */
 
 const TIMEOUT_MS = 15_000;
 const PAGE_SIZE = 500;
 const TOKEN_LIFE_MS = 8 * 60_000;
-const TOKEN_PATH = "/access/token";
 
 /** A service refused the request at `path`. `errors` has its messages by field, and `more` its other members. */
 export class ApiError extends Error {
@@ -88,7 +87,7 @@ export async function readAll(path, read = send) {
   return list;
 }
 
-/** Returns the session of this device, with a new token. Parallel requests share one renewal. */
+/** Returns the evening's session of this device, with a new token. Parallel requests share one renewal. */
 export function renewToken() {
   renewal ??= fetchToken().finally(() => {
     renewal = null;
@@ -97,20 +96,11 @@ export function renewToken() {
 }
 
 async function fetchToken() {
-  const session = await send(TOKEN_PATH, {});
+  const session = await send("/access/token", {});
   if (!session.token) throw new Unreachable();
-  useToken(session.token, TOKEN_LIFE_MS);
+  token = session.token;
+  renewAt = Date.now() + TOKEN_LIFE_MS;
   return session;
-}
-
-/**
- * Signs requests with this token, until it is renewed after `lifeMs`.
- * @param {string} value
- * @param {number} lifeMs
- */
-export function useToken(value, lifeMs) {
-  token = value;
-  renewAt = Date.now() + lifeMs;
 }
 
 /**
@@ -119,29 +109,23 @@ export function useToken(value, lifeMs) {
  * @param {401 | 403} status
  */
 export const isAboutSession = (error, status) =>
-  error instanceof ApiError && error.path === TOKEN_PATH && error.status === status;
+  error instanceof ApiError && error.path.endsWith("/token") && error.status === status;
 
 /**
- * As `request`, with a token. `onSession` gets the session whenever the token is renewed.
+ * As `send`, with the evening's token. `onSession` gets the session whenever the token is renewed.
  * @param {(session: Access["TokenResponse"]) => unknown} onSession
  * @param {Parameters<typeof request>} parts
  */
-export async function requestSigned(onSession, ...[path, body, headers, method]) {
+export async function sendSigned(onSession, ...[path, body, headers, method]) {
   if (Date.now() >= renewAt) await onSession(await renewToken());
   try {
-    return await request(path, body, { Authorization: `Bearer ${token}`, ...headers }, method);
+    return await send(path, body, { Authorization: `Bearer ${token}`, ...headers }, method);
   } catch (error) {
     // The device's clock may have been set since the renewal.
     if (error instanceof ApiError && error.status === 401) renewAt = 0;
     throw error;
   }
 }
-
-/**
- * As `requestSigned`, but returns the parsed body.
- * @param {Parameters<typeof requestSigned>} parts
- */
-export const sendSigned = async (...parts) => (await requestSigned(...parts)).json().catch(unreachable);
 
 /** Returns a random UUID. Pages without TLS lack `crypto.randomUUID`. */
 export function newId() {

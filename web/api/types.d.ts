@@ -1,26 +1,9 @@
-/** The API's types. `scripts/check-web` generates the imported files from the OpenAPI documents. */
+/**
+ * The API's types. `scripts/check-web` generates the imported file from the OpenAPI documents.
+ * That file also declares each service's schemas as a global type, such as `Campaign["AreaResponse"]`.
+ */
 
-import type * as access from "../../build/api/access.js";
-import type * as campaign from "../../build/api/campaign.js";
-import type * as membership from "../../build/api/membership.js";
-import type * as metrics from "../../build/api/metrics.js";
-import type * as training from "../../build/api/training.js";
-
-declare global {
-  /** A service's schemas by name, such as `Campaign["AreaResponse"]`. */
-  type Access = access.components["schemas"];
-  type Campaign = campaign.components["schemas"];
-  type Membership = membership.components["schemas"];
-  type Metrics = metrics.components["schemas"];
-  type Training = training.components["schemas"];
-}
-
-type Under<Service extends string, Own> = { [P in keyof Own & string as `/${Service}${P}`]: Own[P] };
-type Paths = Under<"access", access.paths> &
-  Under<"campaign", campaign.paths> &
-  Under<"membership", membership.paths> &
-  Under<"metrics", metrics.paths> &
-  Under<"training", training.paths>;
+import type { Paths } from "../../build/api/services.js";
 
 type Method = "get" | "post" | "put" | "patch" | "delete";
 type Operation<M extends Method, P extends keyof Paths> = NonNullable<Paths[P][M]>;

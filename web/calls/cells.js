@@ -32,11 +32,22 @@ export const missingSteps = ({ member }) =>
   STEPS.filter((step) => member?.[step] && !member[step].offered_on && !member[step].completed_on);
 
 /** @param {Person} person */
-export function contactLink({ contact }) {
-  if (contact?.phone) return phoneLink(contact.phone);
-  return contact?.email
-    ? html`<span .style=${"overflow-wrap: anywhere"}>${mailLink(contact.email)}</span>`
-    : html`<span class="soft">${t("calls.no_contact")}</span>`;
+function contactLink({ contact, do_not_call: doNotCall, email_bounced: hasBounced }) {
+  if (contact?.phone && !doNotCall) return phoneLink(contact.phone);
+  if (contact?.email && !hasBounced)
+    return html`<span .style=${"overflow-wrap: anywhere"}>${mailLink(contact.email)}</span>`;
+  return doNotCall || hasBounced ? nothing : html`<span class="soft">${t("calls.no_contact")}</span>`;
+}
+
+/**
+ * Shows the best way to reach a person, and tags the ways that must not be used.
+ * @param {Person} person
+ */
+export function contactCell(person) {
+  const marks = [];
+  if (person.do_not_call) marks.push(tag(t("calls.do_not_call"), "danger"));
+  if (person.email_bounced) marks.push(tag(t("calls.bounced"), "warning"));
+  return html`${contactLink(person)}${tags(marks)}`;
 }
 
 /** @param {string} when */
@@ -122,7 +133,7 @@ const latest = ({ call }) =>
 export const COLUMNS = {
   name: { label: t("calls.name"), cell: nameOf },
   branch: { label: t("unit.branch"), cell: (person) => person.branch_name },
-  contact: { label: t("calls.contact"), cell: contactLink },
+  contact: { label: t("calls.contact"), cell: contactCell },
   wishes: { label: t("calls.wish"), cell: wishes },
   since: {
     label: t("calls.since"),

@@ -10,7 +10,7 @@ import { button, card, empty, page, tabs } from "../parts/layout.js";
 import { load, loadPages, part } from "../parts/loading.js";
 import { Table } from "../parts/table.js";
 import { t } from "../texts/text.js";
-import { COLUMNS, contactLink, nameOf, PURPOSES } from "./cells.js";
+import { COLUMNS, contactCell, nameOf, PURPOSES } from "./cells.js";
 import { readCounts, waiting } from "./counts.js";
 import { openPerson } from "./person.js";
 import { Search } from "./search.js";
@@ -46,7 +46,7 @@ function peopleTable({ unit, caller, list, label, none }) {
   /** @type {Column<Person>[]} */
   const columns = [
     ...who,
-    { ...COLUMNS.contact, cell: (person) => html`<span @click=${dial(person)}>${contactLink(person)}</span>` },
+    { ...COLUMNS.contact, cell: (person) => html`<span @click=${dial(person)}>${contactCell(person)}</span>` },
     // There is no room for both the branch and the day of joining.
     ...OWN_COLUMNS[list].filter((column) => column !== COLUMNS.joined || !who.includes(COLUMNS.branch)),
     COLUMNS.latest,

@@ -81,12 +81,17 @@ function history(all, remove) {
 }
 
 /** @param {Person} person */
+const warnings = (person) => html`
+  ${person.do_not_call ? html`<p class="ds-alert" data-color="danger">${t("calls.do_not_call_about")}</p>` : nothing}
+  ${person.email_bounced ? html`<p class="ds-alert" data-color="warning">${t("calls.bounced_about")}</p>` : nothing}`;
+
+/** @param {Person} person */
 function details(person) {
   const { phone, email } = person.contact ?? {};
   const columns = [COLUMNS.wishes, COLUMNS.joined, COLUMNS.fee];
   return facts([
-    [t("calls.phone"), phone && phoneLink(phone)],
-    [t("calls.email"), email && mailLink(email)],
+    [t("calls.phone"), phone && (person.do_not_call ? phone : phoneLink(phone))],
+    [t("calls.email"), email && (person.email_bounced ? email : mailLink(email))],
     ...columns.map(({ label, cell }) => /** @type {[string, unknown]} */ ([label, cell(person)])),
   ]);
 }
@@ -111,7 +116,7 @@ export async function openPerson(person, caller) {
     const remove = (/** @type {Recorded} */ recorded) => close().then(() => removeRecorded(person, recorded));
     const spam = () => close().then(() => discard([person]));
     return html`
-      ${details(person)} ${history(recordedAbout(person, caller, mentorName), remove)}
+      ${warnings(person)} ${details(person)} ${history(recordedAbout(person, caller, mentorName), remove)}
       ${member?.left || prospect?.declined ? nothing : call.form.view(close)}
       ${prospect?.wishes.length ? html`<div>${button(t("calls.spam_one"), spam, { variant: "tertiary", icon: "trash", isDestructive: true })}</div>` : nothing}`;
   });

@@ -20,7 +20,7 @@ import { areaLink, formatNear, takeBack } from "./status.js";
 
 /** @param {string} unit */
 async function readEvening(unit) {
-  const open = await getAll("/access/links", { query: { unit, role: "volunteer", open: true } });
+  const open = await getAll("/access/links", { query: { unit, open: true } });
   const links = open.filter((link) => link.unit === unit && link.devices > 1);
   const lists = await Promise.all(links.map(({ id }) => getAll("/access/sessions", { query: { unit, link_id: id } })));
   // A phone is listed once, however many browsers and codes it has used.
@@ -121,7 +121,7 @@ export class Evening {
         ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, max: 500, value: 50 })}`,
       save: async (values) => {
         const limits = { until: until ?? nextInstant(values.text("until")), devices: values.number("devices") };
-        this.#created = await post("/access/links", { body: { role: "volunteer", unit: this.unit, ...limits } });
+        this.#created = await post("/access/links", { body: { unit: this.unit, ...limits } });
       },
     });
     if (this.#created !== before) await this.#showCode();

@@ -3,7 +3,7 @@
 /** @import { Screen, Unit } from "../frame/types.js" */
 /** @import { Area } from "./status.js" */
 import { get } from "../api/client.js";
-import { addressWith } from "../frame/address.js";
+import { addressOf, addressWith } from "../frame/address.js";
 import { loadStyles } from "../frame/drawing.js";
 import { html, nothing } from "../parts/html.js";
 import { bar, button, card, empty, page, tabs } from "../parts/layout.js";
@@ -36,6 +36,7 @@ export default function doors({ unit, query }) {
     const sums = totals.value;
     const isFirst = sums?.areas === 0 && !evening.isOn;
     const actions = [
+      button(t("phones.link"), addressOf("/doors/phones"), { variant: "tertiary" }),
       button(t("doors.new_area"), () => openAreaForm(unit.code), {
         icon: "plus",
         variant: isFirst ? "primary" : "secondary",

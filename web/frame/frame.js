@@ -5,35 +5,33 @@ import { dialogs, openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { load } from "../parts/loading.js";
-import { act, notice } from "../parts/notice.js";
+import { notice } from "../parts/notice.js";
 import { pickUnit } from "../parts/pickers.js";
 import { ROUTES } from "../routes.js";
 import { formatNumber } from "../texts/formats.js";
-import { language, switchLanguage } from "../texts/language.js";
 import { t } from "../texts/text.js";
+import { accountMenu, languageButton, signOutButton } from "./account.js";
 import { addressOf, isKept } from "./address.js";
 import { mark, nameIn, organisation } from "./organisation.js";
-import { canOpen, signOut } from "./session.js";
+import { canOpen, IS_DEMO } from "./session.js";
 
 const GROUPS = /** @type {const} */ ([undefined, "people", "activity", "organisation"]);
 
-const languageButton = () => html`
-  <button class="entry" lang=${language === "sv" ? "en" : "sv"} @click=${switchLanguage}>
-    ${icon("languages")}${t("frame.language")}
-  </button>`;
-
-/** @param {() => Content} view */
-export const publicFrame = (view) => () =>
+/** @type {(view: () => Content, more?: Content) => () => Content} */
+export const publicFrame = (view, more) => () =>
   html`
   <div class="public">
     <header>
       <span class="brand">${mark()}${organisation.place ? nameIn(organisation.place) : (organisation.name ?? "Samtal")}</span>
-      ${languageButton()}
+      ${languageButton()}${more}
     </header>
     <main tabindex="-1">${view()}</main>
     ${notice()}
   </div>
   ${dialogs()}`;
+
+/** For a member without an open post. @param {() => Content} view */
+export const memberFrame = (view) => publicFrame(view, signOutButton());
 
 /**
  * Returns the session's menu entries. Their counts start to load.
@@ -43,7 +41,7 @@ export const publicFrame = (view) => () =>
  */
 function menuEntries(session, unit, current) {
   return ROUTES.flatMap((route) => {
-    if (route.scope === null || !route.menu || !canOpen(session, route)) return [];
+    if (!route.menu || !(route.scope === null ? IS_DEMO : canOpen(session, route))) return [];
     const { count, ...menu } = route.menu;
     const isCurrent = current.path === route.path || current.path.startsWith(`${route.path}/`);
     return [{ ...menu, path: route.path, title: t(route.title), isCurrent, count: count && load(() => count(unit)) }];
@@ -68,17 +66,6 @@ const groups = (entries) =>
 
 /**
  * @param {Session} session
- * @param {() => Promise<unknown>} close Closes the dialog around it, which would hide a failure.
- */
-const account = (session, close = async () => {}) => html`
-  <div class="account">
-    ${languageButton()}
-    <button class="entry" @click=${() => close().then(() => act(signOut))}>${icon("log-out")}${t("frame.sign_out")}</button>
-    <p>${icon("circle-user")}<span><b>${t(`role.${session.role}`)}</b><small>${session.unit.name}</small></span></p>
-  </div>`;
-
-/**
- * @param {Session} session
  * @param {Unit} unit
  * @param {Entry[]} entries
  */
@@ -98,13 +85,13 @@ function unitSwitch(session, unit, entries) {
 
 /**
  * The bar at the bottom of a phone.
- * @param {Session} session
  * @param {Entry[]} entries
+ * @param {ReturnType<typeof accountMenu>} account
  */
-function shortcuts(session, entries) {
+function shortcuts(entries, account) {
   const preferred = [...entries].sort((a, b) => Number(!a.isShortcut) - Number(!b.isShortcut)).slice(0, 3);
   const all = (/** @type {() => Promise<unknown>} */ close) =>
-    html`<div class="menu">${groups(entries)}</div>${account(session, close)}`;
+    html`<div class="menu">${groups(entries)}</div>${account(close)}`;
   return html`
     <nav class="shortcuts" aria-label=${t("frame.shortcuts")}>
       ${entries.filter((entry) => preferred.includes(entry)).map(link)}
@@ -125,6 +112,7 @@ const skipToContent = (/** @type {Event} */ event) => {
  */
 export function officerFrame(session, unit, route) {
   const entries = menuEntries(session, isKept(unit.code) ? unit : session.unit, route);
+  const account = accountMenu(session);
   return (/** @type {() => Content} */ view) => () =>
     html`
     <div class="office">
@@ -133,11 +121,11 @@ export function officerFrame(session, unit, route) {
         <a class="brand" href=${addressOf("/")}>${mark()}<span>Samtal</span></a>
         ${unitSwitch(session, unit, entries)}
         <nav class="menu" aria-label=${t("frame.menu")}>${groups(entries)}</nav>
-        ${account(session)}
+        ${account()}
       </header>
       <div class="column">
         <main id="content" tabindex="-1">${view()}</main>
-        <div class="bottom">${notice()}${shortcuts(session, entries)}</div>
+        <div class="bottom">${notice()}${shortcuts(entries, account)}</div>
       </div>
     </div>
     ${dialogs()}`;

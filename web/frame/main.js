@@ -1,15 +1,16 @@
 /** Starts the application: finds the address's screen, opens the session, and draws the frame. */
 
 /** @import { OfficerRoute, PublicContext, PublicRoute, Session } from "./types.js" */
-import { ApiError, isAboutSession } from "../api/requests.js";
+import { ApiError } from "../api/requests.js";
 import { describeError } from "../parts/errors.js";
 import { html } from "../parts/html.js";
 import { button, deadEnd } from "../parts/layout.js";
 import { ROUTES } from "../routes.js";
 import { t } from "../texts/text.js";
+import { lockedPosts } from "./account.js";
 import { cleanPath, findRoute, isKept, keepUnit, readQuery } from "./address.js";
 import { show } from "./drawing.js";
-import { officerFrame, publicFrame } from "./frame.js";
+import { memberFrame, officerFrame, publicFrame } from "./frame.js";
 import { loadOrganisation } from "./organisation.js";
 import { canOpen, getUnit, goToStart, openSession } from "./session.js";
 
@@ -48,25 +49,28 @@ async function chooseUnit(session, code) {
  * @param {OfficerRoute} route
  * @param {PublicContext} context
  */
-async function openForOfficer(route, context) {
-  const [session, screen] = await Promise.all([openSession(), route.screen(), loadOrganisation()]);
+async function openSignedIn(route, context) {
+  const code = context.query.get("unit");
+  const [session, screen] = await Promise.all([openSession(route, code), route.screen(), loadOrganisation()]);
   if (!session) return goToStart();
-  if (session.role === "volunteer" && route.path === "/") return location.replace("/ute");
-  const unit = await chooseUnit(session, context.query.get("unit"));
+  const noAccess = () => html`${deadEnd(t("frame.no_access"))}${lockedPosts(session)}`;
+  if (!session.unit.code) {
+    if (route.path === "/") return location.replace("/me");
+    return show(
+      memberFrame(canOpen(session, route) ? screen.default({ ...context, session, unit: session.unit }) : noAccess),
+    );
+  }
+  const unit = await chooseUnit(session, code);
   const frame = officerFrame(session, unit ?? session.unit, route);
   const needsReach = route.menu && route.scope !== "metrics:read";
   if (!unit) show(frame(notFound));
   else if (!canOpen(session, route) || (needsReach && unit !== session.unit && !isKept(unit.code)))
-    show(frame(() => deadEnd(t("frame.no_access"))));
+    show(frame(noAccess));
   else show(frame(screen.default({ ...context, session, unit })));
 }
 
 /** @param {unknown} error */
 function showFailure(error) {
-  if (isAboutSession(error, 403)) {
-    const start = button(t("frame.home"), "/start", { variant: "primary" });
-    return show(publicFrame(() => deadEnd(t("frame.no_access"), t("error.withdrawn"), start)));
-  }
   const retry = button(t("action.retry"), () => location.reload(), { variant: "primary" });
   show(publicFrame(() => deadEnd("Samtal", html`<span role="alert">${describeError(error)}</span>`, retry)));
   if (!(error instanceof ApiError)) setTimeout(start, RETRY_MS);
@@ -83,7 +87,7 @@ async function start() {
   const { route, path } = match;
   const context = { path, query: readQuery() };
   document.title = `${t(route.title)} – Samtal`;
-  await (route.scope === null ? openPublic(route, context) : openForOfficer(route, context)).catch(showFailure);
+  await (route.scope === null ? openPublic(route, context) : openSignedIn(route, context)).catch(showFailure);
 }
 
 /** After the first click of a double click, something else may be under the pointer. @param {MouseEvent} event */
@@ -101,5 +105,5 @@ addEventListener("pageshow", (event) => event.persisted && location.reload());
 // Some programs encode the # of a link, which makes its key a part of the path.
 const [path, key] = location.pathname.split(/%23/);
 if (key !== undefined) location.replace(`${location.origin}${path}#${key.replace(/%3D/gi, "=").replace(/%26/g, "&")}`);
-else if (path === "/" && /^#(k=|posts|problem)/.test(location.hash)) goToStart();
+else if (path === "/" && /^#[ki]=/.test(location.hash)) goToStart();
 else await start();

@@ -1,20 +1,25 @@
-/** Who uses the page. A session is this device's, or that of a token in the address. */
+/** Who uses the page: a person who has signed in, or the reader of a token in the address. */
 
+/** @import { Grant } from "../api/token.js" */
 /** @import { OfficerRoute, Session, Unit } from "./types.js" */
 import { get } from "../api/client.js";
-import { ApiError, isAboutSession, renewToken, send, useToken } from "../api/requests.js";
+import { ApiError, isAboutSession, send } from "../api/requests.js";
+import { claimsOf, getToken, pinGrant, renewGrant, times, useToken } from "../api/token.js";
 
 export const PARTY = "SE";
+export const IS_DEMO = document.querySelector("meta[name=demo]") !== null;
+
+const WATCH_INTERVAL_MS = 10_000;
+const AT_WORK_MS = 5 * 60_000;
+
+/** The unit of a member without an open post. @type {Unit} */
+const NO_UNIT = { code: "", name: "", kind: "branch" };
+
+/** @type {Grant | null} */
+let pinned = null;
 
 /** @param {string} code */
 export const getUnit = (code) => get("/access/unit-tree/{code}", { path: { code } });
-
-/**
- * Returns the token's claims. Only the services verify them.
- * @param {string} token
- * @returns {{scope: string, unit: string}}
- */
-const claimsOf = (token) => JSON.parse(atob((token.split(".")[1] ?? "").replace(/-/g, "+").replace(/_/g, "/")));
 
 /** Moves the token of `samtal goals --link` out of the address, so that it is not copied with it. */
 function takeToken() {
@@ -29,8 +34,14 @@ async function readerSession() {
   const token = sessionStorage.getItem("token");
   if (!token) return null;
   try {
-    useToken(token, Number.POSITIVE_INFINITY);
-    return { role: "reader", unit: await getUnit(claimsOf(token).unit), scopes: ["metrics:read"], subject: "" };
+    useToken(token);
+    return {
+      unit: await getUnit(claimsOf(token).unit),
+      scopes: ["metrics:read"],
+      subject: "",
+      posts: [],
+      method: null,
+    };
   } catch (error) {
     if (!(error instanceof ApiError || error instanceof SyntaxError || error instanceof DOMException)) throw error;
     sessionStorage.removeItem("token");
@@ -38,25 +49,59 @@ async function readerSession() {
   }
 }
 
+/** @type {(grant: Grant) => Session} */
+function sessionOf({ token, member_id: subject, method, posts, unit: code }) {
+  const post = posts.find((each) => each.unit === code);
+  const unit = post ? { code: post.unit, name: post.unit_name, kind: post.unit_kind } : NO_UNIT;
+  return { unit, scopes: claimsOf(token).scope.split(" "), subject, posts, method };
+}
+
+/** The units in which the person has an open post. @param {Pick<Session, "posts">} session */
+export const openUnits = ({ posts }) => [...new Set(posts.filter((post) => post.is_open).map((post) => post.unit))];
+
+/** The tab keeps its posts, and a new tab starts with the last ones chosen. @param {string} unit */
+export function rememberPost(unit) {
+  for (const storage of [sessionStorage, localStorage]) storage.setItem("post", unit);
+}
+
 /**
- * Returns the session, or null if there is none.
- * The device's own session comes first, since anybody can send a link with a token.
+ * Returns a grant that opens the screen and reaches the unit. If no post does, it is for the same posts as `first`.
+ * @param {Grant} first
+ * @param {OfficerRoute} route
+ * @param {string | null} code
+ */
+async function chooseGrant(first, route, code) {
+  const units = openUnits(first);
+  if (units.length < 2) return first;
+  const unit = code && code !== first.unit ? await getUnit(code).catch(() => null) : null;
+  const reaching = unit ? [unit.code, ...unit.ancestors].filter((each) => units.includes(each)) : units;
+  if (reaching.some((each) => each === first.unit) && canOpen(sessionOf(first), route)) return first;
+  for (const other of reaching.filter((each) => each !== first.unit)) {
+    const grant = await renewGrant(other);
+    if (canOpen(sessionOf(grant), route)) return grant;
+  }
+  return renewGrant(first.unit);
+}
+
+/**
+ * Returns the session for a screen and the unit in its address, or null if there is none.
+ * The person's own session comes first, since anybody can send a link with a token.
+ * @param {OfficerRoute} route
+ * @param {string | null} code
  * @returns {Promise<Session | null>}
  */
-export async function openSession() {
+export async function openSession(route, code) {
   takeToken();
   try {
-    const { role, unit, unit_name, unit_kind, subject, token } = await renewToken();
-    return {
-      role: /** @type {Session["role"]} */ (role),
-      unit: { code: unit, name: unit_name, kind: /** @type {Unit["kind"]} */ (unit_kind) },
-      scopes: claimsOf(token).scope.split(" "),
-      subject,
-    };
+    const first = await renewGrant(sessionStorage.getItem("post") ?? localStorage.getItem("post"));
+    pinned = await chooseGrant(first, route, code);
   } catch (error) {
     if (isAboutSession(error, 401)) return readerSession();
     throw error;
   }
+  pinGrant(pinned);
+  sessionStorage.setItem("post", pinned.unit ?? "");
+  return sessionOf(pinned);
 }
 
 /**
@@ -72,13 +117,33 @@ export function goToStart() {
   location.replace(`/start${here === "/" ? "" : `?next=${encodeURIComponent(here)}`}${location.hash}`);
 }
 
+/** Leaves a page whose session has ended. An open form stays while its user can sign in again in another tab. */
+export function leaveEndedSession() {
+  const isAttended = pinned?.is_own_device || Date.now() - times.activeAt < AT_WORK_MS;
+  if (!(isAttended && document.querySelector("dialog form"))) goToStart();
+}
+
+/** Renews the token even if the screen asks for nothing, so that names leave the screen when the session ends. */
+async function watchSession() {
+  if (!pinned) return;
+  await getToken().catch((error) => {
+    if (isAboutSession(error, 401) || Date.now() > times.endsAt) leaveEndedSession();
+  });
+}
+
+setInterval(watchSession, WATCH_INTERVAL_MS);
+document.addEventListener("visibilitychange", watchSession);
+
 /** The browser's other tabs have tokens of their own, and may show names. */
 const signOuts = new BroadcastChannel("sign-out");
-signOuts.onmessage = () => document.querySelector(".office") && location.replace("/start");
+signOuts.onmessage = () => pinned && location.replace("/start");
 
 export async function signOut() {
-  sessionStorage.removeItem("token");
-  await send("/access/leave", {});
+  await send("/access/sign-out", {});
+  // The tab may hold a reader's token, or the draft of a mailing.
+  sessionStorage.clear();
+  // The next person must answer for themselves.
+  localStorage.removeItem("own_device");
   signOuts.postMessage(null);
   location.replace("/start");
 }

@@ -12,13 +12,18 @@ export interface Unit {
   kind: Access["PlacedUnit"]["kind"];
 }
 
+export type Post = Access["HeldPost"];
+
 export interface Session {
-  role: "volunteer" | "welcome_officer" | "programme_officer" | "leader" | "reader";
-  /** The top of what the session reaches. */
+  /** The top of what the session reaches. Its code is empty for a member without an open post. */
   unit: Unit;
   scopes: string[];
-  /** The device's stable id, which its tokens name. */
+  /** The member's id. */
   subject: string;
+  /** All of the person's posts. The scopes are those of the open posts in `unit`. */
+  posts: Post[];
+  /** How the person signed in. Null for the reader of a link to the goals. */
+  method: Access["PersonToken"]["method"] | null;
 }
 
 export interface PublicContext {
@@ -57,6 +62,8 @@ export interface OfficerRoute extends Address {
 
 export interface PublicRoute extends Address {
   scope: null;
+  /** Only the demo has public screens in its menu. */
+  menu?: OfficerRoute["menu"];
   screen: () => Promise<{ default: Screen<PublicContext> }>;
 }
 

@@ -1,5 +1,6 @@
 /** Errors as sentences in the reader's language. */
 
+import { PasskeyError } from "../api/passkeys.js";
 import { ApiError, isAboutSession, Unreachable } from "../api/requests.js";
 import { t } from "../texts/text.js";
 import { html } from "./html.js";
@@ -21,13 +22,14 @@ export class Invalid extends Error {
  */
 export function describeError(error) {
   if (error instanceof Unreachable) return t("error.unreachable");
+  if (error instanceof PasskeyError) return t(`passkey.${error.reason}`);
   if (!(error instanceof ApiError)) {
     reportError(error);
     return t("error.refused");
   }
   if (isAboutSession(error, 401))
     return html`${t("error.signed_out")} <a href="/start" target="_blank">${t("error.sign_in")}</a>`;
-  if (isAboutSession(error, 403)) return t("error.withdrawn");
+  if (error.more.needs === "confirmation") return t("error.unconfirmed");
   if (error.status === 403) return t("error.forbidden");
   if (error.status === 404) return t("error.gone");
   // The service's English sentence often has the remedy.

@@ -19,6 +19,7 @@ import { report, reportFailure } from "./notice.js";
  * @property {(fields: Fields) => Content} fields
  * @property {(values: Values) => Promise<Outcome | void>} save Can raise Invalid, as well as the API's errors.
  * @property {string} [submit] The button's text.
+ * @property {Content} [secondary] Another button, beside the one that saves.
  * @property {Explain} [explain]
  */
 
@@ -47,6 +48,7 @@ export class Form {
         ${this.#summary()} ${fields}
         <div class="buttons">
           <button class="ds-button" aria-busy=${this.#isBusy}>${this.options.submit ?? t("action.save")}</button>
+          ${this.options.secondary}
           ${close ? button(t("action.cancel"), () => close()) : nothing}
         </div>
       </form>`;

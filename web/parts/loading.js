@@ -3,7 +3,7 @@
 /** @import { Content } from "../frame/types.js" */
 import { isAboutSession, Unreachable } from "../api/requests.js";
 import { redraw } from "../frame/drawing.js";
-import { goToStart } from "../frame/session.js";
+import { leaveEndedSession } from "../frame/session.js";
 import { t } from "../texts/text.js";
 import { describeError } from "./errors.js";
 import { html, nothing } from "./html.js";
@@ -39,13 +39,23 @@ export function load(read) {
     resource.error = result.status === "rejected" ? result.reason : null;
     if (resource.error instanceof Unreachable) retry = setTimeout(reload, RETRY_MS);
     else resource.value = result.status === "fulfilled" ? result.value : undefined;
-    // An open form keeps its input, while the user signs in again in another tab.
-    if (isAboutSession(resource.error, 401) && !document.querySelector("dialog form")) goToStart();
+    if (isAboutSession(resource.error, 401)) leaveEndedSession();
     redraw();
   }
 
   resources.push(resource);
   reload();
+  return resource;
+}
+
+/**
+ * As `load`, for a dialog: it is not loaded again after a change, when the dialog has closed.
+ * @template T
+ * @param {() => Promise<T>} read
+ */
+export function loadOnce(read) {
+  const resource = load(read);
+  resources.pop();
   return resource;
 }
 

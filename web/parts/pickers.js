@@ -12,12 +12,12 @@ const TYPING_PAUSE_MS = 200;
 const MAX_HITS = 40;
 
 /**
- * `search` is first called with an empty text. It can return null, if it needs more letters.
+ * `search` is first called with an empty text. It can return null, if it needs more letters. `none` explains no hits.
  * @template T
- * @param {{title: string, label: string, search: (text: string) => Promise<T[] | null>, name: (hit: T) => Content, about?: (hit: T) => Content}} options
+ * @param {{title: string, label: string, search: (text: string) => Promise<T[] | null>, name: (hit: T) => Content, about?: (hit: T) => Content, none?: string | undefined}} options
  * @returns {Promise<T | undefined>}
  */
-export function pick({ title, label, search, name, about }) {
+export function pick({ title, label, search, name, about, none }) {
   /** @type {{hits?: T[] | null, error?: unknown}} */
   let result = {};
   let latest = "";
@@ -44,14 +44,18 @@ export function pick({ title, label, search, name, about }) {
     return html`
       <label class="ds-field"><span class="ds-label">${label}</span>
         <input class="ds-input" type="search" autocomplete="off" maxlength="100" @input=${onInput}></label>
-      <p class="soft" role="status">${result.error ? describeError(result.error) : describeCount(result.hits)}</p>
+      <p class="soft" role="status">${result.error ? describeError(result.error) : describeCount(result.hits, none)}</p>
       <ul class="hits">${hits}</ul>`;
   });
 }
 
-/** @param {unknown[] | null | undefined} hits */
-function describeCount(hits) {
+/**
+ * @param {unknown[] | null | undefined} hits
+ * @param {string | undefined} none
+ */
+function describeCount(hits, none) {
   if (!hits) return nothing;
+  if (!hits.length && none) return none;
   return hits.length > MAX_HITS ? t("picker.more") : t("picker.hits", { count: hits.length });
 }
 
@@ -81,11 +85,12 @@ export function personQuery(text) {
 /**
  * Picks one of a unit's current members. The access log records each hit, with the purpose.
  * @param {string} title
- * @param {{unit: string, purpose: string}} options
+ * @param {{unit: string, purpose: string, none?: string}} options
  */
-export const pickMember = (title, { unit, purpose }) =>
+export const pickMember = (title, { unit, purpose, none }) =>
   pick({
     title,
+    none,
     label: t("picker.person"),
     search: async (text) => {
       const query = personQuery(text);

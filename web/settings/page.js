@@ -1,4 +1,4 @@
-/** The organisation's name, colour and logo, with a preview of the public page. */
+/** The organisation's name, colour and logo, with a preview of the public page, and the texts of its mail. */
 
 /** @import { Screen } from "../frame/types.js" */
 /** @import { Fields } from "../parts/fields.js" */
@@ -11,6 +11,7 @@ import { html, keyed, nothing } from "../parts/html.js";
 import { button, card, page } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { t } from "../texts/text.js";
+import { templatesCard } from "./templates.js";
 
 await loadStyles(new URL("settings.css", import.meta.url));
 
@@ -119,7 +120,8 @@ function preview({ name, colour, logo }) {
 }
 
 /** @type {Screen} */
-export default function settings() {
+export default function settings({ session }) {
+  const templates = session.scopes.includes("mail:templates") ? templatesCard() : () => nothing;
   const editor = load(async () => {
     const stored = await get("/access/organisation", { token: null });
     applyOrganisation(stored);
@@ -128,5 +130,6 @@ export default function settings() {
   /** @param {Editor} current */
   const view = (current) => html`<div class="split settings">
     ${card({ title: t("settings.brand") }, keyed(current, current.form.view()))}${preview(current.draft)}</div>`;
-  return () => page({ title: t("settings.title"), subtitle: t("settings.about") }, part(editor, view));
+  return () =>
+    page({ title: t("settings.title"), subtitle: t("settings.about") }, html`${part(editor, view)}${templates()}`);
 }

@@ -10,7 +10,7 @@ import { panel } from "./panel.js";
 await loadStyles(new URL("answer.css", import.meta.url));
 
 /** The panel's link cannot be looked up. Its length shows that it was cut, before the member has answered in vain. */
-const PANEL_TOKEN_LENGTH = 43;
+const PANEL_TOKEN_LENGTH = 64;
 const MAX_KEY_LENGTH = 100;
 
 /** @type {Screen<PublicContext>} */

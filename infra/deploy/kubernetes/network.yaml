@@ -1,4 +1,4 @@
-# Nobody is let in but who has to be. What goes out is not limited.
+# Nobody is let in but who has to be. What goes out is not limited, so mail reaches its SMTP and IMAP servers.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -11,8 +11,8 @@ spec:
     limits: {memory: 4Gi}
   postgresql:
     parameters:
-      # Four replicas of each service hold up to 850 connections.
-      max_connections: "950"
+      # Four replicas of each service hold up to 1,020 connections.
+      max_connections: "1150"
       shared_buffers: 1GB
     # A role opens the database of its own name. The operator's role opens all.
     pg_hba:
@@ -25,12 +25,13 @@ spec:
       - {name: campaign, login: true, passwordSecret: {name: database-campaign}}
       - {name: training, login: true, passwordSecret: {name: database-training}}
       - {name: metrics, login: true, passwordSecret: {name: database-metrics}}
+      - {name: mail, login: true, passwordSecret: {name: database-mail}}
       - {name: access, login: true, passwordSecret: {name: database-access}}
       - {name: webhooks, login: true, passwordSecret: {name: database-webhooks}}
       - name: operator
         login: true
         passwordSecret: {name: database-operator}
-        inRoles: [membership, campaign, training, metrics, access, webhooks]
+        inRoles: [membership, campaign, training, metrics, mail, access, webhooks]
 ---
 apiVersion: postgresql.cnpg.io/v1
 kind: Database
@@ -55,6 +56,12 @@ kind: Database
 metadata:
   name: metrics
 spec: {name: metrics, owner: metrics, cluster: {name: postgres}}
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: Database
+metadata:
+  name: mail
+spec: {name: mail, owner: mail, cluster: {name: postgres}}
 ---
 apiVersion: postgresql.cnpg.io/v1
 kind: Database

@@ -60,6 +60,20 @@ items:
             threshold: "5"
   - apiVersion: keda.sh/v1alpha1
     kind: ScaledObject
+    metadata: {name: mail}
+    spec:
+      scaleTargetRef: {name: mail}
+      minReplicaCount: 2
+      maxReplicaCount: 4
+      triggers:
+        - type: prometheus
+          metricType: Value
+          metadata:
+            serverAddress: http://prometheus.monitoring:9090
+            query: max(samtal_feed_lag_seconds{subscription="mail"})
+            threshold: "5"
+  - apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
     metadata: {name: access}
     spec:
       scaleTargetRef: {name: access}

@@ -1,5 +1,5 @@
-# The services, each with its own secrets by its label. Membership alone also has the data key, and access the
-# key that signs tokens. Then webhooks.
+# The services, each with its own secrets by its label. Membership alone also has the data key, access the
+# key that signs tokens, and mail the mail servers' passwords. Then webhooks.
 apiVersion: v1
 kind: List
 items:
@@ -10,14 +10,12 @@ items:
       SAMTAL_HOME: /tmp/samtal
       SAMTAL_DATABASE_URL_FILE: /run/secrets/database_url
       SAMTAL_TOKEN_JWKS: /run/secrets/token_jwks.json
+      # The address of your Ingress. Passkeys are bound to its host name.
+      SAMTAL_PUBLIC_ADDRESS: ""
       SAMTAL_REVOKED_SUBJECTS: ""
       SAMTAL_AMQP_URI_FILE: /run/secrets/amqp_uri
       SAMTAL_SERVICE_TOKEN_FILE: /run/secrets/service_token
-      SAMTAL_MEMBERSHIP_ADDRESS: membership:8001
-      SAMTAL_CAMPAIGN_ADDRESS: campaign:8002
-      SAMTAL_TRAINING_ADDRESS: training:8003
-      SAMTAL_METRICS_ADDRESS: metrics:8004
-      SAMTAL_ACCESS_ADDRESS: access:8000
+      SAMTAL_DEFAULT_HOST: "{service}"
       SAMTAL_LISTEN_ADDRESS: 0.0.0.0:8000
       SAMTAL_LOG_FORMAT: json
 
@@ -106,6 +104,14 @@ items:
           volumes: &volumes
             - {name: tmp, emptyDir: {}}
             - {name: secrets, secret: {secretName: samtal}}
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: membership}
+    spec: {selector: {app: membership}, ports: [{port: 8001, targetPort: http}]}
+  - apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: membership}
+    spec: {maxUnavailable: 1, selector: {matchLabels: {app: membership}}}
 
   - apiVersion: apps/v1
     kind: Deployment
@@ -136,6 +142,14 @@ items:
               readinessProbe: *ready
               lifecycle: *lifecycle
           volumes: *volumes
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: campaign}
+    spec: {selector: {app: campaign}, ports: [{port: 8002, targetPort: http}]}
+  - apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: campaign}
+    spec: {maxUnavailable: 1, selector: {matchLabels: {app: campaign}}}
 
   - apiVersion: apps/v1
     kind: Deployment
@@ -146,6 +160,14 @@ items:
       template:
         metadata: {labels: {app: training, tier: service}, annotations: *scraped}
         spec: *pod
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: training}
+    spec: {selector: {app: training}, ports: [{port: 8003, targetPort: http}]}
+  - apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: training}
+    spec: {maxUnavailable: 1, selector: {matchLabels: {app: training}}}
 
   - apiVersion: apps/v1
     kind: Deployment
@@ -156,6 +178,70 @@ items:
       template:
         metadata: {labels: {app: metrics, tier: service}, annotations: *scraped}
         spec: *pod
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: metrics}
+    spec: {selector: {app: metrics}, ports: [{port: 8004, targetPort: http}]}
+  - apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: metrics}
+    spec: {maxUnavailable: 1, selector: {matchLabels: {app: metrics}}}
+
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: mail}
+    spec:
+      selector: {matchLabels: {app: mail}}
+      strategy: *strategy
+      template:
+        metadata: {labels: {app: mail, tier: service}, annotations: *scraped}
+        spec:
+          automountServiceAccountToken: false
+          enableServiceLinks: false
+          terminationGracePeriodSeconds: *grace
+          securityContext: *user
+          initContainers: *migrate
+          containers:
+            - name: samtal
+              image: samtal
+              args: *run
+              envFrom: *settings
+              env:
+                - *service
+                - *encrypts
+                # docs/operating/mail.md. While smtp_url is empty, messages stay in the pod and go with it.
+                - {name: SAMTAL_HOME, value: /var/lib/samtal}
+                - {name: SAMTAL_SMTP_URL_FILE, value: /run/secrets/smtp_url}
+                - {name: SAMTAL_BOUNCE_URL_FILE, value: /run/secrets/bounce_url}
+                - {name: SAMTAL_MAIL_FROM, value: ""}
+                - {name: SAMTAL_MAIL_RATE, value: "100"}
+                - {name: SAMTAL_BOUNCE_ADDRESS, value: ""}
+              volumeMounts:
+                - *tmp
+                - *jwks
+                - *broker
+                - *database
+                - *token
+                - {name: tmp, mountPath: /var/lib/samtal, subPath: home}
+                - {name: secrets, mountPath: /run/secrets/data_key, subPath: mail_data_key}
+                - {name: secrets, mountPath: /run/secrets/smtp_url, subPath: smtp_url}
+                - {name: secrets, mountPath: /run/secrets/bounce_url, subPath: bounce_url}
+              securityContext: *careful
+              resources: *resources
+              ports: *ports
+              startupProbe: *started
+              livenessProbe: *live
+              readinessProbe: *ready
+              lifecycle: *lifecycle
+          volumes: *volumes
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: mail}
+    spec: {selector: {app: mail}, ports: [{port: 8005, targetPort: http}]}
+  - apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: mail}
+    spec: {maxUnavailable: 1, selector: {matchLabels: {app: mail}}}
 
   - apiVersion: apps/v1
     kind: Deployment
@@ -179,8 +265,7 @@ items:
               env:
                 - *service
                 - {name: SAMTAL_SIGNING_KEY_FILE, value: /run/secrets/signing_key}
-                # Party accounts: docs/operating/configure.md. Without an issuer, people sign in with links.
-                - {name: SAMTAL_PUBLIC_ADDRESS, value: ""}
+                # Party accounts: docs/operating/configure.md. Without an issuer, people sign in with passkeys.
                 - {name: SAMTAL_OIDC_ISSUER, value: ""}
                 - {name: SAMTAL_OIDC_CLIENT_ID, value: ""}
                 - {name: SAMTAL_OIDC_CLIENT_SECRET_FILE, value: /run/secrets/oidc_client_secret}
@@ -203,6 +288,14 @@ items:
               readinessProbe: *ready
               lifecycle: *lifecycle
           volumes: *volumes
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: access}
+    spec: {selector: {app: access}, ports: [{port: 8000, targetPort: http}]}
+  - apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: access}
+    spec: {maxUnavailable: 1, selector: {matchLabels: {app: access}}}
 
   - apiVersion: apps/v1
     kind: Deployment
@@ -233,46 +326,3 @@ items:
               securityContext: *careful
               resources: *resources
           volumes: *volumes
-
-  - apiVersion: v1
-    kind: Service
-    metadata: {name: membership}
-    spec: {selector: {app: membership}, ports: [{port: 8001, targetPort: http}]}
-  - apiVersion: v1
-    kind: Service
-    metadata: {name: campaign}
-    spec: {selector: {app: campaign}, ports: [{port: 8002, targetPort: http}]}
-  - apiVersion: v1
-    kind: Service
-    metadata: {name: training}
-    spec: {selector: {app: training}, ports: [{port: 8003, targetPort: http}]}
-  - apiVersion: v1
-    kind: Service
-    metadata: {name: metrics}
-    spec: {selector: {app: metrics}, ports: [{port: 8004, targetPort: http}]}
-
-  - apiVersion: v1
-    kind: Service
-    metadata: {name: access}
-    spec: {selector: {app: access}, ports: [{port: 8000, targetPort: http}]}
-
-  - apiVersion: policy/v1
-    kind: PodDisruptionBudget
-    metadata: {name: membership}
-    spec: {maxUnavailable: 1, selector: {matchLabels: {app: membership}}}
-  - apiVersion: policy/v1
-    kind: PodDisruptionBudget
-    metadata: {name: campaign}
-    spec: {maxUnavailable: 1, selector: {matchLabels: {app: campaign}}}
-  - apiVersion: policy/v1
-    kind: PodDisruptionBudget
-    metadata: {name: training}
-    spec: {maxUnavailable: 1, selector: {matchLabels: {app: training}}}
-  - apiVersion: policy/v1
-    kind: PodDisruptionBudget
-    metadata: {name: metrics}
-    spec: {maxUnavailable: 1, selector: {matchLabels: {app: metrics}}}
-  - apiVersion: policy/v1
-    kind: PodDisruptionBudget
-    metadata: {name: access}
-    spec: {maxUnavailable: 1, selector: {matchLabels: {app: access}}}

@@ -16,7 +16,7 @@ groups:
         expr: >
           absent(samtal_database_up{service="membership"}) or absent(samtal_database_up{service="campaign"})
           or absent(samtal_database_up{service="training"}) or absent(samtal_database_up{service="metrics"})
-          or absent(samtal_database_up{service="access"})
+          or absent(samtal_database_up{service="mail"}) or absent(samtal_database_up{service="access"})
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -93,3 +93,26 @@ groups:
         annotations:
           summary: "{{ $value }} events wait for {{ $labels.queue }}, which will lose the oldest"
           runbook: docs/operating/runbook.md#subscriberstandsstill
+
+      # A large mailing takes its time, so only a standstill alerts early.
+      - alert: MailWaits
+        expr: >
+          max(samtal_mail_wait_seconds) > 3600
+          or (
+            max(samtal_mail_wait_seconds) > 600
+            unless sum(increase(samtal_mail_deliveries_total{state="sent"}[10m])) > 0
+          )
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A message has waited for {{ $value | humanizeDuration }}"
+          runbook: docs/operating/runbook.md#mailwaits
+
+      - alert: MailFails
+        expr: >
+          sum(increase(samtal_mail_deliveries_total{state=~"bounced|failed|unknown"}[1h])) > 20
+          > 0.05 * sum(increase(samtal_mail_deliveries_total{state="sent"}[1h]))
+        labels: {severity: warning}
+        annotations:
+          summary: "Many deliveries bounce or fail"
+          runbook: docs/operating/runbook.md#mailfails

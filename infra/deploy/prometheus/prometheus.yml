@@ -13,6 +13,7 @@ scrape_configs:
       - {names: [campaign], type: A, port: 8002}
       - {names: [training], type: A, port: 8003}
       - {names: [metrics], type: A, port: 8004}
+      - {names: [mail], type: A, port: 8005}
       - {names: [access], type: A, port: 8000}
 
   # How much waits in each queue, and nothing else of the broker's.

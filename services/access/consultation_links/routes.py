@@ -1,30 +1,19 @@
-from infra.errors import Forbidden
+from infra.correspondence.recipients import AnswerLinks, AnswerLinksRequest
 from infra.http import route
 from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
 from infra.service import Service
 from services.access.consultation_links import schemas, use_cases
-from services.access.roles import RESPONDENT, require_scopes
+from services.access.roles import RESPONDENT
 from services.access.tokens import TOKEN_SECONDS, check_can_sign
 
 
 class ConsultationLinkRoutes(Service):
-    @route("POST", "/consultation-links", "access:invite")
-    def create_consultation_links(
-        self, body: schemas.ConsultationLinksRequest
-    ) -> schemas.ConsultationLinksResponse:
-        """Create a personal consultation link for each listed member.
-
-        Anyone with a link can answer on that member's behalf. The caller therefore also needs a
-        party-wide token with `campaign:answer`, which only the operator has.
-
-        The keys are returned only in this response. Repeating the request creates new links.
-        """
-        require_scopes(self.caller, RESPONDENT)
-        if self.caller.unit != ROOT:
-            raise Forbidden("Only the operator creates these links: `samtal consultation-links`.")
-        with self.database.transaction() as session:
-            links = use_cases.create_links(session, body)
-        return schemas.ConsultationLinksResponse(links=links)
+    @internal("access:mail")
+    def internal_create_answer_links(self, body: AnswerLinksRequest) -> AnswerLinks:
+        """Create a link for each member, with which anyone can answer on that member's behalf."""
+        with self.transaction_in(ROOT) as (session, _):
+            return use_cases.create_links(session, body)
 
     @route("POST", "/consultation-links/token", None)
     def issue_answer_token(self, body: schemas.KeyRequest) -> schemas.AnswerTokenResponse:

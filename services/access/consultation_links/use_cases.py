@@ -6,27 +6,28 @@ from sqlalchemy import delete, insert, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
 from infra.errors import Forbidden, NotFound
 from infra.security.url_keys import digest, new_key
 from services.access.consultation_links.models import ConsultationLink
-from services.access.consultation_links.schemas import ConsultationLinksRequest, MemberKey
 
 LIFETIME = timedelta(days=366)
 """A link stays valid long enough for the member to answer and read the results."""
 
 
-def create_links(session: Session, request: ConsultationLinksRequest) -> list[MemberKey]:
+def create_links(session: Session, request: AnswerLinksRequest) -> AnswerLinks:
     """Create a link for each member, and delete expired links.
 
     The members' earlier links keep working.
     """
     now = clock.now()
     session.execute(delete(ConsultationLink).where(ConsultationLink.created_at <= now - LIFETIME))
-    links = [MemberKey(member_id=member_id, key=new_key()) for member_id in request.member_ids]
-    common = {"consultation_id": request.consultation_id, "created_at": now}
-    rows = [{"digest": digest(link.key), "member_id": link.member_id, **common} for link in links]
+    keys = {member_id: new_key() for member_id in request.member_ids}
+    common = {"consultation_id": request.question_id, "created_at": now}
+    rows = [{"digest": digest(key), "member_id": each, **common} for each, key in keys.items()]
     session.execute(insert(ConsultationLink), rows)
-    return links
+    links = [AnswerLink(member_id=each, path=f"/svara#r={key}") for each, key in keys.items()]
+    return AnswerLinks(links=links)
 
 
 def find_link(session: Session, key: str) -> tuple[ConsultationLink, UUID]:

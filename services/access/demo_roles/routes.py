@@ -1,20 +1,26 @@
 from datetime import timedelta
+from uuid import UUID
 
 from infra import clock
 from infra.database.paging import Page
-from infra.errors import NotFound, invalid
-from infra.http import route
-from infra.service import Service
+from infra.errors import Conflict, NotFound, invalid
+from infra.http import Raw, route
+from infra.organisation.tree import ROOT
+from infra.security.loopback import is_local_demo
+from services.access.browsers.cookies import with_cookie
 from services.access.demo_roles import schemas
-from services.access.links.use_cases import create_link, new_request
-from services.access.posts.use_cases import find_held_post
+from services.access.dependencies import AccessBase
+from services.access.links.schemas import LinkRequest
+from services.access.links.use_cases import create_link
+from services.access.posts.queries import held_posts, holder_ids
+from services.access.sessions.use_cases import Proof, open_session
 
 DURATION = timedelta(hours=12)
 
 
-class TrialRoutes(Service):
+class TrialRoutes(AccessBase):
     @route("GET", "/trials", None)
-    def list_trials(self, headers: schemas.HostHeader) -> Page[schemas.Trial]:
+    def list_trials(self, headers: schemas.TrialHeaders) -> Page[schemas.Trial]:
         """List the demo roles. The list is empty unless the demo runs on this computer."""
         if not self._can_try(headers):
             return Page([], None)
@@ -26,24 +32,36 @@ class TrialRoutes(Service):
             ]
         return Page(trials, None)
 
-    @route("POST", "/trials/begin", None)
-    def begin_trial(
-        self, headers: schemas.HostHeader, body: schemas.TrialRequest
-    ) -> schemas.TrialResponse:
-        """Create an access link for trying a demo role, and return its key.
-
-        An officer's link belongs to the member who holds that post, and ends with the post.
-        """
+    @route("POST", "/trials/begin", None, response=schemas.TrialResponse)
+    def begin_trial(self, headers: schemas.TrialHeaders, body: schemas.TrialRequest) -> Raw:
+        """Sign in as an invented member of the demo. A volunteer gets the key of a link instead."""
+        headers.check_site()
         if not self._can_try(headers):
             raise NotFound("Roles can be tried on the computer that plays the demo only.")
         if (body.role, body.unit) not in schemas.TRIALS:
             raise invalid("role", "Use a role and a unit of GET /trials.")
+        if body.role == "volunteer":
+            link = LinkRequest(unit=body.unit, until=clock.now() + DURATION)
+            with self.database.transaction() as session:
+                _, key = create_link(session, self.units.tree(session), link)
+            return with_cookie(schemas.TrialResponse(key=key), {})
+        member_id = self._find_invented(body.role, body.unit)
+        if member_id is None:
+            raise Conflict("Nobody holds that post now. Appoint somebody as a chair first.")
+        proof = Proof(member_id, "demo", ROOT, is_own_device=True)
         with self.database.transaction() as session:
-            post = find_held_post(session, body.role, body.unit)
-            link = new_request(body.role, body.unit, clock.now() + DURATION, post)
-            _, key = create_link(session, self.units.tree(session), link, needs_post=False)
-        return schemas.TrialResponse(key=str(key))
+            header = open_session(session, self.settings, headers, proof)
+        return with_cookie(schemas.TrialResponse(key=None), header)
 
-    def _can_try(self, headers: schemas.HostHeader) -> bool:
-        listens = schemas.HostHeader(host=self.settings.listen_address(self.name))
-        return self.settings.plays_demo and listens.is_loopback and headers.is_loopback
+    def _find_invented(self, role: str, unit: str) -> UUID | None:
+        if role != "member":
+            with self.database.read_only() as session:
+                return next(iter(holder_ids(session, role, unit)), None)
+        token = self.tokens.sign(f"service:{self.name}", "membership:read", unit, 60)
+        members = self.call_membership("list_members", token, query={"status": "member"})["items"]
+        with self.database.read_only() as session:
+            tree, ids = self.units.tree(session), [UUID(each["id"]) for each in members]
+            return next((each for each in ids[::-1] if not held_posts(session, tree, each)), None)
+
+    def _can_try(self, headers: schemas.TrialHeaders) -> bool:
+        return is_local_demo(self.settings, headers)

@@ -1,46 +1,26 @@
 from dataclasses import dataclass
 from typing import Annotated
-from urllib.parse import urlsplit
 
-from marshmallow import fields
+from infra.organisation.posts import CHAIR, POSTS
+from infra.organisation.tree import ROOT
+from infra.security.loopback import HostHeader
+from infra.validation.fields import Word
+from services.access.browsers.schemas import BrowserHeaders
 
-from infra.validation.fields import Text, Word
-from services.access.roles import ROLES
-
-LOOPBACK = ("127.0.0.1", "localhost")
 TRIED_BRANCH = "1293"
 """The unit code of Hässleholm, which the demo plays at its real size."""
 
 TRIALS = (
-    ("volunteer", TRIED_BRANCH),
-    ("welcome_officer", TRIED_BRANCH),
-    ("programme_officer", TRIED_BRANCH),
-    ("leader", TRIED_BRANCH),
-    ("leader", "skane"),
-    ("leader", "SE"),
+    *((role, TRIED_BRANCH) for role in ("member", "volunteer", *POSTS)),
+    (CHAIR, "skane"),
+    (CHAIR, ROOT),
 )
 """The (role, unit) pairs that the demo offers."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class HostHeader:
-    host: Annotated[str, Text(0, data_key="Host")] = ""
-    forwarded: Annotated[str, Text(0, data_key="Forwarded")] = ""
-    forwarded_for: Annotated[str, Text(0, data_key="X-Forwarded-For")] = ""
-    forwarded_host: Annotated[str, Text(0, data_key="X-Forwarded-Host")] = ""
-    scheme: Annotated[str, Text(0, data_key="X-Forwarded-Proto")] = ""
-    via: Annotated[str, Text(0, data_key="Via")] = ""
-    real_ip: Annotated[str, Text(0, data_key="X-Real-IP")] = ""
-
-    @property
-    def is_loopback(self) -> bool:
-        """Whether the request was sent to a loopback host without passing through a proxy."""
-        if any(value for name, value in vars(self).items() if name != "host"):
-            return False
-        try:
-            return urlsplit(f"//{self.host}").hostname in LOOPBACK
-        except ValueError:
-            return False
+class TrialHeaders(HostHeader, BrowserHeaders):
+    pass
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -54,10 +34,12 @@ class Trial:
 
 @dataclass(frozen=True, kw_only=True)
 class TrialRequest:
-    role: Annotated[str, Word(*ROLES)]
+    role: Annotated[str, Word(*dict.fromkeys(role for role, _ in TRIALS))]
     unit: Annotated[str, Word(*dict.fromkeys(unit for _, unit in TRIALS))]
 
 
 @dataclass(frozen=True, kw_only=True)
 class TrialResponse:
-    key: Annotated[str, fields.String()]
+    """`key` is that of a volunteer's link. All others are signed in by a cookie."""
+
+    key: str | None

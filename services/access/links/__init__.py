@@ -1,1 +1,1 @@
-"""Invitation links that grant a role in a unit."""
+"""Links with which volunteers report an evening at the doors."""

@@ -1,5 +1,6 @@
 from uuid import UUID
 
+from infra import clock
 from infra.database.paging import Page
 from infra.errors import Forbidden
 from infra.http import Created, route
@@ -7,31 +8,25 @@ from infra.service import Service
 from infra.validation.schema import from_attributes
 from services.access.links import schemas, use_cases
 from services.access.links.models import Link
-from services.access.roles import require_role
-from services.access.sessions.use_cases import check_caller
+from services.access.roles import VOLUNTEER
+from services.access.sessions.use_cases import check_caller, lock_member
 
 
 class LinkRoutes(Service):
     @route("POST", "/links", "access:invite")
     def create_link(self, body: schemas.LinkRequest) -> Created[schemas.LinkResponse]:
-        """Create an access link. Its key is returned only in the first response.
+        """Create an evening's link. Its key is returned only in the first response.
 
-        The caller needs all scopes of the link's role. Creating a leader link also requires `ops`.
+        The token must also have the scope `campaign:report`, which the link passes on.
         """
-        if body.role == "leader" and "ops" not in self.caller.scopes:
-            raise Forbidden(
-                "Only the operator creates a leader's link, with: samtal invite --role leader"
-            )
-        require_role(self.caller, body.role)
-        if body.assignment_id is not None:
-            # Require an extra scope, because the caller could use the link to impersonate the
-            # officer.
-            self.caller.require("membership:appoint")
+        self.caller.require(VOLUNTEER)
+        if self.caller.sources is not None:
+            raise Forbidden("The token is for some services only, and a link would be for all.")
         with self.transaction_in(body.unit) as (session, tree):
-            check_caller(session, self.caller, lock=True)
-            link, key = use_cases.create_link(
-                session, tree, body, self.caller.subject, creator_session=self.caller.session
-            )
+            if self.caller.person is not None:
+                lock_member(session, self.caller.person.member_id)
+            check_caller(session, self.caller)
+            link, key = use_cases.create_link(session, tree, body, self.caller.subject)
             return Created(from_attributes(schemas.LinkResponse, link, key=key), key is not None)
 
     @route("GET", "/links", "access:invite")
@@ -45,14 +40,9 @@ class LinkRoutes(Service):
 
     @route("POST", "/links/<uuid:link_id>/revoke", "access:invite")
     def revoke_link(self, link_id: UUID, body: schemas.RevokeRequest) -> schemas.LinkResponse:
-        """Revoke a link and sign out the devices that used it.
-
-        Links created from those devices also stop working. Officer links are revoked. Volunteer
-        links are set to expire now, which still lets volunteers send queued reports.
-        """
+        """Revoke a link and sign out the devices that used it."""
         with self.database.transaction() as session:
             check_caller(session, self.caller)
             link = self.get_reachable(session, Link, link_id, lock=True)
-            require_role(self.caller, link.role)
-            use_cases.revoke_link(session, link)
+            link.revoked_at = link.revoked_at or clock.now()
             return from_attributes(schemas.LinkResponse, link, key=None)

@@ -9,9 +9,9 @@ from html import escape
 from pathlib import Path
 from typing import cast
 
-from infra.config import MapTiles
 from infra.errors import NotFound
 from infra.http import Raw
+from infra.map_tiles import MapTiles
 
 POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; "
@@ -70,7 +70,7 @@ def find_file(name: str) -> Raw:
     return replace(file, headers={**HEADERS, "Cache-Control": "max-age=31536000, immutable"})
 
 
-def find_page(path: str, tiles: MapTiles | None) -> Raw:
+def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> Raw:
     """Return the page for an address. Its first part names a folder in `web/`.
 
     Any other address gets the frame with status 404. The frame then shows a way home.
@@ -79,8 +79,8 @@ def find_page(path: str, tiles: MapTiles | None) -> Raw:
     if path in ("/ute", "/start"):
         return read_files()[f"{folder}/page.html"]
     if path == "/" or f"{folder}/page.js" in read_files():
-        return _build_frame(tiles if folder.lower() == "doors" else None)
-    return replace(_build_frame(None), status=404, tag=None)
+        return _build_frame(tiles if folder.lower() == "doors" else None, is_demo)
+    return replace(_build_frame(None, is_demo), status=404, tag=None)
 
 
 def text_of(file: Raw) -> str:
@@ -106,10 +106,12 @@ def _build_worker(files: dict[str, Raw]) -> Raw:
 
 
 @cache
-def _build_frame(tiles: MapTiles | None) -> Raw:
+def _build_frame(tiles: MapTiles | None, is_demo: bool) -> Raw:
     """Build the page that loads a screen. Map tiles are the only external content it can allow."""
     names = filter(PRELOADED.fullmatch, read_files())
     head = [f'<link rel="modulepreload" href="/web/{name}">' for name in names]
+    if is_demo:
+        head.append('<meta name="demo" content="true">')
     policy = POLICY
     if tiles:
         head.append(f'<meta name="map-tiles" content="{escape(tiles.address)}">')

@@ -13,7 +13,7 @@ from services.access.pages.schemas import Branch, PlacedUnit, UnitSearchQuery
 class PageRoutes(Service):
     @classmethod
     def find_page(cls, path: str, settings: Config) -> Raw:
-        return files.find_page(path, settings.map_tiles)
+        return files.find_page(path, settings.map_tiles, is_demo=settings.plays_demo)
 
     @route("GET", "/web/<path:name>", None, polled=True)
     def page_file(self, name: str) -> Raw:

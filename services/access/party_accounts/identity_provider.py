@@ -85,6 +85,7 @@ class IdentityProvider:
                 # Always ask for credentials, so that a lost phone or a shared computer does not
                 # give access.
                 prompt="login",
+                max_age=0,
             )
         return str(url)
 

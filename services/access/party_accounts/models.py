@@ -1,5 +1,4 @@
 from datetime import datetime, timedelta
-from uuid import UUID
 
 from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
@@ -13,18 +12,17 @@ MAX_DURATION = timedelta(minutes=10)
 class SignIn(Base):
     """One browser's sign-in attempt. Only the hash of its cookie is stored.
 
-    `state` is the OAuth state, and is cleared when the browser returns from the provider.
-    `member_id` is the member that the provider authenticated.
+    The row is deleted when the browser returns from the provider.
     """
 
     __tablename__ = "sign_in"
 
     digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
-    state: Mapped[str | None] = mapped_column(String(64))
+    state: Mapped[str] = mapped_column(String(64))
     nonce: Mapped[str] = mapped_column(String(64))
     verifier: Mapped[str] = mapped_column(String(128))
     expires_at: Mapped[datetime] = mapped_column(Instant)
-    member_id: Mapped[UUID | None]
+    is_own_device: Mapped[bool]
 
     @property
     def began_at(self) -> datetime:

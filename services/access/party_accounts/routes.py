@@ -1,41 +1,28 @@
 from collections.abc import Mapping
+from datetime import timedelta
 
 import structlog
 
 from infra.config import OpenIdClient
 from infra.errors import NotFound, Unavailable
-from infra.formats import json
 from infra.http import Raw, route
-from infra.service import Service
-from infra.validation.schema import from_attributes
+from infra.organisation.tree import ROOT
+from services.access.browsers.cookies import Cookie, with_cookie
+from services.access.browsers.limits import Limit
+from services.access.browsers.schemas import BrowserHeaders
+from services.access.dependencies import AccessBase
 from services.access.party_accounts import schemas, use_cases
 from services.access.party_accounts.identity_provider import IdentityProvider, SignInFailed
-from services.access.sessions.cookies import SESSION, set_cookie
-from services.access.sessions.schemas import BrowserHeaders, EmptyRequest, SessionResponse
-from services.access.sessions.use_cases import describe
+from services.access.sessions.use_cases import Proof, open_session
 
-COOKIE = "samtal_sign_in"
-COOKIE_PATH = "/access/sign-in"
+# The browser would not send a Strict cookie on the redirect from the provider.
+COOKIE = Cookie("samtal_sign_in", samesite="Lax")
+CLIENT_LIMIT = Limit("party accounts of a client", 300, timedelta(minutes=10))
 
 log = structlog.get_logger("access")
 
 
-class PartyAccountRoutes(Service):
-    @route("GET", "/sign-in", None)
-    def get_sign_in(self, headers: BrowserHeaders) -> schemas.SignInResponse:
-        """Show whether party account sign-in is available, and list the user's officer posts."""
-        if self.settings.openid_client is None:
-            return schemas.SignInResponse(address=None, posts=[])
-        with self.database.read_only() as session:
-            tree = self.units.tree(session)
-            posts = [
-                from_attributes(
-                    schemas.PostResponse, post, unit_name=tree.check_known(post.unit).name
-                )
-                for post in use_cases.list_posts(session, headers.cookie_value(COOKIE))
-            ]
-        return schemas.SignInResponse(address=self.settings.public_address, posts=posts)
-
+class PartyAccountRoutes(AccessBase):
     @route("GET", "/sign-in/provider", "ops")
     def check_provider(self) -> schemas.ProviderStatus:
         """Check that this service can use the provider of party accounts."""
@@ -45,65 +32,48 @@ class PartyAccountRoutes(Service):
         return schemas.ProviderStatus(issuer=client.issuer, reason=provider.probe())
 
     @route("POST", "/sign-in/begin", None, response=schemas.ProviderResponse)
-    def begin_sign_in(self, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
-        """Start signing in with a party account. Returns the URL of the provider's page."""
+    def begin_sign_in(self, headers: BrowserHeaders, body: schemas.AccountSignInRequest) -> Raw:
+        """Start signing in with a party account. Returns the URL of the provider's page.
+
+        A client can begin 300 times in ten minutes. Further requests get status 429.
+        """
         headers.check_site()
         _, provider = self._provider()
-        sign_in, secret = use_cases.new_sign_in()
+        CLIENT_LIMIT.count_client(self.database, self.settings)
+        sign_in, secret = use_cases.new_sign_in(is_own_device=body.is_own_device)
         try:
             url = provider.authorization_url(sign_in)
         except SignInFailed as error:
             _log(error)
             raise Unavailable("The provider of party accounts does not answer.") from error
         with self.database.transaction() as session:
-            use_cases.store(session, sign_in)
-        # Use SameSite=Lax, because the browser would not send a Strict cookie on the redirect from
-        # the provider.
-        cookie = set_cookie(
-            self.settings, COOKIE, secret, sign_in.expires_at, path=COOKIE_PATH, samesite="Lax"
-        )
-        return Raw(json.dumps({"url": url}), "application/json", headers=cookie)
+            session.add(sign_in)
+        header = COOKIE.header(self.settings, secret, sign_in.expires_at)
+        return with_cookie(schemas.ProviderResponse(url=url), header)
 
     @route("GET", "/sign-in/callback", None)
     def finish_sign_in(self, headers: BrowserHeaders, parameters: Mapping[str, str]) -> Raw:
-        """Handle the provider's callback, and redirect to the start page with the result."""
-        client, provider = self._provider()
+        """Handle the provider's callback, and redirect to the start page with the result.
+
+        The session opens all the member's posts, for 12 hours.
+        """
         try:
-            self._identify(client, provider, headers.cookie_value(COOKIE), parameters)
+            proof = self._identify(COOKIE.read(self.settings, headers), parameters)
         except SignInFailed as error:
             _log(error)
-            return _start_page(f"problem={error.problem}")
-        return _start_page("posts")
-
-    @route("POST", "/sign-in/session", None, response=SessionResponse)
-    def open_officer_session(self, headers: BrowserHeaders, body: schemas.PostRequest) -> Raw:
-        """Start a 12-hour session in one of the user's officer roles, and set its cookie."""
-        headers.check_site()
-        self._provider()
+            return _start_page(f"problem={error.problem}", {})
         with self.database.transaction() as session:
-            tree, secret = self.units.tree(session), headers.cookie_value(COOKIE)
-            device, link, secret = use_cases.begin_session(session, tree, secret, body)
-            response = describe(tree, device, link)
-        cookie = set_cookie(self.settings, SESSION, secret, link.until)
-        return Raw(json.dumps(vars(response)), "application/json", headers=cookie)
+            return _start_page("account", open_session(session, self.settings, headers, proof))
 
     def _provider(self) -> tuple[OpenIdClient, IdentityProvider]:
         client = self.settings.openid_client
         if client is None:
-            raise NotFound("Party accounts are not configured. Use a link.")
-        return client, IdentityProvider(client, self.settings.public_address)
+            raise NotFound("Party accounts are not configured. Use a passkey or a code.")
+        return client, IdentityProvider(client, self.settings.site)
 
-    def _identify(
-        self,
-        client: OpenIdClient,
-        provider: IdentityProvider,
-        secret: str | None,
-        parameters: Mapping[str, str],
-    ) -> None:
-        """Fetch the user's identity from the provider, and save it in the `SignIn` row.
-
-        No database transaction is open during the call to the provider.
-        """
+    def _identify(self, secret: str, parameters: Mapping[str, str]) -> Proof:
+        """Ask the provider who the user is, and the register whether that is a member."""
+        client, provider = self._provider()
         # Check this before the OAuth state, because some providers omit the state from error
         # responses.
         if parameters.get("error") == "access_denied":
@@ -113,12 +83,17 @@ class PartyAccountRoutes(Service):
         if "code" not in parameters:
             raise SignInFailed("refused", "no_code")
         claims = provider.fetch_claims(parameters["code"], sign_in)
-        with self.database.transaction() as session:
-            use_cases.identify(session, client, secret, claims)
+        member_id = use_cases.member_id_in(client, claims)
+        try:
+            if not self.identities([member_id]):
+                raise SignInFailed("no_member")
+        except Unavailable:
+            raise SignInFailed("unavailable") from None
+        return Proof(member_id, "account", ROOT, is_own_device=sign_in.is_own_device)
 
 
-def _start_page(fragment: str) -> Raw:
-    return Raw(b"", "text/plain", 303, headers={"Location": f"/start#{fragment}"})
+def _start_page(fragment: str, headers: dict[str, str]) -> Raw:
+    return Raw(b"", "text/plain", 303, headers=headers | {"Location": f"/start#{fragment}"})
 
 
 def _log(error: SignInFailed) -> None:

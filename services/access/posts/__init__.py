@@ -1,1 +1,1 @@
-"""Tracks which members hold officer posts, using events from the membership service."""
+"""Who holds which post, according to the register."""

@@ -1,14 +1,15 @@
+from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import String
+from sqlalchemy import ColumnElement, String
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import Base
+from infra.database import Base, Instant
 from infra.organisation.assignments import AssignmentTerm
 
 
 class Post(AssignmentTerm, Base):
-    """A member's officer role, copied from the membership service. It grants web access."""
+    """A member's post, copied from the register. `changed_at` is when that copy last changed."""
 
     __tablename__ = "post"
 
@@ -16,7 +17,8 @@ class Post(AssignmentTerm, Base):
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     role: Mapped[str] = mapped_column(String(40))
+    changed_at: Mapped[datetime] = mapped_column(Instant)
 
-    @property
-    def is_held(self) -> bool:
-        return self.started_on is not None and self.ended_on is None
+    @classmethod
+    def is_held(cls) -> ColumnElement[bool]:
+        return cls.started_on.is_not(None) & cls.ended_on.is_(None)

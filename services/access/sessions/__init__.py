@@ -1,1 +1,1 @@
-"""Browser sessions, and the short-lived tokens that browsers use to call the services."""
+"""The sessions of people who have signed in, and their tokens."""

@@ -1,4 +1,5 @@
-from datetime import datetime
+from datetime import datetime, timedelta
+from typing import Literal
 from uuid import UUID
 
 from sqlalchemy import LargeBinary, String
@@ -6,38 +7,40 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
 
+Method = Literal["code", "passkey", "account", "demo"]
 
-class DeviceSession(Base):
-    """The sign-in session of a device that opened an access link.
+MEMBER_DURATION = timedelta(days=90)
+POST_DURATION = timedelta(hours=12)
+MAX_IDLE = timedelta(minutes=30)
+"""How long a session that can open posts may lie idle, unless the device is the person's own."""
 
-    The role, unit and expiry come from the link. Only the hash of the session cookie is stored.
 
-    `device_id` is chosen by the device and never shown to others. `subject` is the token subject:
-    the member id for an officer, otherwise a random id.
+class PersonSession(Base):
+    """A browser in which a member has signed in. Only the hash of its cookie is stored.
+
+    `reach` is the highest unit whose posts the session opens. A mailed code gives none.
+    `ends_at` moves forward with each use, up to `expires_at`.
     """
 
-    __tablename__ = "device_session"
+    __tablename__ = "person_session"
 
-    id: Mapped[UUID]
-    device_id: Mapped[UUID] = mapped_column(primary_key=True)
-    link_id: Mapped[UUID] = mapped_column(primary_key=True)
+    id: Mapped[UUID] = mapped_column(primary_key=True)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
-    subject: Mapped[str] = mapped_column(String(64))
+    member_id: Mapped[UUID]
+    method: Mapped[str] = mapped_column(String(10))
+    reach: Mapped[str | None] = mapped_column(String(64))
+    passkey_id: Mapped[UUID | None]
+    device: Mapped[str | None] = mapped_column(String(40))
+    is_own_device: Mapped[bool]
     opened_at: Mapped[datetime] = mapped_column(Instant)
     used_at: Mapped[datetime] = mapped_column(Instant)
-    revoked_at: Mapped[datetime | None] = mapped_column(Instant)
+    ends_at: Mapped[datetime] = mapped_column(Instant)
 
+    @property
+    def expires_at(self) -> datetime:
+        return self.opened_at + (MEMBER_DURATION if self.reach is None else POST_DURATION)
 
-class Code(Base):
-    """A single-use code for continuing a session on another device.
-
-    `used_by` is the device that used the code. Only the code's hash is stored.
-    """
-
-    __tablename__ = "code"
-
-    digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
-    link_id: Mapped[UUID]
-    subject: Mapped[str] = mapped_column(String(64))
-    expires_at: Mapped[datetime] = mapped_column(Instant)
-    used_by: Mapped[UUID | None]
+    def use(self, now: datetime) -> None:
+        self.used_at = now
+        may_idle = self.reach is None or self.is_own_device
+        self.ends_at = self.expires_at if may_idle else min(self.expires_at, now + MAX_IDLE)

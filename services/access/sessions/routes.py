@@ -5,106 +5,106 @@ from sqlalchemy import select
 from infra import clock
 from infra.database.paging import Page
 from infra.errors import NotFound
-from infra.formats import json
 from infra.http import Raw, route
-from infra.security.auth import LinkSession
+from infra.organisation.posts import CHAIR
+from infra.organisation.tree import ROOT, Tree
+from infra.security.caller import NO_UNIT, Person
+from infra.security.url_keys import digest
 from infra.service import Service
 from infra.validation.schema import from_attributes
-from services.access.links.models import Link
-from services.access.links.schemas import DeviceRequest, LinkPreview
-from services.access.links.use_cases import find_link
-from services.access.roles import ROLES, require_role
-from services.access.sessions import codes, schemas, use_cases
-from services.access.sessions.cookies import SESSION, set_cookie
-from services.access.sessions.models import DeviceSession
-from services.access.tokens import TOKEN_SECONDS, check_can_sign
+from services.access.browsers.cookies import with_cookie
+from services.access.browsers.schemas import BrowserHeaders, EmptyRequest
+from services.access.posts.models import Post
+from services.access.posts.queries import held_posts, holder_ids, opens
+from services.access.roles import scopes_of
+from services.access.sessions import schemas, use_cases
+from services.access.sessions.models import PersonSession
+from services.access.sessions.use_cases import COOKIE
+from services.access.tokens import PERSON_TOKEN_SECONDS, check_can_sign
 
 
 class SessionRoutes(Service):
-    @route("POST", "/sessions", None, response=schemas.SessionResponse)
-    def open_session(self, headers: schemas.BrowserHeaders, body: schemas.SessionRequest) -> Raw:
-        """Start a session on this device from a link or code, and set the session cookie."""
-        headers.check_site()
-        with self.database.transaction() as session:
-            device, link, secret = use_cases.open_session(session, body.key, body.id)
-            response = use_cases.describe(self.units.tree(session), device, link)
-        until = link.until + use_cases.LATE_REPORTS
-        cookie = set_cookie(self.settings, SESSION, secret, until)
-        return Raw(json.dumps(vars(response)), "application/json", headers=cookie)
-
-    @route("POST", "/links/preview", None)
-    def preview_link(self, body: DeviceRequest) -> LinkPreview:
-        """Show the access that a link grants, without opening the link."""
+    @route("GET", "/sign-in", None)
+    def get_sign_in_options(self) -> schemas.SignInOptions:
+        """Show how people sign in here, and whether the party has a chair yet."""
         with self.database.read_only() as session:
-            link = find_link(session, body.key)
-            is_known = session.get(DeviceSession, (body.id, link.id)) is not None
-            state = "open" if is_known and link.state == "used" else link.state
-            unit = self.units.tree(session).check_known(link.unit)
-            return from_attributes(LinkPreview, link, unit_name=unit.name, state=state)
+            return schemas.SignInOptions(
+                address=self.settings.site,
+                has_party_accounts=self.settings.openid_client is not None,
+                has_chair=bool(holder_ids(session, CHAIR, ROOT)),
+            )
 
-    @route("POST", "/token", None)
-    def issue_token(
-        self, headers: schemas.BrowserHeaders, body: schemas.EmptyRequest
-    ) -> schemas.TokenResponse:
-        """Sign a token for the session of this device."""
+    @route("POST", "/me/token", None, polled=True)
+    def issue_person_token(
+        self, headers: BrowserHeaders, body: schemas.PersonTokenRequest
+    ) -> schemas.PersonToken:
+        """Sign a token for the person who is signed in in this browser."""
+        headers.check_site()
         check_can_sign(self.settings.secrets)
         now = clock.now()
         with self.database.transaction() as session:
-            device, link = use_cases.get_session(session, headers.secret)
-            device.used_at = now
-            about = use_cases.describe(self.units.tree(session), device, link)
-        ended = link.until <= now
+            own = use_cases.find_session(session, self.settings, headers)
+            if body.is_active:
+                own.use(now)
+            tree = self.units.tree(session)
+            posts = [
+                each for each in held_posts(session, tree, own.member_id) if tree.get(each.unit)
+            ]
+        unit = use_cases.choose_unit(tree, own.reach, posts, body.unit)
+        roles = tuple(dict.fromkeys(post.role for post in posts if post.unit == unit))
+        # Nobody has a passkey for the invented people of the demo.
+        verified_at = {"code": None, "demo": now}.get(own.method, own.opened_at)
+        person = Person(own.member_id, own.id, roles, own.reach, verified_at)
         token = self.tokens.sign(
-            device.subject,
-            ROLES[link.role],
-            link.unit,
-            TOKEN_SECONDS,
-            session=LinkSession(device.id, device.opened_at, link.until),
+            str(own.member_id),
+            scopes_of(roles),
+            unit or NO_UNIT,
+            PERSON_TOKEN_SECONDS,
+            person=person,
         )
-        return schemas.TokenResponse(**vars(about), token=token, now=now, ended=ended)
+        described = [_describe(tree, own, post) for post in posts]
+        return from_attributes(
+            schemas.PersonToken, own, token=token, unit=unit, posts=described, now=now
+        )
 
-    @route("POST", "/codes", None)
-    def create_device_code(
-        self, headers: schemas.BrowserHeaders, body: schemas.EmptyRequest
-    ) -> schemas.CodeResponse:
-        """Create a ten-minute code that lets another device continue this session."""
+    @route("POST", "/sign-out", None, response=EmptyRequest)
+    def sign_out(self, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
+        """End the session of this browser."""
+        headers.check_site()
+        has_cookie = PersonSession.digest == digest(COOKIE.read(self.settings, headers))
         with self.database.transaction() as session:
-            device, link = use_cases.get_session(session, headers.secret)
-            link.check_valid()
-            return schemas.CodeResponse(code=codes.create_code(session, device))
+            use_cases.end_sessions(session, has_cookie)
+        return with_cookie(body, COOKIE.header(self.settings, "", clock.now()))
 
-    @route("POST", "/leave", None, response=schemas.EmptyRequest)
-    def close_session(self, headers: schemas.BrowserHeaders, body: schemas.EmptyRequest) -> Raw:
-        """End the session of this device."""
-        with self.database.transaction() as session:
-            use_cases.close_session(session, headers.secret)
-        cookie = set_cookie(self.settings, SESSION, "", clock.now())
-        return Raw(b"{}", "application/json", headers=cookie)
-
-    @route("GET", "/sessions", "access:invite")
-    def list_sessions(self, query: schemas.DevicesQuery) -> Page[schemas.DeviceResponse]:
-        """List the devices that have access in a unit and its descendants.
-
-        Volunteers' phones stay listed for seven days after their access expires or is revoked.
-        """
-        with self.read_only_in(query.unit) as (session, tree):
+    @route("GET", "/me/sessions", "me")
+    def list_own_sessions(self) -> Page[schemas.OwnSession]:
+        """List the browsers in which the caller is signed in, the last used first."""
+        person = self.caller.require_person()
+        query = select(PersonSession).filter_by(member_id=person.member_id)
+        query = query.where(use_cases.is_open()).order_by(PersonSession.used_at.desc())
+        with self.database.read_only() as session:
             use_cases.check_caller(session, self.caller)
-            return use_cases.list_devices(session, tree, query)
+            items = [
+                from_attributes(schemas.OwnSession, each, is_current=each.id == person.session_id)
+                for each in session.scalars(query)
+            ]
+        return Page(items, None)
 
-    @route("POST", "/sessions/<uuid:session_id>/revoke", "access:invite")
-    def revoke_session(self, session_id: UUID, body: schemas.EmptyRequest) -> schemas.EmptyRequest:
-        """Revoke a device's access.
-
-        Browsers that share the device's session through a code are signed out too. Links created
-        from the device stop working.
-        """
+    @route("POST", "/me/sessions/<uuid:session_id>/end", "me")
+    def end_own_session(self, session_id: UUID, body: EmptyRequest) -> EmptyRequest:
+        """Sign the caller out of one browser."""
+        person = self.caller.require_person()
         with self.database.transaction() as session:
             use_cases.check_caller(session, self.caller)
-            query = select(DeviceSession).where(DeviceSession.id == session_id)
-            device = session.scalar(query)
-            if device is None:
-                raise NotFound("There is no such session.")
-            link = self.get_reachable(session, Link, device.link_id, lock=True)
-            require_role(self.caller, link.role)
-            use_cases.revoke_device(session, device, link)
+            ended = session.get(PersonSession, session_id, with_for_update=True)
+            if ended is None or ended.member_id != person.member_id:
+                raise NotFound("You have no such session. It may have ended already.")
+            session.delete(ended)
         return body
+
+
+def _describe(tree: Tree, own: PersonSession, post: Post) -> schemas.HeldPost:
+    unit, is_open = tree.check_known(post.unit), opens(tree, own.reach, post.unit)
+    return from_attributes(
+        schemas.HeldPost, post, unit_name=unit.name, unit_kind=unit.kind, is_open=is_open
+    )

@@ -3,103 +3,78 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from werkzeug.http import parse_cookie
-
-from infra.errors import Forbidden
-from infra.validation.fields import Text, Word
-from infra.validation.query_strings import UnitPageQuery
-from services.access.links.schemas import DeviceRequest
-from services.access.roles import ROLES
-from services.access.sessions.cookies import SESSION
+from infra.organisation.posts import POSTS
+from infra.organisation.tree import KINDS
+from infra.validation.fields import Text, UnitCode, Word
+from services.access.sessions.models import Method
 
 
 @dataclass(frozen=True, kw_only=True)
-class BrowserHeaders:
-    """Headers that the browser sets itself. Other sites cannot change them."""
+class SignInOptions:
+    """How people sign in here.
 
-    cookie: Annotated[str, Text(0, 16_000, data_key="Cookie")] = ""
-    site: Annotated[str, Text(data_key="Sec-Fetch-Site")] = "same-origin"
+    Passkeys and party accounts work at `address` only. `has_chair` is false until `samtal setup`
+    has appointed the party's first chair.
+    """
 
-    def check_site(self) -> None:
-        if self.site != "same-origin":
-            raise Forbidden("Another site sent this request. Open the page itself.")
-
-    @property
-    def secret(self) -> str | None:
-        """The value of the session cookie. Raises Forbidden for a cross-site request."""
-        self.check_site()
-        return self.cookie_value(SESSION)
-
-    def cookie_value(self, name: str) -> str | None:
-        """Return the value of the named cookie, or None if it is missing or unreadable."""
-        try:
-            return parse_cookie(self.cookie).get(name)
-        except UnicodeDecodeError:
-            # Another application on the same host may have set a cookie that cannot be decoded.
-            return None
+    address: str
+    has_party_accounts: bool
+    has_chair: bool
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionRequest(DeviceRequest):
-    """A request to start a session. `key` is a link's key or a code from another device."""
+class SignedIn:
+    member_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionResponse:
-    """A session's role, unit and expiry. `subject` is a stable id for the device."""
+class PersonTokenRequest:
+    """`unit` selects the posts in that unit or the nearest one above, by default the highest.
 
-    role: str
-    unit: str
+    `is_active` says that the person has used the page since the last token.
+    """
+
+    unit: UnitCode | None = None
+    is_active: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class HeldPost:
+    """A post that is not open needs a passkey, or a new invitation."""
+
+    role: Annotated[str, Word(*POSTS)]
+    unit: UnitCode
     unit_name: str
-    unit_kind: str
-    until: datetime
-    subject: str
-    activity_id: UUID | None
+    unit_kind: Annotated[str, Word(*KINDS)]
+    is_open: bool
 
 
 @dataclass(frozen=True, kw_only=True)
-class TokenResponse(SessionResponse):
-    """A ten-minute token and the server's current time.
+class PersonToken:
+    """A token for 45 seconds, with the rights of the open posts in `unit`.
 
-    If `ended` is true, the session has expired. The token then only allows sending reports that
-    were made before the session expired.
+    Without an open post, `unit` is null and the token reaches only the member's own data. The
+    session ends at `ends_at`, unless it is used before. `now` is the server's time.
     """
 
     token: Annotated[str, Text(high=8000)]
+    member_id: UUID
+    method: Method
+    is_own_device: bool
+    unit: UnitCode | None
+    posts: list[HeldPost]
+    ends_at: datetime
     now: datetime
-    ended: bool
 
 
 @dataclass(frozen=True, kw_only=True)
-class DevicesQuery(UnitPageQuery):
-    link_id: UUID | None = None
-    role: Annotated[str | None, Word(*ROLES)] = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class DeviceResponse:
-    """A device and the state of its access: `open`, `ended` or `revoked`.
-
-    `subject` identifies the device in the reports that it sends.
-    """
+class OwnSession:
+    """`device` names the browser and the system, if they are known."""
 
     id: UUID
-    link_id: UUID
-    role: Annotated[str, Word(*ROLES)]
-    unit: str
-    label: str | None
-    subject: str
-    until: datetime
+    method: Method
+    device: str | None
+    is_current: bool
     opened_at: datetime
     used_at: datetime
-    state: Annotated[str, Word("open", "ended", "revoked")]
-
-
-@dataclass(frozen=True, kw_only=True)
-class CodeResponse:
-    code: str
-
-
-@dataclass(frozen=True, kw_only=True)
-class EmptyRequest:
-    pass
+    ends_at: datetime

@@ -74,6 +74,37 @@ class ActivityCancelled(ActivityFact, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ActivityMoved(CampaignFact, subject="activity/{activity_id}"):
+    """An activity got another time, place, link or mode, or was restored after a cancellation."""
+
+    activity_id: UUID
+    version: Version
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignupFact(CampaignFact):
+    activity_id: UUID
+    signup_id: UUID
+    member_id: UUID | None = None
+    prospect_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignupRecorded(SignupFact, subject="activity/{activity_id}"):
+    """A member or a prospect signed up, or got a sign-up back because a leave was voided.
+
+    `waiting` is true if they are on the waiting list.
+    """
+
+    waiting: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class SeatAssigned(SignupFact, subject="activity/{activity_id}"):
+    """A member or a prospect on the waiting list got a seat."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class ActivityAttended(CampaignFact, subject="activity/{activity_id}"):
     """A member attended an activity of the unit."""
 

@@ -75,6 +75,10 @@ class Activity(Replayable):
     def leader(self) -> dict[str, str] | None:
         return None if self.leader_group is None else {"group": self.leader_group}
 
+    @property
+    def calendar_uid(self) -> str:
+        return f"{self.id}@activity.samtal"
+
     def check_planned(self) -> None:
         if self.status != "planned":
             raise Conflict(

@@ -13,6 +13,9 @@ from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import matches
 from infra.errors import Conflict, Invalid, NotFound, invalid
+from infra.events import outbox
+from infra.validation.schema import from_attributes
+from services.campaign.activities.events import SeatAssigned, SignupRecorded
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.signup_schemas import SignupRequest, SignupsQuery
@@ -50,12 +53,20 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
     )
     is_full = signup.needs_place(activity.mode) and _free_places(session, activity) == 0
     signup.status = "waiting" if is_full else "signed_up"
-    return create_one(
+    stored, is_new = create_one(
         session,
         signup,
         check=lambda: _check_signup(session, activity, signup),
         is_replay=lambda stored: request_values(stored) == request_values(signup),
     )
+    if is_new:
+        outbox.append(session, _recorded(stored))
+    return stored, is_new
+
+
+def _recorded(signup: Signup) -> SignupRecorded:
+    is_waiting = signup.status == "waiting"
+    return from_attributes(SignupRecorded, signup, signup_id=signup.id, waiting=is_waiting)
 
 
 def sign_up_prospect(
@@ -90,6 +101,7 @@ def sign_up_prospect(
     except (Conflict, Invalid):
         return
     session.add(signup)
+    outbox.append(session, _recorded(signup))
 
 
 def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID) -> None:
@@ -165,15 +177,25 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
     return signup
 
 
-def fill_free_places(session: Session, activity: Activity) -> None:
+def fill_free_places(
+    session: Session, activity: Activity, restored: Collection[Signup] = ()
+) -> None:
     """Fill free seats from the waiting list, in sign-up order.
 
-    The caller must have locked the activity.
+    The `restored` sign-ups are published as recorded, whether they get a seat or not. The caller
+    must have locked the activity.
     """
     session.flush()
     waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
-    for signup in session.scalars(waiting.limit(_free_places(session, activity))):
+    seated = session.scalars(waiting.limit(_free_places(session, activity))).all()
+    for signup in seated:
         signup.status = "signed_up"
+    given = [
+        from_attributes(SeatAssigned, each, signup_id=each.id)
+        for each in seated
+        if each not in restored
+    ]
+    outbox.append(session, *given, *map(_recorded, restored))
 
 
 def update_signups(session: Session, activity: Activity) -> None:

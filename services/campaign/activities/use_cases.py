@@ -12,6 +12,7 @@ from infra.events import outbox
 from infra.organisation.tree import ROOT, Tree
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.activities.conference_years import reserve_conference_year
+from services.campaign.activities.events import ActivityMoved
 from services.campaign.activities.kinds import check_kind
 from services.campaign.activities.models import EVENT_OF_STATUS, Activity
 from services.campaign.activities.schemas import ActivityChange, ActivityRequest
@@ -42,6 +43,7 @@ REQUEST_FIELDS = (
     "campaign_id",
 )
 PUBLISHED_FIELDS = {"mode", "open", "held_on"}
+MOVING_FIELDS = {"starts_at", "ends_at", "place", "link", "mode"}
 
 
 def plan_activity(session: Session, tree: Tree, request: ActivityRequest) -> tuple[Activity, bool]:
@@ -90,6 +92,8 @@ def change_activity(
         publish_activity(session, activity)
     else:
         activity.version += 1
+    if changes.keys() & MOVING_FIELDS:
+        outbox.append(session, ActivityMoved(activity_id=activity.id, version=activity.version))
 
 
 def _columns(request: ActivityChange | ActivityRequest) -> dict[str, Any]:
@@ -193,6 +197,7 @@ def restore_activity(session: Session, activity: Activity) -> None:
     if activity.status == "cancelled":
         activity.status, activity.cancel_reason = "planned", None
         publish_activity(session, activity)
+        outbox.append(session, ActivityMoved(activity_id=activity.id, version=activity.version))
 
 
 def publish_activity(session: Session, activity: Activity, *, corrected: bool = False) -> None:

@@ -1,7 +1,8 @@
+from collections.abc import Collection
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import LargeBinary, String, select
+from sqlalchemy import LargeBinary, String, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -18,7 +19,8 @@ from infra.validation.query_strings import UnitPageQuery
 class CalendarKey(Replayable):
     """An access key for a unit's calendar feed, stored as a hash.
 
-    Feeds use keys because calendar apps cannot send a token.
+    Feeds use keys because calendar apps cannot send a token. `creator` is the member who made the
+    key, and None for another system.
     """
 
     __tablename__ = "calendar_key"
@@ -26,12 +28,13 @@ class CalendarKey(Replayable):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
     digest: Mapped[bytes] = mapped_column(LargeBinary)
+    creator: Mapped[UUID | None]
     made_at: Mapped[datetime] = mapped_column(Instant)
     revoked_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
 def create_key(
-    session: Session, tree: Tree, unit: str, key_id: UUID
+    session: Session, tree: Tree, unit: str, key_id: UUID, creator: UUID | None = None
 ) -> tuple[CalendarKey, str | None]:
     """Create a calendar key. Return the stored row and the plaintext key.
 
@@ -41,7 +44,7 @@ def create_key(
     key = new_key()
     calendar_key, is_new = create_one(
         session,
-        CalendarKey(id=key_id, unit=unit, digest=digest(key), made_at=clock.now()),
+        CalendarKey(id=key_id, unit=unit, digest=digest(key), creator=creator, made_at=clock.now()),
         is_replay=lambda stored: stored.unit == unit,
     )
     return calendar_key, key if is_new else None
@@ -51,6 +54,12 @@ def revoke_key(session: Session, key_id: UUID) -> CalendarKey:
     calendar_key = get_row(session, CalendarKey, key_id, lock=True)
     calendar_key.revoked_at = calendar_key.revoked_at or clock.now()
     return calendar_key
+
+
+def replace_creators(session: Session, member_ids: Collection[UUID], creator: UUID | None) -> None:
+    """Follow a merge into `creator`, or an erasure if it is None."""
+    theirs = update(CalendarKey).where(CalendarKey.creator.in_(member_ids))
+    session.execute(theirs.values(creator=creator))
 
 
 def check_key(session: Session, key: str, unit: str) -> None:

@@ -18,15 +18,22 @@ MAX_ENTRIES = 500
 The same limit applies separately to yearly plan entries.
 """
 
+MODE_TEXTS = {
+    "remote": "Mötet är digitalt. Länken får du när du anmäler dig.",
+    "hybrid": "Du kan delta på plats eller digitalt. Länken får du när du anmäler dig.",
+}
 
-def calendar_entries(session: Session, tree: Tree, unit: str) -> tuple[Occasion, ...]:
+
+def calendar_entries(
+    session: Session, tree: Tree, unit: str, site: str | None = None
+) -> tuple[Occasion, ...]:
     """Return the unit's yearly plan entries, followed by its public activities.
 
-    Entries and activities of the unit's ancestors are included.
+    Entries and activities of the unit's ancestors are included. `site` is the address of the pages.
     """
     since = clock.today() - timedelta(days=HISTORY_DAYS)
     entries = [each for each in _wheel_entries(session, tree, unit, since) if each.ends > since]
-    return (*entries, *_activities(session, tree, unit, since))
+    return (*entries, *_activities(session, tree, unit, since, site))
 
 
 def _wheel_entries(session: Session, tree: Tree, unit: str, since: date) -> Iterator[Occasion]:
@@ -68,7 +75,9 @@ def _wheel_entry(entry: WheelEntry, adaptations: list[WheelAdaptation], unit: st
     )
 
 
-def _activities(session: Session, tree: Tree, unit: str, since: date) -> Iterator[Occasion]:
+def _activities(
+    session: Session, tree: Tree, unit: str, since: date, site: str | None
+) -> Iterator[Occasion]:
     first = datetime.combine(since, time(), clock.STOCKHOLM).astimezone(UTC)
     query = (
         select(Activity)
@@ -80,14 +89,25 @@ def _activities(session: Session, tree: Tree, unit: str, since: date) -> Iterato
     if len(activities) > MAX_ENTRIES:
         yield _omission(f"omitted-{unit}@activity.samtal", "mötena", activities[-1].held_on)
     for activity in reversed(activities[:MAX_ENTRIES]):
-        node = tree.get(activity.unit)
         yield Occasion(
-            uid=f"{activity.id}@activity.samtal",
+            uid=activity.calendar_uid,
             title=activity.title,
             starts=local(activity.starts_at),
             ends=local(activity.ends_at),
             sequence=activity.version,
             cancelled=activity.status == "cancelled",
-            about=node.name if node else None,
+            about=_how_to_take_part(tree, activity, site),
             place=activity.place,
         )
+
+
+def _how_to_take_part(tree: Tree, activity: Activity, site: str | None) -> str:
+    """Describe an activity without its own link, because calendars are shared widely."""
+    node = tree.get(activity.unit)
+    paragraphs = [
+        node.name if node else None,
+        MODE_TEXTS.get(activity.mode),
+        activity.description,
+        site and f"Anmäl dig: {site}/mot-oss/{activity.unit}",
+    ]
+    return "\n\n".join(filter(None, paragraphs))

@@ -28,7 +28,7 @@ class CalendarRoutes(Service):
             else:
                 check_key(session, query.key, code)
             name = tree.check_known(code, "code").name
-            occasions = queries.calendar_entries(session, tree, code)
+            occasions = queries.calendar_entries(session, tree, code, self.settings.public_address)
         text = render(code, name, clock.today(), occasions)
         return Raw.tagged(text, CONTENT_TYPE)
 
@@ -40,7 +40,8 @@ class CalendarRoutes(Service):
         with self.database.transaction() as session:
             tree = self.units.tree(session)
             self.caller.must_reach(tree, code)
-            calendar_key, key = create_key(session, tree, code, body.id)
+            creator = self.caller.person.member_id if self.caller.person else None
+            calendar_key, key = create_key(session, tree, code, body.id, creator)
         address = None if key is None else f"/campaign/units/{code}/calendar.ics?key={key}"
         return Created(
             from_attributes(schemas.CalendarKeyMade, calendar_key, address=address), key is not None

@@ -1,6 +1,7 @@
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
+from uuid import UUID
 
 from infra.ids import new_id
 from infra.validation.fields import NewId, Text, UnitCode
@@ -18,7 +19,10 @@ class CalendarKeyRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarKeyResponse(CalendarKeyRequest):
+    """`creator` is the member who made the key, and null for another system."""
+
     unit: UnitCode
+    creator: UUID | None
     made_at: datetime
     revoked_at: datetime | None
 

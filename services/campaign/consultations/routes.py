@@ -2,11 +2,14 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.correspondence.recipients import Question, QuestionRequest
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Forbidden
 from infra.formats import csv
 from infra.http import Created, Raw, exports, route
+from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
 from infra.service import Service
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
@@ -21,6 +24,14 @@ class ConsultationRoutes(Service):
     def plan_consultation(self, body: schemas.ConsultationRequest) -> Created[Consultation]:
         """Plan a consultation."""
         return self.create(use_cases.plan_consultation, body)
+
+    @internal("campaign:mail")
+    def internal_get_question(self, body: QuestionRequest) -> Question:
+        """Describe a consultation for its invitation."""
+        with self.read_only_in(ROOT) as (session, _):
+            row = get_row(session, Consultation, body.id)
+        is_over = row.status in ("closed", "withdrawn")
+        return from_attributes(Question, row, title=row.question, is_over=is_over)
 
     @route("GET", "/consultations", "campaign:read", response=schemas.ConsultationResponse)
     def list_consultations(self, query: schemas.ConsultationsQuery) -> Page[Consultation]:

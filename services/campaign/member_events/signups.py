@@ -33,7 +33,7 @@ def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
     for activity, signups in _lock_upcoming(session, is_released):
         for signup in signups:
             signup.status = "waiting" if signup.needs_place(activity.mode) else "signed_up"
-        fill_free_places(session, activity)
+        fill_free_places(session, activity, restored=signups)
     make_cancellations_final(session, member_ids)
 
 

@@ -9,6 +9,7 @@ from infra.events.event import Event
 from infra.organisation.departures import JoinedData, LeftData
 from services.campaign.activities.attendance import erase_attendance, reassign_attendance
 from services.campaign.areas.assignments import erase_assignees, reassign_areas, release_areas_of
+from services.campaign.calendars.keys import replace_creators
 from services.campaign.consultations.use_cases import erase_respondents, reassign_answers
 from services.campaign.conversations.former_volunteers import (
     erase_volunteers,
@@ -79,6 +80,7 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     erase_respondents(session, member_ids)
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
+    replace_creators(session, member_ids, None)
 
 
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
@@ -97,6 +99,7 @@ def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: in
     reassign_answers(session, member_id, current_id)
     reassign_conversations(session, member_id, current_id)
     reassign_signups(session, member_id, current_id)
+    replace_creators(session, {member_id}, current_id)
     if has_left(session, current_id):
         _release(session, {current_id})
 

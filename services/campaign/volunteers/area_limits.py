@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Conflict, Forbidden, invalid
-from infra.security.auth import Caller
+from infra.security.caller import Caller
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.areas.progress import AreaRound
 from services.campaign.areas.queries import is_active

@@ -16,7 +16,7 @@ from infra import clock
 from infra.database import advisory_lock
 from infra.database.idempotent_create import HasId
 from infra.errors import invalid
-from infra.security.auth import Caller
+from infra.security.caller import Caller
 from services.campaign.areas.models import OUTCOMES, AreaAssignment
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationRequest

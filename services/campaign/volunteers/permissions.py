@@ -4,7 +4,7 @@ from datetime import date
 
 from infra import clock
 from infra.errors import Forbidden, invalid
-from infra.security.auth import Caller, LinkSession
+from infra.security.caller import Caller, LinkSession
 
 
 def phone_session(caller: Caller) -> LinkSession | None:

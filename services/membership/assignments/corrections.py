@@ -1,16 +1,17 @@
-"""Corrects assignments that were started or ended by mistake."""
+"""Corrects assignments that were started or ended by mistake, or that a duplicate holds."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row
 from infra.errors import Conflict, Problem
 from infra.events import outbox
+from infra.organisation.posts import POSTS
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.assignments.events import (
@@ -18,8 +19,11 @@ from services.membership.assignments.events import (
     AssignmentStarted,
     AssignmentVoided,
 )
+from services.membership.assignments.holders import check_chair_remains
 from services.membership.assignments.models import Assignment
+from services.membership.assignments.queries import lock_open_assignments
 from services.membership.assignments.use_cases import check_post_is_free
+from services.membership.audit.use_cases import record_posts
 from services.membership.checks import check_open_unit
 from services.membership.facts.fact_counts import EVER, note_changes
 from services.membership.tasks.use_cases import lock_task_of_unit
@@ -37,11 +41,13 @@ def void_assignment(session: Session, assignment_id: UUID) -> tuple[Assignment, 
     assignment = get_row(session, Assignment, assignment_id, lock=True)
     if assignment.voided:
         return assignment, False
+    check_chair_remains(session, [assignment])
     with corrected_assignment(session, assignment):
         # Clear `post` and give the assignment zero length, so that lists and conflict checks ignore
         # it.
         assignment.voided, assignment.first, assignment.post = True, False, None
         assignment.ended_on = assignment.started_on
+    record_posts(session, "post_voided", assignment)
     mark_first(session, assignment.member_id)
     return assignment, True
 
@@ -73,7 +79,26 @@ def resume_assignments(
         else:
             with corrected_assignment(session, assignment):
                 assignment.ended_on = assignment.ended_by_leave = None
+            record_posts(session, "post_resumed", assignment)
     return refusals
+
+
+def reassign_assignments(session: Session, from_id: UUID, into_id: UUID) -> None:
+    """Move one member's assignments to another, leaving the `first` flags unchanged."""
+    moved, own = (lock_open_assignments(session, each) for each in (from_id, into_id))
+    # Passkeys stay with the record, so a chair who is merged away cannot sign in.
+    check_chair_remains(session, moved)
+    own_posts = {(each.unit, each.role) for each in own if each.role in POSTS}
+    if any((each.unit, each.role) in own_posts for each in moved):
+        raise Conflict("Both members hold the same post. End or void one of the two first.")
+    record_posts(session, "post_ended", *moved)
+    for post in (each for each in moved if each.role in POSTS):
+        # With a new revision, access finds the holder in whatever order the events arrive.
+        with corrected_assignment(session, post):
+            post.member_id = into_id
+    assignments = update(Assignment).where(Assignment.member_id == from_id)
+    session.execute(assignments.values(member_id=into_id))
+    record_posts(session, "post_started", *moved)
 
 
 @contextmanager

@@ -3,15 +3,14 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
+from infra.organisation.posts import POSTS
 from infra.validation.fields import UnitCode, Word
 from services.membership.events import MembershipFact
 from services.membership.members.events import Revision
 
 ROLES = (
     "elected_post",
-    "welcome_officer",
-    "programme_officer",
-    "union_leader",
+    *POSTS,
     "union_committee",
     "nominating_committee",
     "mentor",

@@ -1,6 +1,7 @@
 """Rules for each role: its fields, and whether only one member can hold it."""
 
 from infra.errors import Invalid
+from infra.organisation.tree import ROOT
 from services.membership.assignments.schemas import AssignmentRequest
 
 FIELDS_OF_ROLES = {
@@ -36,9 +37,10 @@ def check_role(request: AssignmentRequest) -> None:
 def post_of(request: AssignmentRequest) -> str | None:
     """Return a key for a position that only one member can hold, or None for other roles.
 
-    An elected position is identified by its title, ignoring case and spacing.
+    An elected position is identified by its title, ignoring case and spacing. Only head office
+    has several welcome officers.
     """
-    if request.role == "welcome_officer":
+    if request.role == "welcome_officer" and request.unit != ROOT:
         return request.role
     if request.role == "elected_post" and request.title is not None:
         return f"{request.sphere}/{' '.join(request.title.casefold().split())}"

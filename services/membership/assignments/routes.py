@@ -4,11 +4,15 @@ from uuid import UUID
 
 from sqlalchemy import Row
 
+from infra.database import Database
 from infra.database.paging import Page
 from infra.http import Created, route
+from infra.organisation.posts import CHAIR
+from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.membership.assignments import corrections, queries, schemas, use_cases
 from services.membership.assignments.events import TASK_ROLES
+from services.membership.assignments.holders import APPOINT_SCOPE, check_still_holder
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.vacancies import list_vacancies
 from services.membership.members.member_view import PersonalDataRoutesBase
@@ -17,11 +21,25 @@ from services.membership.personal_data.scopes import CONTACTS_SCOPE
 
 
 class AssignmentRoutes(PersonalDataRoutesBase):
+    @classmethod
+    def check_caller(cls, database: Database, caller: Caller) -> None:
+        """On every route of the service, check that a person still holds the token's posts."""
+        if caller.person is not None and caller.person.posts:
+            with database.read_only() as session:
+                check_still_holder(session, caller.person, caller.unit)
+
     @route("POST", "/assignments", "membership:welcome", response=schemas.AssignmentResponse)
     def start_assignment(self, body: schemas.AssignmentRequest) -> Created[Assignment]:
-        """Start an assignment: a member takes a role or a task in a unit."""
-        self._check_role(body.role)
-        return self.create(use_cases.start_assignment, body)
+        """Start an assignment: a member takes a role or a task in a unit.
+
+        A member who shares their e-mail address gets no post. A person who appoints a chair must
+        have just confirmed who they are.
+        """
+        with self.transaction_in(body.unit) as (session, tree):
+            self._check_role(body.role)
+            if body.role == CHAIR:
+                self.caller.require_confirmation()
+            return Created(*use_cases.start_assignment(session, tree, body))
 
     @route(
         "POST",
@@ -32,7 +50,8 @@ class AssignmentRoutes(PersonalDataRoutesBase):
     def end_assignment(self, assignment_id: UUID, body: schemas.EndRequest) -> Assignment:
         """End an assignment."""
         with self.database.transaction() as session:
-            self._check_role(self.get_reachable(session, Assignment, assignment_id, lock=True).role)
+            assignment = self.get_reachable(session, Assignment, assignment_id, lock=True)
+            self._check_role(assignment.role)
             assignment, _ = use_cases.end_assignment(session, assignment_id, body.ended_on)
         return assignment
 
@@ -61,7 +80,8 @@ class AssignmentRoutes(PersonalDataRoutesBase):
     def void_assignment(self, assignment_id: UUID, body: schemas.VoidRequest) -> Assignment:
         """Void an assignment that was a mistake, as if it had never started."""
         with self.database.transaction() as session:
-            self._check_role(self.get_reachable(session, Assignment, assignment_id, lock=True).role)
+            assignment = self.get_reachable(session, Assignment, assignment_id, lock=True)
+            self._check_role(assignment.role)
             assignment, _ = corrections.void_assignment(session, assignment_id)
         return assignment
 
@@ -93,4 +113,4 @@ class AssignmentRoutes(PersonalDataRoutesBase):
         Officer roles need the extra scope because they grant access to the web pages.
         """
         if role not in TASK_ROLES:
-            self.caller.require("membership:appoint")
+            self.caller.require(APPOINT_SCOPE)

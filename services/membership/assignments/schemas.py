@@ -75,9 +75,14 @@ class VoidRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AssignmentsQuery(UnitPageQuery):
-    """Filters for assignments. `own` selects those of the unit itself, not of its descendants."""
+    """Filters for assignments. `own` selects those of the unit itself, not of its descendants.
+
+    `children` selects those of the units directly below. `posts` selects roles that give rights.
+    """
 
     own: QueryFlag | None = None
+    children: QueryFlag | None = None
+    posts: QueryFlag | None = None
     role: Annotated[str | None, Word(*ROLES)] = None
     member_id: UUID | None = None
     open: QueryFlag | None = None

@@ -3,20 +3,24 @@ from dataclasses import replace
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import delete, exists, or_, select, update
+from sqlalchemy import delete, exists, or_, select
 from sqlalchemy.orm import Session
 
-from infra.database.idempotent_create import create_one, matches_request
+from infra.database.idempotent_create import ID_IN_USE, create_one, matches_request
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
+from infra.organisation.posts import POSTS
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before
 from infra.validation.schema import from_attributes
 from services.membership.assignments.events import AssignmentEnded, AssignmentStarted
+from services.membership.assignments.holders import check_chair_remains
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.roles import check_role, post_of
 from services.membership.assignments.schemas import AssignmentRequest, AssignmentResponse
+from services.membership.assignments.shared_addresses import check_own_address
+from services.membership.audit.use_cases import record_posts
 from services.membership.checks import check_open_unit
 from services.membership.facts.fact_counts import EVER, note_changes
 from services.membership.members.queries import lock_eligible_member
@@ -35,14 +39,16 @@ def start_assignment(
             check=lambda: _check(session, tree, request, requested),
             is_replay=lambda stored: matches_request(stored, _with_title_of_task(request, stored)),
         )
-    except Conflict:
+    except Conflict as conflict:
         # A concurrent transaction may have given the position to another member. If so, raise that
         # more specific error.
-        check_post_is_free(session, requested)
+        if conflict.detail == ID_IN_USE:
+            check_post_is_free(session, requested)
         raise
     if new:
         event = from_attributes(AssignmentStarted, assignment, assignment_id=assignment.id)
         outbox.append(session, event)
+        record_posts(session, "post_started", assignment)
         note_changes(session, [(assignment.unit, EVER)])
     return assignment, new
 
@@ -55,9 +61,11 @@ def end_assignment(
     `changed` is False if the assignment had already ended on that day.
     """
     assignment = get_row(session, Assignment, assignment_id, lock=True)
+    check_chair_remains(session, [assignment])
     new = assignment.end(ended_on)
     if new:
         outbox.append(session, _ended(assignment))
+        record_posts(session, "post_ended", assignment)
         note_changes(session, [(assignment.unit, EVER)])
     return assignment, new
 
@@ -67,9 +75,11 @@ def end_assignments(session: Session, assignments: Sequence[Assignment], on: dat
 
     An assignment that starts after that day is ended on its start date.
     """
+    check_chair_remains(session, assignments)
     for assignment in assignments:
         assignment.ended_on = max(on, assignment.started_on)
     outbox.append(session, *map(_ended, assignments))
+    record_posts(session, "post_ended", *assignments)
     note_changes(session, {(assignment.unit, EVER) for assignment in assignments})
 
 
@@ -93,12 +103,6 @@ def erase_assignments(session: Session, member_id: UUID) -> None:
     session.execute(delete(Assignment).where(Assignment.member_id == member_id))
 
 
-def reassign_assignments(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Move one member's assignments to another, leaving the `first` flags unchanged."""
-    assignments = update(Assignment).where(Assignment.member_id == from_id)
-    session.execute(assignments.values(member_id=into_id))
-
-
 def _check(
     session: Session, tree: Tree, request: AssignmentRequest, assignment: Assignment
 ) -> None:
@@ -115,6 +119,8 @@ def _check(
         task = lock_task_of_unit(session, request.task_id, request.unit)
         assignment.title = request.title or task.title
     check_post_is_free(session, assignment)
+    if request.role in POSTS:
+        check_own_address(session, member.id, "member_id")
     earlier = exists().where(Assignment.member_id == member.id, ~Assignment.voided)
     assignment.first = not session.scalar(select(earlier))
     assignment.days_since_joined = (request.started_on - member.joined_on).days
@@ -131,12 +137,19 @@ def _with_title_of_task(request: AssignmentRequest, stored: Assignment) -> Assig
 
 
 def check_post_is_free(session: Session, assignment: Assignment) -> None:
-    rival = exists().where(
+    overlapping = exists().where(
         Assignment.id != assignment.id,
         Assignment.unit == assignment.unit,
-        Assignment.post == assignment.post,
         or_(Assignment.ended_on.is_(None), Assignment.ended_on > assignment.started_on),
     )
+    own = overlapping.where(
+        Assignment.member_id == assignment.member_id,
+        Assignment.role == assignment.role,
+        ~Assignment.voided,
+    )
+    if assignment.role in POSTS and session.scalar(select(own)):
+        raise Conflict("The member already holds this post in the unit at that time.")
+    rival = overlapping.where(Assignment.post == assignment.post)
     if assignment.post is not None and session.scalar(select(rival)):
         raise Conflict("Another member holds this post at that time. End that assignment first.")
 

@@ -10,7 +10,7 @@ from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
-from services.membership.assignments.models import UNIT_KINDS_OF_ROLE, Assignment
+from services.membership.assignments.models import OFFICER_ROLES, UNIT_KINDS_OF_ROLE, Assignment
 from services.membership.assignments.schemas import VacanciesQuery
 
 
@@ -26,9 +26,9 @@ def list_vacancies(session: Session, tree: Tree, query: VacanciesQuery) -> Page[
 
 
 def vacancies_of_units(session: Session, units: Collection[str]) -> dict[str, list[str]]:
-    """Return the vacant roles by unit, omitting units without vacancies."""
+    """Return the vacant officer roles by unit, omitting units without vacancies."""
     selected = Unit.code.in_(units)
-    vacancies = union_all(*(_vacant(role, selected) for role in UNIT_KINDS_OF_ROLE)).subquery()
+    vacancies = union_all(*(_vacant(role, selected) for role in OFFICER_ROLES)).subquery()
     query = select(vacancies.c.unit, vacancies.c.role).order_by(vacancies.c.key)
     roles: dict[str, list[str]] = {}
     for unit, role in session.execute(query):

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.organisation.tree import Tree
@@ -11,6 +11,7 @@ from infra.validation.schema import UNSET, from_attributes
 from services.membership.assignments.models import Assignment
 from services.membership.call_lists import schemas
 from services.membership.call_lists.queries import last_fee_day
+from services.membership.contact_marks.queries import has_bounced, refuses_calls
 from services.membership.interest_form.queries import wishes_of
 from services.membership.journeys.queries import journey_steps
 from services.membership.member_calls.queries import latest_calls
@@ -39,7 +40,8 @@ def _prospects(
     view: MemberView, tree: Tree, unit: str, ids: Sequence[UUID]
 ) -> Iterator[schemas.PersonToCall]:
     wishes, asks = wishes_of(view.session, ids), latest_asks(view.session, ids)
-    for prospect in view.session.scalars(select(Prospect).where(Prospect.id.in_(ids))).all():
+    query = select(Prospect, *_marks(Prospect)).where(Prospect.id.in_(ids))
+    for prospect, email_bounced, do_not_call in view.session.execute(query).all():
         if not tree.within(prospect.unit, unit):
             continue
         call = None
@@ -59,6 +61,8 @@ def _prospects(
             call=call,
             prospect=details,
             member=None,
+            email_bounced=email_bounced,
+            do_not_call=do_not_call,
             contact=_contact(view, prospect.personal),
         )
 
@@ -69,7 +73,8 @@ def _members(
     session = view.session
     steps, calls = journey_steps(session, ids), latest_calls(session, ids)
     tasks, mentorships = _first_tasks(session, ids), _mentorships(session, ids)
-    for member in session.scalars(select(Member).where(Member.id.in_(ids))).all():
+    query = select(Member, *_marks(Member)).where(Member.id.in_(ids))
+    for member, email_bounced, do_not_call in session.execute(query).all():
         if member.is_hidden or not tree.within(member.unit, unit):
             continue
         call = calls.get(member.id)
@@ -90,8 +95,14 @@ def _members(
             call=from_attributes(schemas.LatestCall, call) if call else None,
             prospect=None,
             member=details,
+            email_bounced=email_bounced,
+            do_not_call=do_not_call,
             contact=_contact(view, member.personal),
         )
+
+
+def _marks(model: type[Member | Prospect]) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
+    return has_bounced(model.id, model.email_mark), refuses_calls(model.id)
 
 
 def _first_tasks(session: Session, ids: Collection[UUID]) -> dict[UUID, schemas.FirstTask]:

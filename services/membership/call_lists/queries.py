@@ -30,6 +30,7 @@ from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from services.membership.assignments.models import Assignment
 from services.membership.call_lists.schemas import CallCounts, CallListQuery, ListName
+from services.membership.contact_marks.queries import refuses_calls
 from services.membership.journeys.models import Journey, OwedTraining
 from services.membership.journeys.new_members import NO_DUE_DAY, OWED_MONTHS, is_new_member
 from services.membership.member_calls.models import DAYS_TO_NEXT_CALL, MemberCall
@@ -88,11 +89,12 @@ def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
     prospects = and_(is_within(Prospect.unit, tree, unit), is_to_contact())
     again = MemberCall.call_again_on
     pauses = union_all(_calls(again.is_(None)), _calls(again > clock.today())).subquery()
-    is_due = Member.id.not_in(select(pauses.c.id))
+    is_due = and_(Member.id.not_in(select(pauses.c.id)), ~refuses_calls(Member.id))
     match name:
         case "prospects":
             is_open = Prospect.status.in_(OPEN_STATUSES)
-            return select(*_urgency(), Prospect.id).where(prospects, is_open, ~_is_paused())
+            is_due = and_(~_is_paused(), ~refuses_calls(Prospect.id))
+            return select(*_urgency(), Prospect.id).where(prospects, is_open, is_due)
         case "newcomers":
             due_on = func.coalesce(Journey.next_due_on, NO_DUE_DAY).label("due_on")
             newcomers = select(due_on, Member.id).select_from(Member)

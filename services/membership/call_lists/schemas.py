@@ -92,6 +92,8 @@ class PersonToCall:
     """A prospect or a member: one of the two fields is null.
 
     `branch_name` names the branch that contains the person's unit, or else that unit.
+    `email_bounced` means that the current address does not work, so ask for a new one.
+    `do_not_call` is the person's own choice, and keeps them off the lists that are due for a call.
     """
 
     id: UUID
@@ -100,6 +102,8 @@ class PersonToCall:
     call: LatestCall | None
     prospect: ProspectToCall | None
     member: MemberToCall | None
+    email_bounced: bool
+    do_not_call: bool
     contact: ContactResponse = UNSET
 
 

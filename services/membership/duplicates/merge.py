@@ -9,8 +9,12 @@ from sqlalchemy.orm import Session
 from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
-from services.membership.assignments.use_cases import reassign_assignments
+from services.membership.addresses.use_cases import address_of, record_change
+from services.membership.assignments.corrections import reassign_assignments
+from services.membership.assignments.holders import check_may_change
+from services.membership.assignments.shared_addresses import check_holders_address
 from services.membership.checks import CheckReach
+from services.membership.contact_marks.use_cases import merge_bounces
 from services.membership.duplicates.merge_details import store_details
 from services.membership.duplicates.models import DifferentMembers
 from services.membership.duplicates.schemas import DifferentRequest
@@ -47,6 +51,7 @@ REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_consents,
     reassign_calls,
     merge_journeys,
+    merge_bounces,
 )
 """Each function moves one feature's rows from the merged member to the target."""
 
@@ -68,15 +73,37 @@ def merge_members(
     Raises Duplicate if the target would then match a third member.
     """
     lock_identities(session)
-    # Lock in id order, so that two merges cannot deadlock.
-    query = select(Member).where(Member.id.in_((member_id, into_id))).order_by(Member.id)
-    members = {member.id: member for member in session.scalars(query.with_for_update())}
-    member, target = members.get(member_id), members.get(into_id)
+    members = lock_members(session, member_id, into_id)
+    member = members.get(member_id)
     if member is None:
         raise NotFound("There is no such member.")
     must_reach(member.unit)
     if member.status == "merged" and member.merged_into == into_id:
         return member, False
+    target = _check_mergeable(session, member, members.get(into_id), must_reach)
+    outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
+    store_details(session, vault, member, target)
+    _move_details(session, vault, member, target, add_personal=add_personal)
+    for reassign in REASSIGN_FUNCTIONS:
+        reassign(session, member_id, into_id)
+    if target.left_on is not None:
+        end_assignments_and_mentorships(session, into_id, target.left_on)
+    member.status, member.merged_into = "merged", into_id
+    check_holders_address(session, target)
+    return member, True
+
+
+def lock_members(session: Session, *ids: UUID | None) -> dict[UUID, Member]:
+    """Lock and reload members. Locking in id order keeps two merges from deadlocking."""
+    query = select(Member).where(Member.id.in_(ids)).order_by(Member.id).with_for_update()
+    members = session.scalars(query.execution_options(populate_existing=True))
+    return {member.id: member for member in members}
+
+
+def _check_mergeable(
+    session: Session, member: Member, target: Member | None, must_reach: CheckReach
+) -> Member:
+    """Return the target, if the caller may merge the member into it."""
     if member.status not in MERGEABLE_STATUSES:
         raise Conflict("The member has been erased or merged.")
     if target is None or target is member:
@@ -86,15 +113,8 @@ def merge_members(
         raise Conflict("The target member has been erased or merged. Choose another one.")
     for each in (member, target):
         each.check_visible()
-    outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
-    store_details(session, vault, member, target)
-    _move_details(session, vault, member, target, add_personal=add_personal)
-    for reassign in REASSIGN_FUNCTIONS:
-        reassign(session, member_id, into_id)
-    if target.left_on is not None:
-        end_assignments_and_mentorships(session, into_id, target.left_on)
-    member.status, member.merged_into = "merged", into_id
-    return member, True
+        check_may_change(session, each, moves_posts=True)
+    return target
 
 
 def dismiss_duplicate(session: Session, request: DifferentRequest, must_reach: CheckReach) -> None:
@@ -116,9 +136,10 @@ def _move_details(
     session: Session, vault: Vault, member: Member, target: Member, *, add_personal: bool
 ) -> None:
     """Copy the details that `target` lacks from the duplicate, then clear the duplicate."""
-    personal = vault.decrypt(target.personal)
+    before, own = vault.decrypt(target.personal), vault.decrypt(member.personal)
+    personal = before.copy()
     if add_personal:
-        for name, value in vault.decrypt(member.personal).items():
+        for name, value in own.items():
             personal[name] = combine(personal.get(name), value)
     # The identifying blind indexes stay, so that importing an old file does not recreate the
     # duplicate.
@@ -126,6 +147,9 @@ def _move_details(
     erase_name(session, member.id)
     update_identity_indexes(session, vault, target.id, personal, apart_from=member.id)
     target.personal = vault.encrypt(personal)
+    # If the duplicate had another address, the person no longer signs in with that one.
+    replaced = own if address_of(own) not in ("", address_of(personal)) else before
+    record_change(session, vault, target.id, replaced, personal, "merge")
     for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
         setattr(target, name, value)
     # Keep the digest, so that a replay of the original registration request is still recognised.

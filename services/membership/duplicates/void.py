@@ -12,14 +12,18 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.organisation.tree import Tree
+from services.membership.addresses.use_cases import delete_merged_addresses, record_change
 from services.membership.assignments.corrections import (
     corrected_assignment,
     mark_first,
     resume_assignments,
 )
+from services.membership.assignments.holders import check_chair_remains, check_may_change
 from services.membership.assignments.models import Assignment
+from services.membership.assignments.shared_addresses import check_holders_address
+from services.membership.audit.use_cases import record_posts
 from services.membership.checks import CheckReach
-from services.membership.duplicates.merge import MERGEABLE_STATUSES, dismiss_duplicate
+from services.membership.duplicates.merge import MERGEABLE_STATUSES, dismiss_duplicate, lock_members
 from services.membership.duplicates.merge_details import REFERENCES, MergeDetails
 from services.membership.duplicates.schemas import DifferentRequest
 from services.membership.lifecycle.corrections import update_days_since_joined
@@ -49,9 +53,7 @@ def void_merge(
     """
     lock_identities(session)
     into_id = get_row(session, Member, member_id).merged_into
-    query = select(Member).where(Member.id.in_((member_id, into_id))).order_by(Member.id)
-    locked = query.execution_options(populate_existing=True).with_for_update()
-    members = {each.id: each for each in session.scalars(locked)}
+    members = lock_members(session, member_id, into_id)
     member = members[member_id]
     must_reach(member.unit)
     if member.status in MERGEABLE_STATUSES:
@@ -60,12 +62,7 @@ def void_merge(
     if into_id is None or merge is None:
         raise Conflict("The merge is older than 30 days. Register the person as a new member.")
     target = members[into_id]
-    must_reach(target.unit)
-    target.check_visible()  # The restored record could expose a protected person.
-    if target.status not in MERGEABLE_STATUSES:
-        raise Conflict("The other member was merged, too. Void that merge first.")
-    if member.left_on is None:
-        member.check_home(tree)
+    _check_voidable(session, tree, member, target, must_reach)
     details = vault.decrypt(merge.details)
     _restore_details(session, vault, member, target, details)
     member.status, member.merged_into = "member" if member.left_on is None else "left", None
@@ -79,6 +76,7 @@ def void_merge(
     publish_memberships(session, memberships)
     _return_references(session, member, target, details)
     _correct_assignments(session, tree, member, target)
+    check_holders_address(session, member)
     dismiss_duplicate(session, DifferentRequest(first=member_id, second=into_id), must_reach)
     return member, True
 
@@ -96,12 +94,26 @@ def _correct_assignments(session: Session, tree: Tree, member: Member, target: M
         mark_first(session, each.id)
 
 
+def _check_voidable(
+    session: Session, tree: Tree, member: Member, target: Member, must_reach: CheckReach
+) -> None:
+    must_reach(target.unit)
+    target.check_visible()  # The restored record could expose a protected person.
+    if target.status not in MERGEABLE_STATUSES:
+        raise Conflict("The other member was merged, too. Void that merge first.")
+    if member.left_on is None:
+        member.check_home(tree)
+    for each in (member, target):
+        check_may_change(session, each, moves_posts=True)
+
+
 def _restore_details(
     session: Session, vault: Vault, member: Member, target: Member, details: Mapping[str, Any]
 ) -> None:
     """Restore both members' details, except values that changed after the merge."""
     before, own = details["target"], details["member"]
-    personal = vault.decrypt(target.personal)
+    stored = vault.decrypt(target.personal)
+    personal = stored.copy()
     for name, value in own["personal"].items():
         if personal.get(name) == combine(before["personal"].get(name), value):
             personal[name] = before["personal"].get(name)
@@ -111,6 +123,8 @@ def _restore_details(
     update_identity_indexes(session, vault, member.id, own["personal"], apart_from=target.id)
     index_names(session, vault, {member.id: own["personal"]["name"]})
     target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
+    record_change(session, vault, target.id, stored, personal, "merge")
+    delete_merged_addresses(session, target.id)
     before, own = _with_types(before), _with_types(own)
     for name, merged in merged_values(before, own).items():
         if getattr(target, name) == merged:
@@ -139,8 +153,12 @@ def _return_references(
         query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)
         for row in session.scalars(query.order_by(column.class_.id).with_for_update()).all():
             if isinstance(row, Assignment):
+                held = [] if row.ended_on else [row]
+                record_posts(session, "post_ended", *held)
+                check_chair_remains(session, [row])
                 with corrected_assignment(session, row):
                     row.member_id = member.id
+                record_posts(session, "post_started", *held)
             else:
                 setattr(row, column.key, member.id)
     of_member = update(Prospect).where(Prospect.id == member.prospect_id)

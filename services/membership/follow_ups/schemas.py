@@ -7,7 +7,7 @@ from marshmallow import ValidationError
 
 from infra.ids import new_id
 from infra.validation.fields import NewId, Text, UnitCode, Word
-from services.membership.assignments.models import UNIT_KINDS_OF_ROLE
+from services.membership.assignments.models import OFFICER_ROLES
 
 CONTACT_DETAILS = re.compile(
     r"@|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"
@@ -80,7 +80,7 @@ class NeedResponse:
     unit: UnitCode
     name: str
     need: int
-    vacancies: list[Annotated[str, Word(*UNIT_KINDS_OF_ROLE)]]
+    vacancies: list[Annotated[str, Word(*OFFICER_ROLES)]]
     silent: bool
     heard_on: date | None
     members: int

@@ -12,6 +12,7 @@ from infra.errors import invalid
 from infra.organisation.tree import Tree
 from infra.validation.fields import HEX_ID
 from infra.validation.query_strings import Paging
+from services.membership.audit.use_cases import record
 from services.membership.checks import check_open_unit
 from services.membership.harassment.models import HarassmentContacts, HarassmentReport
 from services.membership.harassment.schemas import HarassmentReportRequest
@@ -31,6 +32,9 @@ def name_contacts(
         raise invalid("members", "Use the ids of two present members.")
     first, second = members
     row = {"unit": unit, "first": first, "second": second}
+    before = session.get(HarassmentContacts, unit)
+    new = [each for each in members if before is None or each not in before.members]
+    record(session, "recipient_named", unit, new)
     upsert_all(session, HarassmentContacts, [row], "first", "second")
     return HarassmentContacts(**row)
 

@@ -1,6 +1,9 @@
 """Rate limits for the public form. They never reveal whether a person is registered."""
 
+from collections.abc import Sequence
+from dataclasses import replace
 from datetime import timedelta
+from typing import Literal
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -13,9 +16,9 @@ from services.membership.prospects.models import OPEN_STATUSES, InterestKey, Pro
 
 MAX_DAILY_REQUESTS_PER_UNIT = 200
 MAX_PROSPECTS_PER_NUMBER = 5
-"""The maximum number of prospects in one unit with the same phone number.
+"""The maximum number of prospects in one unit with the same phone number or e-mail address.
 
-Several are allowed because a family can share a phone.
+Several are allowed because a family can share a phone. One more can have the number and no address.
 """
 
 RETRY_SECONDS = 3600
@@ -38,26 +41,36 @@ def check_unit_limit(session: Session, unit: str) -> None:
         raise error
 
 
-def prospect_of_full_number(
-    session: Session, vault: Vault, request: InterestRequest
-) -> Prospect | None:
-    """Return a prospect to reuse if the limit of prospects per phone number is reached.
+def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) -> Prospect | None:
+    """Lock and return a prospect to reuse, if the request's address or only number is full.
 
-    Returns None if a new prospect can be created. The prospect's row is locked. For a request
-    without a phone number, the limit applies to the e-mail address.
-
-    A prospect is reused because an error would reveal that the number is registered.
+    An error would reveal that it is registered. The prospect has the request's address, or none,
+    so that mail never goes to somebody else and never depends on who else uses the number.
     """
-    if request.phone is not None:
-        is_same = Prospect.phone_mark == vault.index("phone", request.phone)
-    else:
-        email_mark = vault.index("email", str(request.email).casefold())
-        is_same = Prospect.phone_mark.is_(None) & (Prospect.email_mark == email_mark)
+    prospects = _with_same(session, vault, request, "phone" if request.email is None else "email")
+    if len(prospects) < MAX_PROSPECTS_PER_NUMBER:
+        return None
+    return next((each for each in prospects if request.email or each.email_mark is None), None)
+
+
+def without_full_number(
+    session: Session, vault: Vault, request: InterestRequest
+) -> InterestRequest:
+    """Leave out a number that is full, if the person can be reached by mail."""
+    if request.phone is None or request.email is None:
+        return request
+    is_full = len(_with_same(session, vault, request, "phone")) >= MAX_PROSPECTS_PER_NUMBER
+    return replace(request, phone=None) if is_full else request
+
+
+def _with_same(
+    session: Session, vault: Vault, request: InterestRequest, field: Literal["phone", "email"]
+) -> Sequence[Prospect]:
+    mark = Prospect.phone_mark if field == "phone" else Prospect.email_mark
     query = select(Prospect).where(
-        is_same,
+        mark == vault.index(field, getattr(request, field).casefold()),
         Prospect.unit == request.unit,
         Prospect.status.in_(OPEN_STATUSES),
         Prospect.wish.is_not(None),
     )
-    prospects = session.scalars(query.order_by(Prospect.id).with_for_update()).all()
-    return prospects[0] if len(prospects) >= MAX_PROSPECTS_PER_NUMBER else None
+    return session.scalars(query.order_by(Prospect.id).with_for_update()).all()

@@ -23,7 +23,11 @@ from services.membership.interest_form.events import (
     ProspectSignupWithdrawn,
     ProspectWithdrawn,
 )
-from services.membership.interest_form.limits import check_unit_limit, prospect_of_full_number
+from services.membership.interest_form.limits import (
+    check_unit_limit,
+    prospect_to_reuse,
+    without_full_number,
+)
 from services.membership.interest_form.queries import requests_of
 from services.membership.interest_form.schemas import InterestRequest
 from services.membership.personal_data.normalisation import fold_name
@@ -56,11 +60,10 @@ def register_interest(session: Session, tree: Tree, request: InterestRequest, va
     # Check before looking up the person, so that known and unknown people get the same errors.
     tree.check_active_on(request.unit, clock.today())
     check_unit_limit(session, request.unit)
-    prospect = _same_person(session, person_mark) or prospect_of_full_number(
-        session, vault, request
-    )
+    prospect = _same_person(session, person_mark) or prospect_to_reuse(session, vault, request)
     if prospect is None:
-        prospect, _ = register_prospect(session, tree, _prospect(request), vault, request.wish)
+        new = _prospect(without_full_number(session, vault, request))
+        prospect, _ = register_prospect(session, tree, new, vault, request.wish)
     earlier = requests_of(session, [prospect.id])
     stored = InterestKey(
         digest=digest(request.key),

@@ -16,8 +16,10 @@ from services.membership.assignments.corrections import (
     corrected_assignment,
     resume_assignments,
 )
+from services.membership.assignments.holders import check_may_change
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.queries import lock_open_assignments
+from services.membership.assignments.shared_addresses import check_holders_address
 from services.membership.checks import CheckReach, check_open_unit
 from services.membership.journeys.use_cases import erase_owed_training
 from services.membership.lifecycle.memberships import corrected
@@ -58,6 +60,7 @@ def void_leave(
     elif member.previous_left_on != left_on:
         # The departure has already been voided.
         return {}
+    check_may_change(session, member, moves_posts=True, left_on=left_on)
     joined_on = member.joined_on
     with corrected(session, member):
         if member.status == "left":
@@ -69,7 +72,9 @@ def void_leave(
             member.unpublished_until = None
     if member.joined_on != joined_on:
         update_days_since_joined(session, member)
-    return _resume(session, tree, member, left_on)
+    refusals = _resume(session, tree, member, left_on)
+    check_holders_address(session, member)
+    return refusals
 
 
 def correct_membership(
@@ -82,6 +87,8 @@ def correct_membership(
         for name, value in provided_fields(changes).items()
         if getattr(member, COLUMNS[name]) != value
     }
+    if wrong:
+        check_may_change(session, member)
     if "unit" in wrong:
         member.check_visible()
     if wrong & {"unit", "joined_on", "source"}:

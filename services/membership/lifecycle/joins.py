@@ -11,7 +11,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra import clock, context
 from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome, create_all
 from infra.database.queries import rows_by_id
@@ -21,6 +21,7 @@ from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.schema import from_attributes
+from services.membership.assignments.shared_addresses import SharedAddress, holders_addresses
 from services.membership.checks import Reaches, check_open_unit, reaches_all
 from services.membership.members.erased_people import Erased, ErasedPeople
 from services.membership.members.events import MemberJoined
@@ -195,14 +196,15 @@ def _refuse_known_people(
 ) -> dict[UUID, Problem]:
     """Return an error, by member id, for each person who cannot be registered.
 
-    A person is refused if they are already registered, were erased, or appear earlier in the batch.
-    Members whose id is already in the database are not checked here. The caller treats those as
+    A person is refused if they are already registered, were erased, appear earlier in the batch, or
+    have a post holder's address. The caller treats members whose id is already in the database as
     replays or conflicts.
     """
     people = [identifying_indexes(member) for member in members]
     matches, erased = Matches(session, people), ErasedPeople(session, people)
     ids = [member.id for member in members]
     existing_ids = set(session.scalars(select(Member.id).where(Member.id.in_(ids))))
+    holder_marks = holders_addresses(session, tree, members)
     refused: dict[UUID, Problem] = {}
     for member, indexes in zip(members, people, strict=True):
         if member.id in existing_ids:
@@ -211,6 +213,8 @@ def _refuse_known_people(
             refused[member.id] = Duplicate(blocking)
         elif erased.includes(tree, member, member.joined_on):
             refused[member.id] = Erased()
+        elif member.email_mark in holder_marks and member.status == "member":
+            refused[member.id] = SharedAddress()
         else:
             matches.add(member)
     return refused
@@ -226,6 +230,7 @@ def _new_member(join: Join, vault: Vault) -> Member:
         source=request.source,
         prospect_id=request.prospect_id,
         identified_by=caller_unit(),
+        registered_by=context.current().caller,
         status="member" if request.left_on is None else "left",
         left_on=request.left_on,
         leave_reason=request.reason,
@@ -238,10 +243,7 @@ def _new_member(join: Join, vault: Vault) -> Member:
 
 
 def _joined(member: Member) -> MemberJoined:
+    was_prospect = True if member.prospect_id else None
     return from_attributes(
-        MemberJoined,
-        member,
-        member_id=member.id,
-        rejoined=False,
-        was_prospect=True if member.prospect_id else None,
+        MemberJoined, member, member_id=member.id, rejoined=False, was_prospect=was_prospect
     )

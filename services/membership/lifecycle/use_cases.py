@@ -8,8 +8,10 @@ from infra.database.queries import get_row
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
+from services.membership.assignments.holders import check_may_change
 from services.membership.assignments.models import Term
 from services.membership.assignments.queries import lock_open_assignments
+from services.membership.assignments.shared_addresses import check_holders_address
 from services.membership.assignments.use_cases import end_assignments
 from services.membership.harassment.use_cases import remove_recipient
 from services.membership.members import schemas
@@ -39,6 +41,8 @@ def end_membership(
         )
         if session.scalar(select(is_replay)):
             return member, False
+    if member.status == "member":
+        check_may_change(session, member)
     new = member.leave(left_on, reason)
     if new:
         outbox.append(
@@ -88,6 +92,7 @@ def transfer_member(
     if session.scalar(select(is_replay)):
         return member, False
     member.check_visible()
+    check_may_change(session, member)
     from_unit = member.unit
     member.move(tree, unit, on)
     session.add(Transfer(member_id=member.id, from_unit=from_unit, to_unit=unit, on=on))
@@ -114,22 +119,14 @@ def rejoin_member(
         return member, False
     if request.unit != member.unit:
         member.check_visible()
-    query = select(func.max(PastMembership.number)).where(PastMembership.member_id == member.id)
-    past = PastMembership(
-        member_id=member.id,
-        number=(session.scalar(query) or 0) + 1,
-        unit=member.joined_unit,
-        source=member.source,
-        joined_on=member.joined_on,
-        left_unit=member.unit,
-        left_on=member.left_on,
-        reason=member.leave_reason,
-    )
+    check_may_change(session, member)
+    past = _past_membership(session, member)
     member.rejoin(tree, request.unit, request.joined_on, request.source)
     # Consents and the harassment contact role ended when the member left. They were kept only in
     # case the departure was voided.
     erase_consents(session, member.id)
     remove_recipient(session, member.id)
+    check_holders_address(session, member)
     session.add(past)
     event = from_attributes(
         MemberJoined,
@@ -141,6 +138,20 @@ def rejoin_member(
     )
     outbox.append(session, event)
     return member, True
+
+
+def _past_membership(session: Session, member: Member) -> PastMembership:
+    query = select(func.max(PastMembership.number)).where(PastMembership.member_id == member.id)
+    return PastMembership(
+        member_id=member.id,
+        number=(session.scalar(query) or 0) + 1,
+        unit=member.joined_unit,
+        source=member.source,
+        joined_on=member.joined_on,
+        left_unit=member.unit,
+        left_on=member.left_on,
+        reason=member.leave_reason,
+    )
 
 
 def _is_rejoin_replay(session: Session, member: Member, request: schemas.RejoinRequest) -> bool:

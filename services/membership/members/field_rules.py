@@ -88,6 +88,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "joined_on": Column(),
     "source": Column(),
     "identified_by": Column(),
+    "registered_by": Column(),
     "moved_on": Column(),
     "left_on": Column(),
     "leave_reason": Column(),

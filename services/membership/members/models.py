@@ -1,7 +1,7 @@
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, false, or_
+from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, Text, false, or_
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import context
@@ -28,7 +28,7 @@ class Member(Base):
     own unit can see a `protected` member's personal data.
 
     If a unit-scoped token set the member's identifying details, `identified_by` is that token's
-    unit.
+    unit. `registered_by` is the subject of the token that registered the member.
 
     `revision` increases with each correction. Memberships that ended on or before
     `unpublished_until` were imported from another register, and have no published events.
@@ -44,6 +44,7 @@ class Member(Base):
     source: Mapped[str] = mapped_column(String(20))
     recruited_by: Mapped[str | None] = mapped_column(String(64))
     identified_by: Mapped[str | None] = mapped_column(String(64))
+    registered_by: Mapped[str | None] = mapped_column(Text)
     prospect_id: Mapped[UUID | None]
     moved_on: Mapped[date | None]
     left_on: Mapped[date | None]

@@ -9,6 +9,7 @@ from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes, provided_fields
 from services.membership.lifecycle import corrections
 from services.membership.lifecycle.joins import JOINING, check_recent_join, join
+from services.membership.lifecycle.updates import changes_personal_data, update_member
 from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.member_calls.queries import latest_calls, list_lapsing
 from services.membership.member_calls.schemas import LapsingQuery, LapsingResponse
@@ -33,7 +34,6 @@ from services.membership.members.schemas import (
     TransferRequest,
     VoidLeaveRequest,
 )
-from services.membership.members.updates import changes_personal_data, update_member
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.schemas import OptionalPurpose
 from services.membership.personal_data.scopes import PERSONAL_SCOPE

@@ -9,6 +9,14 @@ Grade = Annotated[int, Count(1, 5)]
 
 
 @dataclass(frozen=True, kw_only=True)
+class PanelSampleDrawn(MembershipFact, subject="panel_wave/{wave_id}"):
+    """A random sample of members was drawn for the member survey. The event names none of them."""
+
+    wave_id: UUID
+    draw_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
 class PanelAnswered(MembershipFact, subject="panel_wave/{wave_id}", anonymous=True):
     """A member answered the member survey. The event reveals neither the member nor the day.
 

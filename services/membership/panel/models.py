@@ -44,28 +44,27 @@ class Wave(Replayable):
 class Drawn(Base):
     """Records that a member was sampled for a survey round, so they are invited only once.
 
-    The row is not linked to an invitation token.
+    `unit` is where the member's answer counts. The row is not linked to a token.
     """
 
     __tablename__ = "panel_drawn"
 
     wave_id: Mapped[UUID] = mapped_column(ForeignKey("panel_wave.id"), primary_key=True)
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    draw_id: Mapped[UUID]
+    unit: Mapped[str] = mapped_column(String(64))
 
 
-class Invitation(Base):
-    """An anonymous survey invitation: a token hash and the unit to count the answer in.
+class UsedToken(Base):
+    """The hash of a token that has answered. Unused tokens are stored nowhere.
 
-    When the survey round closes, every invitation is marked as used, even if it was never answered.
-    This hides which invitations were answered.
+    The rows are deleted when the wave closes, which hides which tokens answered.
     """
 
-    __tablename__ = "panel_invitation"
+    __tablename__ = "panel_used_token"
 
-    token: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
-    wave_id: Mapped[UUID] = mapped_column(ForeignKey("panel_wave.id"))
-    unit: Mapped[str] = mapped_column(String(64))
-    used: Mapped[bool]
+    wave_id: Mapped[UUID] = mapped_column(ForeignKey("panel_wave.id"), primary_key=True)
+    digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
 
 
 class Tally(Base):

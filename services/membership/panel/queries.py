@@ -1,9 +1,13 @@
 from collections.abc import Sequence
+from datetime import datetime, time
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from infra import clock
+from infra.correspondence.recipients import Question
 from infra.database.paging import Page, page
+from infra.organisation.tree import ROOT
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.panel.models import Tally, Wave
@@ -28,3 +32,14 @@ def waves_with_counts(session: Session, waves: Sequence[Wave]) -> list[WaveRespo
         invited, answered = counts.get(wave.id, (0, 0))
         responses.append(from_attributes(WaveResponse, wave, invited=invited, answered=answered))
     return responses
+
+
+def question_of(wave: Wave) -> Question:
+    return Question(
+        title=wave.name,
+        unit=ROOT,
+        units=[ROOT],
+        opens_at=datetime.combine(wave.opens_on, time.min, clock.STOCKHOLM),
+        closes_at=datetime.combine(wave.closes_on, time.max, clock.STOCKHOLM),
+        is_over=wave.is_over(clock.today()),
+    )

@@ -2,16 +2,23 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.correspondence.recipients import (
+    AnswerLinks,
+    AnswerLinksRequest,
+    Question,
+    QuestionRequest,
+)
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.http import Created, route
 from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.panel import schemas, use_cases
 from services.membership.panel.models import Wave
-from services.membership.panel.queries import list_waves, waves_with_counts
+from services.membership.panel.queries import list_waves, question_of, waves_with_counts
 from services.membership.panel.sampling import invite_sample
 
 
@@ -36,24 +43,18 @@ class PanelRoutes(MembershipRoutesBase):
         with self.read_only_in(ROOT) as (session, _):
             return _with_counts(session, get_row(session, Wave, wave_id))
 
-    @route("POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:panel")
+    @route("POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:write")
     def invite_to_wave(
         self, wave_id: UUID, body: schemas.InvitationsRequest
     ) -> Created[schemas.InvitationsResponse]:
         """Invite a random sample of members to a survey wave.
 
-        Only the first response includes the invitation tokens. A token lets its holder answer as
-        the member, so `membership:panel` must be granted explicitly. No role or other scope
-        includes it.
+        The sample is drawn among the members whom mail reaches. The mail service sends each of
+        them a link, so the caller gets no token.
         """
         with self.transaction_in(ROOT) as (session, tree):
-            draw, tokens = invite_sample(session, tree, wave_id, body)
-        invitations = [
-            schemas.InvitedResponse(member_id=member_id, token=token)
-            for member_id, token in tokens or ()
-        ]
-        response = from_attributes(schemas.InvitationsResponse, draw, invitations=invitations)
-        return Created(response, tokens is not None)
+            draw, new = invite_sample(session, tree, wave_id, body)
+        return Created(from_attributes(schemas.InvitationsResponse, draw), new)
 
     @route("POST", "/panel/waves/<uuid:wave_id>/close", "membership:write")
     def close_wave(self, wave_id: UUID, body: schemas.CloseRequest) -> schemas.WaveResponse:
@@ -64,9 +65,23 @@ class PanelRoutes(MembershipRoutesBase):
     @route("POST", "/panel/answers", None, anonymous=True, max_body=2000)
     def answer_panel(self, body: schemas.PanelRequest) -> Created[schemas.PanelTaken]:
         """Submit a panel answer with a single-use invitation token."""
+        vault = self.open_vault()
         with self.database.transaction() as session:
-            use_cases.record_answer(session, body)
+            use_cases.record_answer(session, vault, body)
         return Created(schemas.PanelTaken(taken=True), new=True)
+
+    @internal("membership:mail")
+    def internal_get_question(self, body: QuestionRequest) -> Question:
+        """Describe a survey wave for its invitation."""
+        with self.read_only_in(ROOT) as (session, _):
+            return question_of(get_row(session, Wave, body.id))
+
+    @internal("membership:mail")
+    def internal_create_answer_links(self, body: AnswerLinksRequest) -> AnswerLinks:
+        """Create the links with which drawn members answer a survey wave."""
+        vault = self.open_vault()
+        with self.read_only_in(ROOT) as (session, _):
+            return use_cases.create_answer_links(session, vault, body)
 
 
 def _with_counts(session: Session, wave: Wave) -> schemas.WaveResponse:

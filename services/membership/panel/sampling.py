@@ -1,6 +1,5 @@
 """Samples members randomly for a survey wave, in proportion to district size."""
 
-import secrets
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from hashlib import blake2b
@@ -14,16 +13,18 @@ from infra.chunks import in_chunks
 from infra.database import Base, insert_ignore
 from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.ids import new_id
 from infra.organisation.apportion import apportion
 from infra.organisation.tree import ROOT, Tree
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
+from services.membership.contact_marks.queries import has_bounced
 from services.membership.members.models import Member
-from services.membership.panel.models import Drawn, Invitation, Tally, Wave
+from services.membership.panel.events import PanelSampleDrawn
+from services.membership.panel.models import Drawn, Tally, Wave
 from services.membership.panel.schemas import InvitationsRequest
-from services.membership.panel.use_cases import hash_token
 
 MembersByDistrict = Mapping[str, Sequence[UUID]]
-MemberTokens = list[tuple[UUID, str]]
 
 MEMBERS_PER_PART = 500
 
@@ -39,32 +40,32 @@ class Draw(Base):
 
     wave_id: Mapped[UUID] = mapped_column(ForeignKey("panel_wave.id"), primary_key=True)
     seed: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    id: Mapped[UUID]
     size: Mapped[int]
     invited: Mapped[int]
 
 
 def invite_sample(
     session: Session, tree: Tree, wave_id: UUID, request: InvitationsRequest
-) -> tuple[Draw, MemberTokens | None]:
-    """Invite a random sample of the members not yet invited to the survey wave.
+) -> tuple[Draw, bool]:
+    """Draw a random sample of the members whom mail reaches, and who are not yet invited.
 
-    Returns the `Draw` row and the (member id, token) pairs, sorted by member id.
-
-    The tokens cannot be recovered later. A request that repeats an earlier seed therefore gets None
-    in place of the pairs.
+    Returns (draw, created). A request that repeats an earlier seed gets the earlier draw.
     """
     wave = get_row(session, Wave, wave_id, lock=True)
     earlier = session.get(Draw, (wave.id, request.seed))
     if earlier is not None:
         if earlier.size != request.size:
             raise Conflict("The seed was used before with another size. Use another seed.")
-        return earlier, None
+        return earlier, False
     _check(session, wave, request.size)
     members = draw_members(request.seed, request.size, _members_to_draw(session, tree, wave))
-    tokens = _invite(session, wave, members)
-    draw = Draw(wave_id=wave.id, **vars(request), invited=len(tokens))
+    invited = sum(map(len, members.values()))
+    draw = Draw(id=new_id(), wave_id=wave.id, **vars(request), invited=invited)
     session.add(draw)
-    return draw, tokens
+    _store_sample(session, draw, members)
+    outbox.append(session, PanelSampleDrawn(wave_id=wave.id, draw_id=draw.id))
+    return draw, True
 
 
 def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByDistrict:
@@ -97,7 +98,14 @@ def _check(session: Session, wave: Wave, size: int) -> None:
 
 def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistrict:
     is_drawn = exists().where(Drawn.wave_id == wave.id, Drawn.member_id == Member.id)
-    query = select(Member.id, Member.unit).where(Member.status == "member", ~is_drawn)
+    query = select(Member.id, Member.unit).where(
+        Member.status == "member",
+        ~is_drawn,
+        Member.email_mark.is_not(None),
+        ~has_bounced(Member.id, Member.email_mark),
+        # Only their own unit writes to members with a protected identity.
+        ~Member.protected,
+    )
     by_district: dict[str, list[UUID]] = defaultdict(list)
     # Use the connection directly, because the session would convert all rows before returning the
     # first.
@@ -108,30 +116,19 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
     return by_district
 
 
-def _invite(session: Session, wave: Wave, members: MembersByDistrict) -> MemberTokens:
-    tokens: MemberTokens = []
-    invitations = []
+def _store_sample(session: Session, draw: Draw, members: MembersByDistrict) -> None:
+    drawn: list[Drawn] = []
     for district, ids in members.items():
         # If a district has few invitations, attribute its answers to the whole party. Otherwise the
         # district could identify a respondent.
         unit = district if len(ids) >= MIN_PANEL_ANSWERS else ROOT
-        for member_id in ids:
-            token = secrets.token_urlsafe(32)
-            tokens.append((member_id, token))
-            invitation = Invitation(token=hash_token(token), wave_id=wave.id, unit=unit, used=False)
-            invitations.append(invitation)
-    # Insert into each table in its own key order, so that row order cannot link a member to a
-    # token.
-    tokens.sort()
-    for invited in in_chunks(tokens, MEMBERS_PER_PART):
-        drawn = [Drawn(wave_id=wave.id, member_id=member_id) for member_id, _ in invited]
-        insert_ignore(session, Drawn, drawn, "member_id")
-    for part in in_chunks(sorted(invitations, key=lambda each: each.token), MEMBERS_PER_PART):
-        insert_ignore(session, Invitation, part, "token")
-    for unit, count in Counter(invitation.unit for invitation in invitations).items():
-        tally = session.get(Tally, (wave.id, unit))
+        common = {"wave_id": draw.wave_id, "draw_id": draw.id, "unit": unit}
+        drawn += (Drawn(member_id=member_id, **common) for member_id in ids)
+    for part in in_chunks(drawn, MEMBERS_PER_PART):
+        insert_ignore(session, Drawn, part, "member_id")
+    for unit, count in Counter(each.unit for each in drawn).items():
+        tally = session.get(Tally, (draw.wave_id, unit))
         if tally is None:
-            tally = Tally(wave_id=wave.id, unit=unit, invited=0, answered=0, answers=[])
+            tally = Tally(wave_id=draw.wave_id, unit=unit, invited=0, answered=0, answers=[])
             session.add(tally)
         tally.invited += count
-    return tokens

@@ -48,18 +48,12 @@ class InvitationsRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class InvitedResponse:
-    member_id: UUID
-    token: str
-
-
-@dataclass(frozen=True, kw_only=True)
 class InvitationsResponse(InvitationsRequest):
-    """The invited sample. Only the first response includes the invitation tokens."""
+    """The drawn sample. `invited` is below `size` if mail reaches too few members."""
 
+    id: UUID
     wave_id: UUID
     invited: int
-    invitations: list[InvitedResponse]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,21 +1,24 @@
 import secrets
 from collections.abc import Mapping
 from datetime import date
-from hashlib import sha256
 from uuid import UUID
 
-from sqlalchemy import delete, select, update
+from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
+from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.validation.date_checks import check_not_before
-from services.membership.panel.models import Drawn, Invitation, Tally, Wave
+from services.membership.panel.models import Drawn, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
 from services.membership.panel.schemas import PanelRequest, WaveRequest
+from services.membership.panel.tokens import claimed_wave, hash_token, new_token, signed_unit
+from services.membership.personal_data.vault import Vault
 
 
 def plan_wave(session: Session, request: WaveRequest) -> tuple[Wave, bool]:
@@ -32,21 +35,41 @@ def plan_wave(session: Session, request: WaveRequest) -> tuple[Wave, bool]:
     )
 
 
-def record_answer(session: Session, request: PanelRequest) -> None:
+def create_answer_links(session: Session, vault: Vault, request: AnswerLinksRequest) -> AnswerLinks:
+    """Return a link for each of the members who was drawn, unless the wave is over.
+
+    Nothing is stored, so each call gives a member one more answer. Send only one of the links.
+    """
+    wave = get_row(session, Wave, request.question_id)
+    if wave.is_over(clock.today()):
+        return AnswerLinks(links=[])
+    query = select(Drawn).where(Drawn.wave_id == wave.id, Drawn.member_id.in_(request.member_ids))
+    links = []
+    for drawn in session.scalars(query.order_by(Drawn.member_id)):
+        token = new_token(vault, wave.id, drawn.unit)
+        links.append(AnswerLink(member_id=drawn.member_id, path=f"/svara#p={token}"))
+    return AnswerLinks(links=links)
+
+
+def record_answer(session: Session, vault: Vault, request: PanelRequest) -> None:
     """Store an answer. A token can be used once, and only while its wave is open.
 
-    Attempts are not rate-limited, because a 256-bit token cannot be guessed.
+    Attempts are not rate-limited, because a 128-bit signature cannot be guessed.
     """
-    invitation = session.get(Invitation, hash_token(request.token), with_for_update=True)
-    if invitation is None:
+    wave_id = claimed_wave(request.token)
+    units = session.scalars(select(Tally.unit).where(Tally.wave_id == wave_id)).all()
+    unit = signed_unit(vault, request.token, units) if units else None
+    if unit is None:
         raise NotFound("There is no such token.")
-    wave = session.get_one(Wave, invitation.wave_id)
-    if invitation.used or not wave.is_open(clock.today()):
+    # Read the wave after taking this lock, which a transaction that closes the wave holds.
+    tally = session.get_one(Tally, (wave_id, unit), with_for_update=True)
+    is_open = session.get_one(Wave, wave_id).is_open(clock.today())
+    used = UsedToken(wave_id=wave_id, digest=hash_token(request.token))
+    if not is_open or not insert_ignore(session, UsedToken, [used], "digest"):
         # Use one message for both cases, so that the error does not reveal whether the member has
         # answered.
         raise Conflict("The token has been used, or its wave is not open.")
-    invitation.used = True
-    session.get_one(Tally, (wave.id, invitation.unit), with_for_update=True).add(request)
+    tally.add(request)
 
 
 def close_wave(session: Session, wave_id: UUID) -> Wave:
@@ -69,11 +92,6 @@ def close_finished_wave(session: Session, today: date) -> bool:
     return wave is not None
 
 
-def hash_token(token: str) -> bytes:
-    """Hash the token with SHA-256. A random 256-bit token needs no salt."""
-    return sha256(token.encode()).digest()
-
-
 def export_panel(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:
     """Return the survey waves that the member was invited to.
 
@@ -92,10 +110,9 @@ def erase_panel(session: Session, member_id: UUID) -> None:
 
 def _close(session: Session, wave: Wave) -> None:
     wave.closed_on = clock.today()
-    # Lock invitations before tallies, as `record_answer` does, to avoid a deadlock.
-    session.execute(update(Invitation).where(Invitation.wave_id == wave.id).values(used=True))
     query = select(Tally).where(Tally.wave_id == wave.id).order_by(Tally.unit)
     tallies = session.scalars(query.with_for_update()).all()
+    session.execute(delete(UsedToken).where(UsedToken.wave_id == wave.id))
     events = answers_to_publish(wave.id, {tally.unit: tally.answers for tally in tallies})
     for tally in tallies:
         tally.answers = []

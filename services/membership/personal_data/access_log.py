@@ -1,7 +1,7 @@
 """An append-only log of reads of personal data, with the reader, time and purpose."""
 
-from collections.abc import Collection, Mapping
-from datetime import datetime
+from collections.abc import Collection
+from datetime import date, datetime
 from uuid import UUID
 
 from sqlalchemy import String, Text, insert, select
@@ -11,19 +11,23 @@ from infra import clock
 from infra.database import Base, BigKey, Instant
 from infra.database.paging import Page, page
 from infra.validation.query_strings import Paging
-from services.membership.personal_data.vault import Vault
+from services.membership.personal_data.actors import Acted, acting_as
 
-ACCESS_KINDS = ("read", "list", "access_log", "export", "patch", "duplicate", "search")
+ACCESS_KINDS = ("read", "list", "access_log", "export", "patch", "duplicate", "search", "mail")
 """The kinds of access that are logged.
 
 `duplicate` means that a duplicate check revealed to the caller that a person is or was a member.
+`mail` means that the mail service read the address, in order to send a message.
 """
 
+COUNTED_KINDS = ("read", "list", "search")
+"""The kinds that show people's details, and so count towards a reader's daily limit."""
 
-class Access(Base):
+
+class Access(Acted, Base):
     """An entry in the access log.
 
-    `who` is the subject of the caller's token, and `what` is one of ACCESS_KINDS.
+    `what` is one of ACCESS_KINDS. `counted_on` is the day, if it counts towards the reader's limit.
     """
 
     __tablename__ = "access_log"
@@ -31,27 +35,41 @@ class Access(Base):
     id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
     member_id: Mapped[UUID]
     at: Mapped[datetime] = mapped_column(Instant)
-    who: Mapped[str] = mapped_column(Text)
     purpose: Mapped[str] = mapped_column(String(200))
     what: Mapped[str] = mapped_column(String(10))
+    counted_on: Mapped[date | None]
+
+
+class UncheckedReading(Base):
+    """A request whose reader has not yet been checked against the day's limit.
+
+    The row is committed with the entries. So no entry is missed, in whatever order they commit.
+    """
+
+    __tablename__ = "unchecked_reading"
+
+    id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
+    who: Mapped[str] = mapped_column(Text)
+    day: Mapped[date]
 
 
 def log_access(
     session: Session, *, who: str, members: Collection[UUID], purpose: str, what: str
 ) -> None:
     """Log an access to each of these members."""
-    common = {"at": clock.now(), "who": who, "purpose": purpose, "what": what}
-    if members:
-        session.execute(insert(Access), [{"member_id": each, **common} for each in members])
+    if not members:
+        return
+    now = clock.now()
+    common: dict[str, object] = {"at": now, "purpose": purpose, "what": what, **acting_as(who)}
+    if what in COUNTED_KINDS and not who.startswith("service:"):
+        common["counted_on"] = clock.day_of(now)
+        session.execute(insert(UncheckedReading).values(who=who, day=clock.day_of(now)))
+    session.execute(insert(Access), [{"member_id": each, **common} for each in members])
 
 
-def accesses_to_member(session: Session, ids: Collection[UUID], query: Paging) -> Page[Access]:
-    """Return a page of access log entries for these member ids, oldest first."""
+def accesses_to_member(
+    session: Session, ids: Collection[UUID], query: Paging, *, oldest_first: bool = True
+) -> Page[Access]:
+    """Return a page of access log entries for these member ids."""
     statement = select(Access).where(Access.member_id.in_(ids))
-    return page(session, statement, (Access.id,), query, ascending=True)
-
-
-def export_accesses(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    query = select(Access.at, Access.who, Access.purpose, Access.what).order_by(Access.id)
-    rows = session.execute(query.where(Access.member_id == member_id)).mappings()
-    return [dict(row) for row in rows]
+    return page(session, statement, (Access.id,), query, ascending=oldest_first)

@@ -8,8 +8,12 @@ from sqlalchemy.orm import Session
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
+from services.membership.addresses.use_cases import erase_address_changes
+from services.membership.assignments.holders import check_may_change
 from services.membership.assignments.use_cases import erase_assignments
+from services.membership.audit.use_cases import record
 from services.membership.checks import Reaches
+from services.membership.contact_marks.use_cases import erase_marks
 from services.membership.duplicates.merge_details import erase_details
 from services.membership.duplicates.queries import merged_ids_of
 from services.membership.harassment.use_cases import remove_recipient
@@ -37,9 +41,11 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_calls,
     erase_journey,
     erase_panel,
+    erase_marks,
     erase_details,
+    erase_address_changes,
 )
-"""Each function erases one feature's data about a member. The access log is kept."""
+"""Each function erases one feature's data about a member. The access log and the audit are kept."""
 
 
 def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[Member, bool]:
@@ -55,6 +61,7 @@ def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[M
     member = get_row(session, Member, member_id, lock=True)
     if member.status == "member":
         raise Conflict("The membership has not ended. End it before you erase the member.")
+    check_may_change(session, member)
     members = [
         get_row(session, Member, each, lock=True) for each in merged_ids_of(session, member_id)
     ]
@@ -68,6 +75,8 @@ def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[M
         delete_same_person(session, each.id, reaches)
         _erase(session, each)
     outbox.append(session, *(MemberErased(member_id=each.id) for each in not_erased))
+    if not_erased:
+        record(session, "member_erased", member.unit, [member.id])
     return member, bool(not_erased)
 
 

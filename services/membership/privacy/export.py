@@ -8,7 +8,10 @@ from sqlalchemy.orm import Session
 
 from infra.database import Base
 from infra.database.queries import get_row
+from services.membership.addresses.use_cases import export_address_changes
 from services.membership.assignments.use_cases import export_assignments
+from services.membership.audit.queries import export_audit
+from services.membership.contact_marks.use_cases import export_marks
 from services.membership.duplicates.merge_details import export_details
 from services.membership.duplicates.queries import merged_ids_of
 from services.membership.journeys.use_cases import export_journey
@@ -17,8 +20,8 @@ from services.membership.members.field_rules import COLUMNS, ENCRYPTED
 from services.membership.members.models import Member, PastMembership, Transfer
 from services.membership.mentorships.use_cases import export_mentorships
 from services.membership.panel.use_cases import export_panel
-from services.membership.personal_data.access_log import export_accesses
 from services.membership.personal_data.vault import Vault
+from services.membership.privacy.readers import export_accesses
 from services.membership.prospects.retention import export_prospects
 from services.membership.tasks.consents import export_consents
 
@@ -40,6 +43,7 @@ def export_transfers(session: Session, _: Vault, member_id: UUID) -> list[Mappin
 EXPORTS: Mapping[str, ExportRows] = {
     "past_memberships": export_past_memberships,
     "transfers": export_transfers,
+    "address_changes": export_address_changes,
     "prospects": export_prospects,
     "assignments": export_assignments,
     "mentorships": export_mentorships,
@@ -47,8 +51,10 @@ EXPORTS: Mapping[str, ExportRows] = {
     "calls": export_calls,
     "journey": export_journey,
     "panel": export_panel,
+    "contact_marks": export_marks,
     "merges": export_details,
     "access_log": export_accesses,
+    "audit": export_audit,
 }
 """Each function returns one feature's rows about a member."""
 

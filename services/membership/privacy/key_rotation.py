@@ -11,6 +11,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database import Base, Database, update_all
 from infra.security.encryption import Cipher
+from services.membership.addresses.models import AddressChange
 from services.membership.duplicates.merge_details import MergeDetails
 from services.membership.follow_ups.models import FollowUp
 from services.membership.harassment.models import HarassmentReport
@@ -24,6 +25,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     FollowUp.text,
     HarassmentReport.content,
     MergeDetails.details,
+    AddressChange.former,
     # Rotate this column last. The service checks its keys against it at startup, so the old key
     # remains required until rotation is complete.
     BlindKey.sealed,

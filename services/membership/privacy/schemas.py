@@ -1,30 +1,25 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, make_dataclass
-from datetime import datetime
-from typing import Annotated
+from datetime import date
 from uuid import UUID
 
-from infra.validation.fields import Word
 from infra.validation.query_strings import Paging
-from services.membership.personal_data.access_log import ACCESS_KINDS
 from services.membership.privacy.export import EXPORTS
 
 ExportedRows = list[Mapping[str, object]]
 
 
 @dataclass(frozen=True, kw_only=True)
-class AccessResponse:
-    """An entry in the access log.
+class MeResponse:
+    """The member who has signed in."""
 
-    `member_id` is the id that the member had at the time of access. The member may since have been
-    merged into another member.
-    """
-
-    member_id: UUID
-    at: datetime
-    who: str
-    purpose: str
-    what: Annotated[str, Word(*ACCESS_KINDS)]
+    id: UUID
+    name: str | None
+    email: str | None
+    phone: str | None
+    unit: str
+    unit_name: str
+    joined_on: date
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -3,11 +3,12 @@
 from collections.abc import Collection
 from uuid import UUID
 
-from sqlalchemy import delete, select, update
+from sqlalchemy import delete, exists, select, update
 from sqlalchemy.orm import Session
 
 from infra.errors import invalid
 from services.membership.checks import Reaches
+from services.membership.contact_marks.use_cases import copy_bounces
 from services.membership.members.models import Member
 from services.membership.personal_data.name_index import ProspectNameWord
 from services.membership.prospects.models import WITHDRAWN, InterestKey, Prospect
@@ -23,7 +24,9 @@ def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) ->
     # Lock in id order, to avoid a deadlock between two batches.
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
     ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
-    rows = session.execute(ordered.where(Prospect.status != WITHDRAWN).with_for_update())
+    # Callers choose ids. A prospect with a member's id would hand over that member's choices.
+    is_own_id = Prospect.joined_on.is_not(None) | ~exists().where(Member.id == Prospect.id)
+    rows = session.execute(ordered.where(Prospect.status != WITHDRAWN, is_own_id).with_for_update())
     # If the prospect became a member who was later erased, the member id is gone. Use the
     # prospect's id as a placeholder, so that no other member can claim the prospect.
     return {
@@ -56,6 +59,8 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
     if not members:
         return
     became_members = select(Member.prospect_id).where(Member.id.in_(members))
+    joins = session.execute(became_members.add_columns(Member.id))
+    copy_bounces(session, {old: new for old, new in joins if old is not None})
     for model in (InterestKey, ProspectNameWord):
         session.execute(delete(model).where(model.prospect_id.in_(became_members)))
     session.execute(

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from services.membership.checks import Reaches
+from services.membership.contact_marks.use_cases import delete_marks
 from services.membership.members.models import Member
 from services.membership.personal_data.name_index import erase_prospect_names
 from services.membership.personal_data.vault import Vault
@@ -103,6 +104,9 @@ def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mappin
 
 def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None:
     erase_prospect_names(session, prospects)
+    # Callers choose ids, so a prospect can have a member's id. The marks are then the member's.
+    members = session.scalars(select(Member.id).where(Member.id.in_(prospects)))
+    delete_marks(session, set(prospects) - set(members))
     session.execute(delete(InterestKey).where(InterestKey.prospect_id.in_(prospects)))
     session.execute(
         update(Prospect)

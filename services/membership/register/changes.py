@@ -7,6 +7,7 @@ from infra.errors import Invalid, invalid
 from infra.organisation.tree import Tree
 from services.membership.checks import Reaches
 from services.membership.lifecycle.corrections import correct_membership
+from services.membership.lifecycle.updates import update_member
 from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.members.field_rules import PERSONAL_FIELDS, UPDATABLE_COLUMNS
 from services.membership.members.models import Member
@@ -17,9 +18,9 @@ from services.membership.members.schemas import (
     RejoinRequest,
     TransferRequest,
 )
-from services.membership.members.updates import update_member
 from services.membership.personal_data.vault import Vault
 from services.membership.register.differences import differences, is_return
+from services.membership.register.first_chair import is_first_row
 from services.membership.register.schemas import RegisterRow
 
 
@@ -36,7 +37,10 @@ def apply_row(
         request = RejoinRequest(unit=unit, joined_on=row.joined_on, source=source)
         rejoin_member(session, tree, member.id, request)
     else:
-        _correct(session, tree, reaches, member, row)
+        is_first = is_first_row(vault, member, row)
+        if is_first:
+            member.recruited_by = None
+        _correct(session, tree, reaches, member, row, is_first=is_first)
     if member.status == "member":
         _move_and_leave(session, tree, member, row)
     fields = differences(member, vault.decrypt(member.personal), row)
@@ -46,13 +50,21 @@ def apply_row(
         text = "An import cannot change this field of the member. Correct the row, or the member."
         raise Invalid("Some fields cannot be changed.", {name: [text] for name in remaining})
     if details:
-        update_member(session, member.id, MemberPatch(**details), vault)
+        update_member(session, member.id, MemberPatch(**details), vault, "import")
 
 
 def _correct(
-    session: Session, tree: Tree, reaches: Reaches, member: Member, row: RegisterRow
+    session: Session,
+    tree: Tree,
+    reaches: Reaches,
+    member: Member,
+    row: RegisterRow,
+    *,
+    is_first: bool,
 ) -> None:
     names = ["joined_on", "source"]
+    if is_first and not member.moved_on:
+        names.append("unit")
     if member.status == "left":
         # A correction changes the member's original unit, so correct `unit` only if the member was
         # never transferred.

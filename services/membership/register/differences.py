@@ -42,12 +42,17 @@ def is_return(member: Member, row: RegisterRow) -> bool:
     return row.joined_on >= member.left_on and row.joined_on != member.joined_on
 
 
-def check_applicable(member: Member, personal: PersonalData, row: RegisterRow) -> None:
+def check_applicable(
+    member: Member, personal: PersonalData, row: RegisterRow, *, is_identified: bool
+) -> None:
     """Raise Invalid if the imported row cannot be applied to this member.
 
     For example, the row may be outdated or describe another person.
     """
-    _check_same_person(member, personal, row)
+    if row.id not in (None, member.id):
+        raise invalid("id", "This person is registered with another id. Correct or remove the id.")
+    if not is_identified:
+        _check_same_person(member, personal, row)
     _check_not_outdated(member, row)
     if member.protected and row.protected is False:
         raise invalid("protected", "An import removes no protection. Change the member instead.")
@@ -64,8 +69,6 @@ def check_applicable(member: Member, personal: PersonalData, row: RegisterRow) -
 
 
 def _check_same_person(member: Member, personal: PersonalData, row: RegisterRow) -> None:
-    if row.id not in (None, member.id):
-        raise invalid("id", "This person is registered with another id. Correct or remove the id.")
     if _seems_another_person(member, personal, row):
         raise invalid(
             "personal_number" if row.personal_number else "name",

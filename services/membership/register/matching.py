@@ -19,6 +19,7 @@ from services.membership.members.identity_indexes import (
 from services.membership.members.models import Member
 from services.membership.members.personal_details import personal_part
 from services.membership.personal_data.vault import Vault
+from services.membership.register.first_chair import find_awaiting, is_first_row
 from services.membership.register.schemas import RegisterRow
 
 
@@ -41,6 +42,9 @@ def find_members(
     people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
     matches = Matches(session, people)
     by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
+    awaiting = [
+        m for m in find_awaiting(session, vault, rows) if reaches(m.unit) and not m.is_hidden
+    ]
     members: list[Member | Ambiguous | None] = []
     for row, indexes in zip(rows, people, strict=True):
         member = by_id.get(row.id) if row.id else None
@@ -50,7 +54,8 @@ def find_members(
             seen = [
                 (name, m) for name, m in matches.of(indexes) if reaches(m.unit) and not m.is_hidden
             ]
-            members.append(_choose(tree, row, seen))
+            from_setup = next((m for m in awaiting if is_first_row(vault, m, row)), None)
+            members.append(_choose(tree, row, seen) or from_setup)
     return members
 
 

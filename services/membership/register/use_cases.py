@@ -22,6 +22,7 @@ from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 from services.membership.register.changes import apply_row
 from services.membership.register.differences import check_applicable, differences
+from services.membership.register.first_chair import is_first_row
 from services.membership.register.matching import Ambiguous, find_members
 from services.membership.register.schemas import RegisterRow
 
@@ -32,7 +33,8 @@ PROTECTED = "The member has a protected identity. Only their own unit can compar
 class RegisterImport:
     """Imports one batch of rows from an external member register.
 
-    A row that differs from the stored member is rejected, unless `update` is set.
+    A row that differs from the stored member is rejected, unless `update` is set, or it is the
+    first row of a member from `samtal setup`.
     """
 
     session: Session
@@ -109,12 +111,13 @@ class RegisterImport:
             raise invalid("unit", "The member has moved to another unit. Remove the row.")
         personal = self.vault.decrypt(member.personal)
         fields = differences(member, personal, row)
+        is_first = is_first_row(self.vault, member, row)
         if fields:
             if member.is_hidden:
                 raise invalid("protected", PROTECTED)
-            check_applicable(member, personal, row)
+            check_applicable(member, personal, row, is_identified=is_first)
             self._check_not_erased(member, row)
-            if not self.update:
+            if not (self.update or is_first):
                 raise Conflict("The row differs.", {name: [DIFFERS] for name in fields})
         return fields
 

@@ -32,7 +32,7 @@ class UnitRoutes(MembershipRoutesBase):
         with self.database.read_only() as session:
             return use_cases.get_unit(session, code)
 
-    @route("POST", "/units", "membership:write", response=schemas.UnitResponse)
+    @route("POST", "/units", "membership:appoint", response=schemas.UnitResponse)
     def register_unit(self, body: schemas.UnitRequest) -> Created[Unit]:
         """Add a unit to the organisation."""
         with self.database.transaction() as session:
@@ -40,7 +40,7 @@ class UnitRoutes(MembershipRoutesBase):
             self.caller.must_reach(tree, body.parent)
             return Created(*use_cases.register_unit(session, tree, body))
 
-    @route("PATCH", "/units/<code>", "membership:write", response=schemas.UnitResponse)
+    @route("PATCH", "/units/<code>", "membership:appoint", response=schemas.UnitResponse)
     def change_unit(self, code: str, body: schemas.UnitPatch) -> Unit:
         """Rename, move or close a unit, effective from a given day."""
         with self.database.transaction() as session:
@@ -51,7 +51,7 @@ class UnitRoutes(MembershipRoutesBase):
             unit, _ = use_cases.change_unit(session, tree, code, body)
         return unit
 
-    @route("POST", "/units/editions", "membership:write", max_body=MAX_BODY)
+    @route("POST", "/units/editions", "membership:appoint", max_body=MAX_BODY)
     def load_unit_edition(self, body: schemas.EditionRequest) -> schemas.EditionResponse:
         """Replace the whole organisation with a new list of units.
 

@@ -9,7 +9,7 @@ from collections.abc import Collection
 
 from infra.errors import Forbidden
 from infra.organisation.tree import ROOT
-from infra.security.auth import Caller
+from infra.security.caller import Caller
 
 GOAL_KEY = "members_left"
 

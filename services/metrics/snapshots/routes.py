@@ -23,7 +23,7 @@ class SnapshotRoutes(Service):
                 return Created(use_cases.redact_snapshot(stored, self.caller, tree), new=False)
             content = use_cases.freeze_goals(GoalReader(session, tree, period), body.unit)
         with self.database.transaction() as session:
-            stored, new = use_cases.store_snapshot(session, body, content, self.caller.subject)
+            stored, new = use_cases.store_snapshot(session, body, content, self.caller.logged_as)
             return Created(use_cases.redact_snapshot(stored, self.caller, tree), new)
 
     @route("GET", "/snapshots/<name>", "metrics:read")

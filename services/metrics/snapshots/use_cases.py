@@ -10,7 +10,7 @@ from infra.chunks import in_chunks
 from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound
 from infra.organisation.tree import ROOT, Tree
-from infra.security.auth import Caller
+from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.metrics.goals import leavers
 from services.metrics.goals.reader import GoalReader

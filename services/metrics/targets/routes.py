@@ -45,7 +45,7 @@ class TargetRoutes(Service):
 
         With `local`, set the target that the unit chooses for itself instead.
         """
-        goal, by = get_goal(key), self.caller.subject
+        goal, by = get_goal(key), self.caller.logged_as
         with self.database.transaction() as session:
             reader = self._reader(session, year, unit, from_above=not body.local)
             reader.tree.check_active_on(unit, date(year, 1, 1))
@@ -65,7 +65,7 @@ class TargetRoutes(Service):
         self, key: str, year: int, unit: str, query: schemas.WithdrawalQuery
     ) -> schemas.TargetResponse:
         """Withdraw a target. The programme's default target, if any, then applies."""
-        goal, local, by = get_goal(key), query.local, self.caller.subject
+        goal, local, by = get_goal(key), query.local, self.caller.logged_as
         with self.database.transaction() as session:
             reader = self._reader(session, year, unit, from_above=not local)
             return breakdown.withdraw_target(reader, goal, unit, local=local, by=by)
@@ -75,7 +75,7 @@ class TargetRoutes(Service):
         self, key: str, year: int, unit: str, body: schemas.BreakDownRequest
     ) -> schemas.BreakDownResponse:
         """Divide a unit's target among its child units, replacing their targets."""
-        goal, by = get_goal(key), self.caller.subject
+        goal, by = get_goal(key), self.caller.logged_as
         with self.database.transaction() as session:
             reader = self._reader(session, year, unit)
             return breakdown.break_target_down(reader, goal, unit, body, by=by)
@@ -98,7 +98,7 @@ class TargetRoutes(Service):
         goal = get_goal(key)
         with self.database.transaction() as session:
             self._reader(session, clock.today().year, body.unit, from_above=True)
-            return use_cases.set_baseline(session, goal, body, by=self.caller.subject)
+            return use_cases.set_baseline(session, goal, body, by=self.caller.logged_as)
 
     def _reader(
         self, session: Session, year: int, unit: str, *, from_above: bool = False

@@ -28,7 +28,7 @@ class Course(Replayable):
     A multi-part programme is stored as a course, with the parts as prerequisites.
 
     If `always_open` is true, the course is self-paced. A self-paced course has one CourseSession,
-    with the same id as the course.
+    with the same id and `link` as the course.
     """
 
     __tablename__ = "course"
@@ -40,6 +40,7 @@ class Course(Replayable):
     description: Mapped[str | None] = mapped_column(Text)
     partners: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
     always_open: Mapped[bool] = mapped_column(server_default=false())
+    link: Mapped[str | None] = mapped_column(String(500))
     version: Mapped[int] = mapped_column(server_default="1")
 
 

@@ -31,6 +31,11 @@ Description = Annotated[str, Text(high=20_000)]
 """The course's content and material."""
 
 
+Link = Annotated[
+    str, Text(high=500), validate.URL(schemes={"https"}, error="Must start with https://.")
+]
+
+
 Partners = Annotated[list[Annotated[str, Text(high=100)]], Length(max=20), check_distinct]
 """The organisations that run the course together with the party."""
 
@@ -41,6 +46,7 @@ class CourseRequest:
 
     An `always_open` course is self-paced and can be started on any day. It gets one course session
     with the same id as the course. Members start the course by enrolling in that session.
+    `link` is where they take it.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -51,6 +57,7 @@ class CourseRequest:
     partners: Partners = field(default_factory=list)
     required: Prerequisites = field(default_factory=list)
     always_open: bool = False
+    link: Link | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -61,6 +68,7 @@ class CourseChange:
     description: Description | None = UNSET
     partners: Partners = UNSET
     always_open: bool = UNSET
+    link: Link | None = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

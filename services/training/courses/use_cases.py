@@ -22,7 +22,7 @@ REQUIREMENTS_LOCK = 20191103
 """The key of the advisory lock that serialises changes to prerequisites."""
 
 
-values = attrgetter("kind", "title", "unit", "description", "partners", "always_open")
+values = attrgetter("kind", "title", "unit", "description", "partners", "always_open", "link")
 
 
 def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple[Course, bool]:
@@ -46,6 +46,7 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
         description=request.description,
         partners=request.partners or None,
         always_open=request.always_open,
+        link=request.link,
         version=1,
     )
     course, new = create_one(session, course, check=check, is_replay=is_replay)
@@ -64,7 +65,7 @@ def change_course(session: Session, course: Course, change: CourseChange) -> Non
     for name, value in changes.items():
         setattr(course, name, value)
     course.version += bool(changes)
-    if "always_open" in changes:
+    if changes.keys() & {"always_open", "link"}:
         open_always(session, course)
 
 

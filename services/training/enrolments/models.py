@@ -17,6 +17,8 @@ class Enrolment(Base):
 
     `offer_id` identifies the training offer that this enrolment created, if any. `member_id` is
     None after the member is erased.
+
+    Cancelling a session withdraws its enrolments. `state_at_cancellation` says who must be told.
     """
 
     __tablename__ = "enrolment"
@@ -28,6 +30,7 @@ class Enrolment(Base):
     number: Mapped[int]
     enrolled_at: Mapped[datetime] = mapped_column(Instant)
     state: Mapped[str] = mapped_column(String(20))
+    state_at_cancellation: Mapped[str | None] = mapped_column(String(20))
     grade: Mapped[int | None]
     review_id: Mapped[UUID | None]
     offer_id: Mapped[UUID | None]

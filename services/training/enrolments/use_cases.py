@@ -11,9 +11,12 @@ from infra import clock
 from infra.chunks import in_chunks
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
+from infra.events import outbox
 from infra.ids import new_id
+from infra.validation.schema import from_attributes
 from services.training.courses.models import Course
 from services.training.courses.queries import required_courses
+from services.training.enrolments.events import EnrolmentRecorded, SeatAssigned
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolment_of, enrolments_of_members
 from services.training.members.queries import resolve_merged_ids
@@ -21,6 +24,7 @@ from services.training.obligations.queries import last_membership_ends
 from services.training.offers.schemas import OfferFields
 from services.training.offers.use_cases import offer_owed
 from services.training.records.queries import completed_courses, has_completions
+from services.training.sessions.events import SessionCancelled
 from services.training.sessions.models import CourseSession
 
 COMPLETED = "A member has completed the course in this session."
@@ -62,7 +66,22 @@ def enrol_members(
             session.add(enrolment)
         session.flush()
     _offer_places(session, course_session, [enrolments[member_id] for member_id in new])
+    _publish_recorded(session, course_session, [enrolments[member_id] for member_id in new])
     return [enrolments[member_id] for member_id in members]
+
+
+def _publish_recorded(
+    session: Session, course_session: CourseSession, enrolments: Collection[Enrolment]
+) -> None:
+    if course_session.is_over or course_session.always_open:
+        return
+    events = (
+        from_attributes(
+            EnrolmentRecorded, each, enrolment_id=each.id, waiting=each.state == "waiting"
+        )
+        for each in enrolments
+    )
+    outbox.append(session, *events)
 
 
 def find_obstacles(
@@ -103,10 +122,13 @@ def withdraw_enrolment(
     return enrolment
 
 
-def fill_free_places(session: Session, course_session: CourseSession) -> None:
+def fill_free_places(
+    session: Session, course_session: CourseSession, restored: Collection[Enrolment] = ()
+) -> None:
     """Fill free seats from the waiting list, in order of enrolment.
 
-    The course session must already be locked.
+    The `restored` enrolments are published as recorded, whether they get a seat or not. The course
+    session must already be locked.
     """
     session.flush()
     waiting = (
@@ -119,6 +141,11 @@ def fill_free_places(session: Session, course_session: CourseSession) -> None:
     for enrolment in enrolments:
         enrolment.state = "enrolled"
     _offer_places(session, course_session, enrolments)
+    given = [each for each in enrolments if each not in restored and each.member_id is not None]
+    outbox.append(
+        session, *(from_attributes(SeatAssigned, each, enrolment_id=each.id) for each in given)
+    )
+    _publish_recorded(session, course_session, restored)
 
 
 def fit_capacity(session: Session, course_session: CourseSession) -> None:
@@ -148,7 +175,10 @@ def cancel_session(session: Session, course_session: CourseSession, reason: str)
     if has_completions(session, course_session.id):
         raise Conflict(COMPLETED)
     enrolments = update(Enrolment).where(Enrolment.session_id == course_session.id)
-    session.execute(enrolments.values(state="withdrawn"))
+    session.execute(enrolments.values(state="withdrawn", state_at_cancellation=Enrolment.state))
+    outbox.append(
+        session, SessionCancelled(session_id=course_session.id, version=course_session.version)
+    )
 
 
 def _offer_places(

@@ -63,10 +63,14 @@ def restore_places(session: Session, members: Collection[UUID]) -> None:
     query = select(CourseSession).where(of_enrolments).order_by(CourseSession.id)
     for course_session in session.scalars(query.with_for_update()).all():
         if course_session.status == "planned" and not course_session.is_over:
-            for each in enrolments:
-                if (each.session_id, each.state) == (course_session.id, "withdrawn"):
-                    each.state = "waiting"
-            fill_free_places(session, course_session)
+            restored = [
+                each
+                for each in enrolments
+                if (each.session_id, each.state) == (course_session.id, "withdrawn")
+            ]
+            for each in restored:
+                each.state = "waiting"
+            fill_free_places(session, course_session, restored)
     delete_released_places(session, members)
 
 

@@ -17,8 +17,8 @@ from services.training.records.queries import completion_days, offer_days
 class MemberState:
     """The data needed to recompute one member's obligations.
 
-    `offer_days` and `completion_days` are keyed by kind of training. Offers are in the order they
-    were recorded, and completions are sorted by date.
+    `offer_days`, `mailed_days` and `completion_days` are keyed by kind of training. Offers are in
+    the order they were recorded, and completions are sorted by date.
     """
 
     merged: bool
@@ -27,6 +27,7 @@ class MemberState:
     transfers: Sequence[Transfer]
     office: ElectedOffice | None
     offer_days: Mapping[str, Sequence[date]]
+    mailed_days: Mapping[str, Sequence[date]]
     completion_days: Mapping[str, Sequence[date]]
 
 
@@ -35,6 +36,7 @@ def member_states(session: Session, members: Collection[UUID]) -> dict[UUID, Mem
     revisions = revisions_of(session, members)
     transfers, offices = transfers_of(session, members), elected_offices(session, members)
     offered, completed = offer_days(session, members), completion_days(session, members)
+    mailed = offer_days(session, members, mailed=True)
     return {
         member_id: MemberState(
             merged=member_id in merged,
@@ -43,6 +45,7 @@ def member_states(session: Session, members: Collection[UUID]) -> dict[UUID, Mem
             transfers=transfers[member_id],
             office=offices.get(member_id),
             offer_days=offered[member_id],
+            mailed_days=mailed[member_id],
             completion_days=completed[member_id],
         )
         for member_id in members

@@ -127,17 +127,19 @@ class Obligation(Base):
         """Return the date of the first training offer recorded during the membership.
 
         If there is no offer, return the date of the first course completion. If there is neither,
-        return None.
+        return None. A mailed offer counts only if it is earlier than that date, so that an
+        invitation to everybody makes no met obligation late.
         """
         if self._is_void(member):
             return None
         end = self._membership_end(member)
         offers = member.offer_days.get(self.kind, ())
         completions = member.completion_days.get(self.kind, ())
-        for day in (*offers, *completions):
-            if self.opened_on <= day <= end:
-                return day
-        return None
+        recorded = [day for day in (*offers, *completions) if self.opened_on <= day <= end]
+        mailed = [
+            day for day in member.mailed_days.get(self.kind, ()) if self.opened_on <= day <= end
+        ]
+        return min(recorded[:1] + mailed, default=None)
 
     def _is_void(self, member: MemberState) -> bool:
         """Return whether the membership was voided as a mistake or merged as a duplicate."""

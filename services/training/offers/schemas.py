@@ -23,7 +23,9 @@ class OfferRequest(OfferFields):
 
 @dataclass(frozen=True, kw_only=True)
 class OfferResponse(OfferRequest):
-    obligation_id: UUID
+    """An offer. `obligation_id` is null if Samtal mailed it."""
+
+    obligation_id: UUID | None
     withdrawn_at: datetime | None
 
 

@@ -205,9 +205,11 @@ def _obligations_of_offer(offer: Offer, obligations: Sequence[Obligation]) -> li
 
     Normally this is only the obligation that the offer refers to. After a member merge, that
     obligation may not be in the list. All obligations for the same kind of training are then
-    returned.
+    returned. A mailed offer refers to none, and counts for those that were open by its day.
     """
     of_kind = [each for each in obligations if each.kind == offer.kind]
+    if offer.obligation_id is None:
+        return [each for each in of_kind if each.opened_on <= offer.offered_on]
     return [each for each in of_kind if each.id == offer.obligation_id] or of_kind
 
 

@@ -13,13 +13,14 @@ REQUEST_FIELDS = ("member_id", "kind", "offered_on", "via")
 class Offer(Replayable):
     """A record that a member was offered a kind of training.
 
-    `via` says how the offer was made.
+    `via` says how the offer was made. A mailed offer has no `obligation_id`, because its event can
+    arrive before the member's join.
     """
 
     __tablename__ = "offer"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
-    obligation_id: Mapped[UUID]
+    obligation_id: Mapped[UUID | None]
     member_id: Mapped[UUID]
     kind: Mapped[str] = mapped_column(String(40))
     offered_on: Mapped[date]

@@ -11,15 +11,16 @@ from services.training.records.models import Completion, Offer
 
 
 def offer_days(
-    session: Session, members: Collection[UUID]
+    session: Session, members: Collection[UUID], *, mailed: bool = False
 ) -> defaultdict[UUID, defaultdict[str, list[date]]]:
-    """Return the dates of each member's training offers, by kind of training.
+    """Return the dates of each member's mailed offers, or of the others, by kind of training.
 
     Dates are in the order the offers were recorded. Withdrawn offers are left out.
     """
     query = (
         select(Offer.member_id, Offer.kind, Offer.offered_on)
         .where(Offer.member_id.in_(members), Offer.withdrawn_at.is_(None))
+        .where(Offer.obligation_id.is_(None) if mailed else Offer.obligation_id.is_not(None))
         .order_by(Offer.recorded_at, Offer.id)
     )
     days: defaultdict[UUID, defaultdict[str, list[date]]] = defaultdict(lambda: defaultdict(list))

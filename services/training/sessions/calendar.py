@@ -5,6 +5,8 @@ from infra.organisation.tree import Tree
 from services.training.courses.models import Course
 from services.training.sessions.models import CourseSession
 
+MODE_TEXTS = {"remote": "Kursen är digital.", "hybrid": "Du kan delta på plats eller digitalt."}
+
 
 def calendar_entry(tree: Tree, course_session: CourseSession, course: Course) -> Occasion:
     """Return a course session as an iCalendar entry.
@@ -18,15 +20,20 @@ def calendar_entry(tree: Tree, course_session: CourseSession, course: Course) ->
     else:
         # In iCalendar, the end of an all-day entry is the next day.
         starts, ends = course_session.starts_on, course_session.starts_on + timedelta(days=1)
-    municipality = tree.get(course_session.place) if course_session.place is not None else None
-    place = [course_session.address, municipality.name if municipality else None]
+    about = [MODE_TEXTS.get(course_session.mode), course_session.link, course.description]
     return Occasion(
-        uid=f"{course_session.id}@session.samtal",
+        uid=course_session.calendar_uid,
         title=course.title,
         starts=starts,
         ends=ends,
         sequence=course_session.version,
         cancelled=course_session.status == "cancelled",
-        about=course_session.link,
-        place=", ".join(filter(None, place)) or None,
+        about="\n\n".join(filter(None, about)) or None,
+        place=venue_of(tree, course_session),
     )
+
+
+def venue_of(tree: Tree, course_session: CourseSession) -> str | None:
+    municipality = tree.get(course_session.place) if course_session.place is not None else None
+    parts = [course_session.address, municipality.name if municipality else None]
+    return ", ".join(filter(None, parts)) or None

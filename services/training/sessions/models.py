@@ -14,16 +14,8 @@ STATUSES = ("planned", "cancelled")
 CANCEL_REASONS = ("too_few", "illness", "weather", "premises", "moved", "other")
 MAX_LENGTH = timedelta(days=400)
 FIXED_FIELDS = ("course_id", "unit", "mode")
-CHANGEABLE_FIELDS = (
-    "starts_on",
-    "starts_at",
-    "ends_at",
-    "place",
-    "address",
-    "link",
-    "capacity",
-    "open",
-)
+MOVING_FIELDS = ("starts_on", "starts_at", "ends_at", "place", "address", "link")
+CHANGEABLE_FIELDS = (*MOVING_FIELDS, "capacity", "open")
 
 
 class CourseSession(Replayable):
@@ -62,6 +54,10 @@ class CourseSession(Replayable):
     def always_open(self) -> bool:
         """Whether this is the placeholder session of a self-paced (always-open) course."""
         return self.id == self.course_id
+
+    @property
+    def calendar_uid(self) -> str:
+        return f"{self.id}@session.samtal"
 
     @property
     def has_begun(self) -> bool:

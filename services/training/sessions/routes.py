@@ -31,7 +31,7 @@ class SessionRoutes(Service):
         with self.database.transaction() as session:
             course_session = get_row(session, CourseSession, session_id, lock=True)
             tree = self.authorise_unit(session, course_session.unit)
-            if use_cases.change_session(tree, course_session, body):
+            if use_cases.change_session(session, tree, course_session, body):
                 fit_capacity(session, course_session)
         return _response(course_session)
 

@@ -11,6 +11,7 @@ from infra.security.cell_suppression import MIN_PEOPLE
 from infra.validation.fields import Count, Day, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
+from services.training.courses.schemas import Link
 from services.training.sessions.models import CANCEL_REASONS, MODES, STATUSES
 
 FIRST_START = datetime(1900, 1, 2, tzinfo=STOCKHOLM)
@@ -20,11 +21,6 @@ MAX_CAPACITY = 10_000
 
 SessionTime = Annotated[
     datetime, validate.Range(FIRST_START, LAST_END, error="Is before 1900 or after 2099.")
-]
-
-
-SessionLink = Annotated[
-    str, Text(high=500), validate.URL(schemes={"https"}, error="Must start with https://.")
 ]
 
 
@@ -45,7 +41,7 @@ class SessionRequest:
     mode: Annotated[str, Word(*MODES)]
     place: UnitCode | None = None
     address: Annotated[str | None, Text(high=200)] = None
-    link: SessionLink | None = None
+    link: Link | None = None
     capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = None
     open: bool = True
 
@@ -62,7 +58,7 @@ class SessionChange:
     ends_at: SessionTime = UNSET
     place: UnitCode | None = UNSET
     address: Annotated[str | None, Text(high=200)] = UNSET
-    link: SessionLink | None = UNSET
+    link: Link | None = UNSET
     capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = UNSET
     open: bool = UNSET
 

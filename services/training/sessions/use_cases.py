@@ -6,10 +6,12 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.idempotent_create import create_one
 from infra.errors import invalid
+from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes, provided_fields
 from services.training.courses.models import Course
-from services.training.sessions.models import MAX_LENGTH, CourseSession
+from services.training.sessions.events import SessionMoved
+from services.training.sessions.models import MAX_LENGTH, MOVING_FIELDS, CourseSession
 from services.training.sessions.schemas import SessionChange, SessionRequest
 
 
@@ -30,7 +32,9 @@ def plan_session(
     )
 
 
-def change_session(tree: Tree, course_session: CourseSession, change: SessionChange) -> bool:
+def change_session(
+    session: Session, tree: Tree, course_session: CourseSession, change: SessionChange
+) -> bool:
     """Apply the requested edits to the course session. Return whether anything changed.
 
     The caller must hold the row lock on the course session.
@@ -43,7 +47,14 @@ def change_session(tree: Tree, course_session: CourseSession, change: SessionCha
     if course_session.has_details_of(changed):
         return False
     _check(tree, changed)
+    is_moved = any(
+        getattr(course_session, name) != getattr(changed, name) for name in MOVING_FIELDS
+    )
     course_session.change(changed)
+    if is_moved:
+        outbox.append(
+            session, SessionMoved(session_id=course_session.id, version=course_session.version)
+        )
     return True
 
 
@@ -55,6 +66,7 @@ def open_always(session: Session, course: Course) -> None:
     course_session = session.get(CourseSession, course.id)
     if course_session is not None:
         course_session.status = "planned" if course.always_open else "cancelled"
+        course_session.link = course.link
     elif course.always_open:
         request = SessionRequest(
             id=course.id,
@@ -66,7 +78,7 @@ def open_always(session: Session, course: Course) -> None:
             mode="remote",
             place=None,
             address=None,
-            link=None,
+            link=course.link,
             capacity=None,
             open=True,
         )

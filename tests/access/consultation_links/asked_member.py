@@ -7,6 +7,7 @@ import requests
 
 from infra import clock
 from infra.clock import today
+from tests.answer_links import consultation_key
 from tests.conftest import System
 
 UNIT, ELSEWHERE = "1287", "1214"
@@ -32,10 +33,8 @@ class Asked:
         system.settle()
 
     def new_link(self) -> str:
-        body = {"consultation_id": self.consultation_id, "member_ids": [self.member_id]}
-        response = self.system.call("POST", "access", "/consultation-links", body)
-        assert response.status_code == 200, response.text
-        return str(response.json()["links"][0]["key"])
+        access = self.system.running["access"]
+        return consultation_key(access, self.consultation_id, self.member_id)
 
     def open(self) -> requests.Response:
         address = f"{self.system.url('access')}/access/consultation-links/token"

@@ -9,8 +9,8 @@ import pytest
 
 from infra import clock
 from infra.clock import today
-from infra.security.auth import SCOPES
-from services.access.roles import ROLES
+from infra.security.scopes import SCOPES
+from services.access.roles import VOLUNTEER, scopes_of
 from tests.access.consultation_links.asked_member import ELSEWHERE, UNIT, Asked
 from tests.conftest import System
 from tests.process import eventually
@@ -57,7 +57,7 @@ def test_answer_is_counted_in_new_unit_after_member_transfer(asked: Asked) -> No
     assert asked.system.call("GET", "campaign", path).json()["answers"] == 1
 
 
-@pytest.mark.parametrize("scopes", [*ROLES.values(), " ".join(SCOPES)])
+@pytest.mark.parametrize("scopes", [VOLUNTEER, scopes_of(["chair"]), " ".join(SCOPES)])
 def test_answering_requires_token_from_consultation_link(asked: Asked, scopes: str) -> None:
     path = f"/consultations/{asked.consultation_id}"
     token = asked.system.token(scopes, subject=asked.member_id)
@@ -136,18 +136,6 @@ def test_member_can_read_results_after_consultation_closes(embedded: System) -> 
         [None] * 2,
     )
     assert asked.answer().status_code == 409
-
-
-def test_only_operator_can_create_consultation_links(asked: Asked) -> None:
-    body = {"consultation_id": asked.consultation_id, "member_ids": [asked.member_id]}
-
-    def status(scopes: str, unit: str = "SE") -> int:
-        token = asked.system.token(scopes, unit)
-        return asked.system.call("POST", "access", "/consultation-links", body, token).status_code
-
-    assert {role: status(scopes) for role, scopes in ROLES.items()} == dict.fromkeys(ROLES, 403)
-    assert status("access:invite campaign:answer", UNIT) == 403
-    assert status("access:invite campaign:answer") == 200
 
 
 def test_logs_and_events_do_not_reveal_who_answered(asked: Asked) -> None:

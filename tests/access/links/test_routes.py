@@ -9,6 +9,7 @@ import pytest
 
 from infra.clock import STOCKHOLM
 from tests.access.conftest import Device
+from tests.access.people import signed_in
 from tests.conftest import System
 
 NewLink = Callable[..., dict[str, Any]]
@@ -16,15 +17,17 @@ NewLink = Callable[..., dict[str, Any]]
 
 def test_link_key_is_returned_only_in_first_response(embedded: System, new_link: NewLink) -> None:
     link = new_link(id=str(uuid4()))
-    names = ("id", "role", "unit", "until", "devices")
+    names = ("id", "unit", "until", "devices")
     again = embedded.call("POST", "access", "/links", {name: link[name] for name in names})
     assert (again.status_code, again.json()) == (200, {**link, "key": None})
 
 
-def test_links_can_be_listed_by_role(embedded: System, new_link: NewLink) -> None:
-    evening, _ = new_link(unit="0767"), new_link(unit="0767", role="leader")
-    links = embedded.call("GET", "access", "/links?unit=0767&role=volunteer").json()["items"]
-    assert [link["id"] for link in links] == [evening["id"]]
+def test_links_can_be_listed_by_creator(embedded: System, new_link: NewLink) -> None:
+    officer = signed_in(embedded, "programme_officer", "0767")
+    body = {"unit": "0767", "until": new_link(unit="0767")["until"]}
+    own = officer.call("POST", "access", "/links", body).json()
+    links = embedded.call("GET", "access", f"/links?creator={officer.member_id}").json()["items"]
+    assert [link["id"] for link in links] == [own["id"]]
 
 
 def test_preview_does_not_use_up_link(embedded: System, device: Device, new_link: NewLink) -> None:
@@ -47,7 +50,7 @@ def test_truncated_link_returns_404(device: Device, new_link: NewLink) -> None:
 @pytest.mark.parametrize("days", [-1, 91])
 def test_link_expiry_must_be_within_next_90_days(embedded: System, days: int) -> None:
     until = (datetime.now(UTC) + timedelta(days=days)).isoformat()
-    body = {"role": "volunteer", "unit": "1280", "until": until}
+    body = {"unit": "1280", "until": until}
     response = embedded.call("POST", "access", "/links", body)
     assert (response.status_code, list(response.json()["errors"])) == (422, ["until"])
 

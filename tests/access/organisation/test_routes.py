@@ -1,13 +1,12 @@
 """Tests for the organisation's name, colour and logo."""
 
 from base64 import b64encode
-from collections.abc import Callable, Iterator
-from typing import Any
+from collections.abc import Iterator
 
 import pytest
 import requests
 
-from tests.access.conftest import Device
+from tests.access.people import signed_in
 from tests.conftest import System
 
 PNG = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"
@@ -66,16 +65,11 @@ def test_unsafe_logo_or_colour_is_refused(embedded: System, field: str, value: s
 
 
 @pytest.mark.parametrize(("unit", "status"), [("SE", 200), ("skane", 403)])
-def test_only_party_leader_changes_settings_until_revoked(
-    embedded: System,
-    device: Device,
-    new_link: Callable[..., dict[str, Any]],
-    unit: str,
-    status: int,
+def test_only_party_chair_changes_settings_until_signed_out(
+    embedded: System, unit: str, status: int
 ) -> None:
-    link = new_link(role="leader", unit=unit)
-    device.open(link["key"])
-    token = device.token()["token"]
+    chair = signed_in(embedded, "chair", unit)
+    token = chair.session()["token"]
     assert put(embedded, token).status_code == status
-    embedded.call("POST", "access", f"/links/{link['id']}/revoke", {})
+    chair.post("/access/sign-out")
     assert put(embedded, token).status_code == 403

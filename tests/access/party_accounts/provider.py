@@ -3,9 +3,8 @@
 import json
 import os
 import threading
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from datetime import UTC, datetime, timedelta
 from io import BytesIO
 from pathlib import Path
 from typing import Any
@@ -118,7 +117,6 @@ class Site(System):
         self.provider = provider
         self.process = running
         self.members: dict[str, str] = {}
-        self.units: dict[str, str] = {}
         self.posts: dict[tuple[str, str], str] = {}
 
     def add_officer(self, name: str, unit: str, *roles: str) -> None:
@@ -134,17 +132,9 @@ class Site(System):
             response = self.call("POST", "membership", "/assignments", body)
             assert response.status_code == 201, response.text
             self.posts[name, role] = response.json()["id"]
-        self.members[name], self.units[name] = member_id, unit
+        self.members[name] = member_id
         self.provider.add(name, **{MEMBER_CLAIM: member_id})
         process.eventually(self.is_current, "access knows the posts")
-
-    def new_key(self, name: str, role: str) -> str:
-        """Create a personal sign-in link for the named officer's role, and return its key."""
-        until = (datetime.now(UTC) + timedelta(days=1)).isoformat()
-        post = {"role": role, "unit": self.units[name], "assignment_id": self.posts[name, role]}
-        response = self.call("POST", "access", "/links", {**post, "until": until})
-        assert response.status_code == 201, response.text
-        return str(response.json()["key"])
 
     def is_current(self) -> bool:
         return bool(self.call("GET", "access", "/freshness").json()["current"])
@@ -176,16 +166,12 @@ def sign_in(device: Device, name: str) -> str:
     return come_back(device, authorize(device, begin(device), name))
 
 
-def list_posts(device: Device) -> list[dict[str, Any]]:
-    """Return the officer roles that the signed-in user can choose from."""
-    response = device.http.get(f"{device.address}/access/sign-in", timeout=60)
-    posts: list[dict[str, Any]] = response.json()["posts"]
-    return posts
-
-
-def begin_post(device: Device, post: Mapping[str, Any]) -> requests.Response:
-    body = {"assignment_id": post["assignment_id"], "id": device.id}
-    return device.post("/access/sign-in/session", body)
+def open_posts(device: Device) -> list[tuple[str, str]] | None:
+    """Return the role and unit of each post that the session opens, or None without a session."""
+    response = device.post("/access/me/token")
+    if response.status_code == 401:
+        return None
+    return [(post["role"], post["unit"]) for post in response.json()["posts"] if post["is_open"]]
 
 
 @contextmanager

@@ -15,7 +15,6 @@ from werkzeug.wrappers import Response
 
 from infra.clock import today
 from services.access.party_accounts.identity_provider import MAX_CALLERS
-from services.access.roles import ROLES
 from tests.access.conftest import Device
 from tests.access.party_accounts.provider import (
     MEMBER_CLAIM,
@@ -23,9 +22,8 @@ from tests.access.party_accounts.provider import (
     Site,
     authorize,
     begin,
-    begin_post,
     come_back,
-    list_posts,
+    open_posts,
     running_site,
     sign_in,
 )
@@ -53,78 +51,32 @@ def browser(site: Site) -> Device:
     return Device(site)
 
 
-def test_officer_sign_in_grants_access_for_twelve_hours(site: Site, browser: Device) -> None:
-    assert sign_in(browser, "anna") == "/start#posts"
-    (post,) = list_posts(browser)
-    assert (post["role"], post["unit_name"]) == ("welcome_officer", "Malmö")
-    response = begin_post(browser, post)
-    cookie = response.headers["Set-Cookie"]
-    assert all(part in cookie for part in ("HttpOnly", "SameSite=Strict", "Path=/access/"))
-    session = browser.token()
-    lasts = datetime.fromisoformat(session["until"]) - datetime.now(UTC)
-    assert timedelta(hours=11, minutes=50) < lasts <= timedelta(hours=12)
-    claims = jwt.decode(session["token"], options={"verify_signature": False})
-    assert (claims["sub"], claims["unit"]) == (site.members["anna"], "1280")
-    assert claims["scope"] == ROLES["welcome_officer"]
-
-
-def test_opening_officer_link_does_not_grant_roles_to_account(site: Site, browser: Device) -> None:
-    assert browser.open(site.new_key("anna", "welcome_officer")).ok
-    assert sign_in(browser, "leader") == "/start#problem=no_member"
-    assert list_posts(browser) == []
-
-
-@pytest.mark.parametrize("kind", ["links", "sessions"])
-def test_revoking_link_does_not_sign_out_party_account(
-    site: Site, browser: Device, kind: str
-) -> None:
-    sign_in(browser, "anna")
-    assert begin_post(browser, list_posts(browser)[0]).ok
-    phone = Device(site)
-    assert phone.open(site.new_key("anna", "welcome_officer")).ok
-    latest = site.call("GET", "access", f"/{kind}?unit=1280").json()["items"][0]
-    assert site.call("POST", "access", f"/{kind}/{latest['id']}/revoke", {}).ok
-    assert phone.post("/access/token").status_code == 403
-    assert browser.token()["subject"] == site.members["anna"]
-
-
-def test_one_sign_in_cannot_start_two_sessions(browser: Device) -> None:
-    sign_in(browser, "anna")
-    (post,) = list_posts(browser)
-    assert begin_post(browser, post).ok
-    assert begin_post(browser, post).status_code == 409
-    assert list_posts(browser) == []
-
-
-def test_officer_with_several_roles_can_choose_one(site: Site, browser: Device) -> None:
+def test_party_account_opens_all_posts_of_its_member(site: Site, browser: Device) -> None:
     site.add_officer("bo", "1281", "welcome_officer", "programme_officer")
-    sign_in(browser, "bo")
-    posts = {post["role"]: post for post in list_posts(browser)}
-    assert set(posts) == {"welcome_officer", "programme_officer"}
-    other = Device(site)
-    sign_in(other, "anna")
-    assert begin_post(other, posts["programme_officer"]).status_code == 409
-    assert begin_post(browser, posts["programme_officer"]).ok
-    assert browser.token()["role"] == "programme_officer"
+    assert sign_in(browser, "bo") == "/start#account"
+    session = browser.post("/access/me/token").json()
+    claims = jwt.decode(session["token"], options={"verify_signature": False})
+    assert (claims["sub"], claims["unit"]) == (site.members["bo"], "1281")
+    assert {"membership:welcome", "campaign:write"} < set(claims["scope"].split())
+    lasts = datetime.fromisoformat(session["ends_at"]) - datetime.now(UTC)
+    assert timedelta(minutes=20) < lasts <= timedelta(minutes=30)
 
 
-def test_officer_loses_access_after_stepping_down(site: Site, browser: Device) -> None:
+def test_officer_who_steps_down_keeps_only_own_pages(site: Site, browser: Device) -> None:
     site.add_officer("eva", "1283", "welcome_officer")
     sign_in(browser, "eva")
-    (post,) = list_posts(browser)
-    begin_post(browser, post)
-    path = f"/assignments/{post['assignment_id']}/end"
+    path = f"/assignments/{site.posts['eva', 'welcome_officer']}/end"
     assert site.call("POST", "membership", path, {"ended_on": str(today())}).ok
-    eventually(lambda: browser.post("/access/token").status_code == 403, "the access ends")
-    assert sign_in(Device(site), "eva") == "/start#problem=no_post"
+    eventually(lambda: open_posts(browser) == [], "the post ends")
+    assert sign_in(Device(site), "eva") == "/start#account"
 
 
-def test_only_members_with_officer_role_can_sign_in(site: Site, browser: Device) -> None:
-    site.provider.add("member", **{MEMBER_CLAIM: str(uuid4())})
+def test_account_without_current_member_is_refused(site: Site, browser: Device) -> None:
+    site.provider.add("former", **{MEMBER_CLAIM: str(uuid4())})
     site.provider.add("staff", **{MEMBER_CLAIM: "4711"})
-    for name, problem in (("member", "no_post"), ("staff", "no_member"), ("guest", "no_member")):
-        assert sign_in(browser, name) == f"/start#problem={problem}"
-        assert list_posts(browser) == []
+    for name in ("former", "staff", "guest"):
+        assert sign_in(browser, name) == "/start#problem=no_member"
+        assert open_posts(browser) is None
 
 
 def test_cancelled_sign_in_redirects_to_start_page(browser: Device) -> None:
@@ -139,7 +91,7 @@ def test_authorisation_code_works_only_in_original_browser(site: Site, browser: 
     begin(other)
     assert come_back(other, address) == "/start#problem=expired"
     assert come_back(browser, address.partition("&state=")[0]) == "/start#problem=expired"
-    assert come_back(browser, address) == "/start#posts"
+    assert come_back(browser, address) == "/start#account"
     assert come_back(browser, address) == "/start#problem=expired"
 
 
@@ -170,14 +122,14 @@ def test_id_token_with_invalid_claims_is_refused(
 ) -> None:
     site.provider.claims = claims
     assert sign_in(browser, "anna") == "/start#problem=refused"
-    assert list_posts(browser) == []
+    assert open_posts(browser) is None
 
 
 def test_sign_in_tolerates_small_clock_skew(site: Site, browser: Device) -> None:
     for minutes in (-4, 4):
         now = int(time.time()) + minutes * 60
         site.provider.claims = {"iat": now, "exp": now + 60}
-        assert sign_in(browser, "anna") == "/start#posts"
+        assert sign_in(browser, "anna") == "/start#account"
 
 
 @pytest.mark.parametrize(
@@ -241,10 +193,8 @@ def test_unresponsive_provider_does_not_block_other_requests(site: Site) -> None
 
 
 def test_cross_site_sign_in_requests_are_refused(browser: Device) -> None:
-    for path in ("/access/sign-in/begin", "/access/sign-in/session"):
-        body = {"assignment_id": str(uuid4()), "id": str(uuid4())} if "session" in path else {}
-        response = browser.post(path, body, **{"Sec-Fetch-Site": "cross-site"})
-        assert response.status_code == 403
+    response = browser.post("/access/sign-in/begin", **{"Sec-Fetch-Site": "cross-site"})
+    assert response.status_code == 403
 
 
 def test_sign_in_does_not_log_secrets(site: Site, browser: Device) -> None:
@@ -267,8 +217,9 @@ def test_merge_moves_officer_role_to_surviving_account(site: Site) -> None:
     site.add_officer("kimmo", "1285", "welcome_officer")
     path = f"/members/{site.members['kim']}/merge"
     assert site.call("POST", "membership", path, {"into": site.members["kimmo"]}).ok
-    problem = "/start#problem=no_post"
+    problem = "/start#problem=no_member"
     eventually(lambda: sign_in(Device(site), "kim") == problem, "the merged id opens nothing")
     other = Device(site)
-    assert sign_in(other, "kimmo") == "/start#posts"
-    assert [post["unit"] for post in list_posts(other)] == ["1284", "1285"]
+    eventually(site.is_current, "access knows of the merge")
+    assert sign_in(other, "kimmo") == "/start#account"
+    assert open_posts(other) == [("welcome_officer", "1284"), ("welcome_officer", "1285")]

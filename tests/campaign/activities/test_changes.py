@@ -44,8 +44,8 @@ def test_activity_can_be_rescheduled_only_while_planned(session: Session) -> Non
     change(session, activity, **later)
     change(session, activity, **later)
 
-    (_, first), (name, moved) = published_events(session)
-    assert name == "activity_planned"
+    (_, first), (name, moved), (last, _) = published_events(session)
+    assert (name, last) == ("activity_planned", "activity_moved")
     assert moved == {**first, "held_on": "2026-06-09", "version": 2}
     cancel_activity(session, activity, "weather")
     with pytest.raises(Conflict):
@@ -62,7 +62,7 @@ def test_start_cannot_be_moved_past_end(session: Session) -> None:
     assert set(caught.value.errors) == {"ends_at"}
 
 
-def test_changing_descriptive_fields_publishes_no_event(session: Session) -> None:
+def test_changing_descriptive_fields_does_not_plan_again(session: Session) -> None:
     request = activity_request(partners=["abf"])
     activity = make_activity(session, request)
     changes: Row = {
@@ -80,7 +80,7 @@ def test_changing_descriptive_fields_publishes_no_event(session: Session) -> Non
     stored = {name: getattr(activity, name) for name in changes}
     assert stored == {**changes, "leader": {"group": "church"}}
     assert activity.version == 2
-    assert [name for name, _ in published_events(session)] == ["activity_planned"]
+    assert [name for name, _ in published_events(session)] == ["activity_planned", "activity_moved"]
     replayed, new = plan_activity(session, units.load_tree(session), request)
     assert (replayed, new) == (activity, False)
     with pytest.raises(Conflict):
@@ -94,7 +94,8 @@ def test_event_is_published_when_mode_or_openness_is_changed(session: Session) -
     change(session, activity, open=False, closed_reason="Få platser.")
 
     events = [
-        (data["mode"], data["open"], data["version"]) for _, data in published_events(session)
+        (data["mode"], data["open"], data["version"])
+        for _, data in published_events(session, "activity_planned")
     ]
     assert events == [("physical", True, 1), ("remote", True, 2), ("remote", False, 3)]
 

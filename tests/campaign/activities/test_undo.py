@@ -59,8 +59,8 @@ def test_restored_activity_keeps_signups_that_were_not_withdrawn(session: Sessio
     restore_activity(session, activity)
     restore_activity(session, activity)
 
-    events = [(name, data["version"]) for name, data in published_events(session)[1:]]
-    assert events == [("activity_cancelled", 2), ("activity_planned", 3)]
+    events = [(name, data["version"]) for name, data in published_events(session)[3:]]
+    assert events == [("activity_cancelled", 2), ("activity_planned", 3), ("activity_moved", 3)]
     assert (activity.status, activity.cancel_reason) == ("planned", None)
     assert count_signups(session, [activity.id]) == {activity.id: (1, 0)}
 

@@ -41,7 +41,7 @@ from tests.example_counts import examples
 from tests.process import eventually
 
 CROWD = 200
-TIMES = examples(3)
+TIMES = examples(9)
 
 
 def run_concurrently(works: Sequence[Callable[[], Any]]) -> list[Any]:

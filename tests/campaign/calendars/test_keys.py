@@ -3,12 +3,32 @@
 from uuid import uuid4
 
 import pytest
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid, NotFound, Unauthorized
 from infra.validation.query_strings import UnitPageQuery
-from services.campaign.calendars.keys import check_key, create_key, list_keys, revoke_key
+from services.campaign.calendars.keys import (
+    CalendarKey,
+    check_key,
+    create_key,
+    list_keys,
+    revoke_key,
+)
+from services.campaign.member_events.use_cases import erase_members, merge_members
 from tests.campaign.factories.wheel import unit_tree_of
+
+
+def test_creator_of_key_follows_merge_and_erasure(session: Session) -> None:
+    duplicate, member, other = uuid4(), uuid4(), uuid4()
+    tree = unit_tree_of(session)
+    for creator in (duplicate, other):
+        create_key(session, tree, "1280", uuid4(), creator)
+
+    merge_members(session, duplicate, member)
+    assert set(session.scalars(select(CalendarKey.creator))) == {member, other}
+    erase_members(session, {member})
+    assert set(session.scalars(select(CalendarKey.creator))) == {None, other}
 
 
 def test_key_is_valid_for_only_one_calendar(session: Session) -> None:

@@ -92,6 +92,18 @@ def test_calendar_shows_open_activities_of_unit_and_ancestors(session: Session) 
     assert found["skane"].about == "Skane"
 
 
+def test_entry_says_how_to_take_part_without_the_link(session: Session) -> None:
+    activity = make_wheel_activity(session, unit="skane")
+    activity.mode, activity.link, activity.description = "hybrid", "https://meet.example/x", "Fika"
+
+    (found,) = calendar_entries(session, unit_tree_of(session), "1280", "https://samtal.example")
+
+    assert found.about == (
+        "Skane\n\nDu kan delta på plats eller digitalt. Länken får du när du anmäler dig.\n\n"
+        "Fika\n\nAnmäl dig: https://samtal.example/mot-oss/skane"
+    )
+
+
 def test_entries_older_than_one_year_are_left_out(session: Session) -> None:
     edge = datetime(2026, 3, 9, 23, tzinfo=UTC)
     make_wheel_activity(session, title="Nyss", starts_at=edge)

@@ -9,7 +9,7 @@ import pytest
 import requests
 
 from infra import clock
-from infra.security.auth import LinkSession
+from infra.security.caller import LinkSession
 from tests.conftest import IN_BOTH_MODES, System
 
 NO_DOORS = {"no_answer": 0, "declined": 0, "return_later": 0, "conversation": 0}

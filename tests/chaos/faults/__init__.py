@@ -1,11 +1,11 @@
 """The registry of all injectable faults, by name."""
 
-from tests.chaos.faults import broker, clock, consumer, database, messages, network, services
+from tests.chaos.faults import broker, clock, consumer, database, mail, messages, network, services
 from tests.chaos.faults.fault import Fault
 
 ALL: dict[str, Fault] = {
     fault.name: fault
-    for module in (services, broker, database, network, messages, clock, consumer)
+    for module in (services, broker, database, network, messages, clock, consumer, mail)
     for fault in module.FAULTS
 }
 

@@ -11,6 +11,7 @@ from typing import Any
 
 import eventlet
 import pytest
+from eventlet.green import threading
 from eventlet.green.http.client import HTTPConnection
 from nameko.containers import ServiceContainer
 
@@ -100,7 +101,9 @@ def status(client: HTTPConnection) -> int:
         return int(client.getresponse().status)
 
 
-def test_stop_answers_waiting_batches_with_503(port: int) -> None:
+def test_stop_answers_waiting_batches_with_503(port: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    # Without eventlet's patch, each waiting batch would block the process until it times out.
+    monkeypatch.setattr("infra.database.fair_semaphore.Event", threading.Event)
     container = start(port)
     clients = [send_batch(port, "[1]") for _ in range(MAX_HEAVY + 3)]
     while len(Porter.batches) < MAX_HEAVY:

@@ -17,7 +17,8 @@ from jwt.utils import base64url_encode
 from infra.errors import ConfigError, Forbidden, Unauthorized
 from infra.organisation.tree import Node, Tree
 from infra.security import public_keys
-from infra.security.auth import Caller, LinkSession, Tokens
+from infra.security.auth import Tokens
+from infra.security.caller import Caller, LinkSession
 from infra.security.secrets import Secrets
 from tests.process import TOKEN_KEY
 

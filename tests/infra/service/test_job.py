@@ -1,5 +1,7 @@
 """Tests that a job runs batch after batch, and survives errors."""
 
+import time
+from itertools import count
 from typing import Any
 
 import eventlet
@@ -37,6 +39,12 @@ def run(outcomes: list[Any], interval_seconds: Any) -> list[str]:
 
 def test_job_continues_at_once_while_it_returns_true() -> None:
     assert run([True, True, False], interval_seconds=3600) == []
+
+
+def test_job_keeps_its_interval_when_clock_goes_back(monkeypatch: pytest.MonkeyPatch) -> None:
+    hours_back = count(time.time(), -3600)
+    monkeypatch.setattr(time, "time", lambda: next(hours_back))
+    assert run([False, False, False], interval_seconds=0.01) == []
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
 from infra.validation.schema import from_attributes
+from services.membership.assignments.corrections import reassign_assignments
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.queries import first_assignment_day, list_assignments
 from services.membership.assignments.schemas import AssignmentRequest, AssignmentsQuery
@@ -20,7 +21,6 @@ from services.membership.assignments.use_cases import (
     end_assignment,
     erase_assignments,
     export_assignments,
-    reassign_assignments,
 )
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
@@ -309,7 +309,8 @@ def test_assignments_can_be_filtered_by_unit_role_member_and_state(
         database, assignment_request(holder, role="mentor", started_on=LATER, unit="skane")
     )
     third, _ = create_assignment(
-        database, assignment_request(seed_member(database, vault), started_on=TODAY)
+        database,
+        assignment_request(seed_member(database, vault), role="registrar", started_on=TODAY),
     )
     end(database, first, LATER)
 
@@ -317,6 +318,9 @@ def test_assignments_can_be_filtered_by_unit_role_member_and_state(
     assert listed_ids(database, unit="1280") == [third.id, first.id]
     assert listed_ids(database, unit="1281") == []
     assert listed_ids(database, unit="skane", own=True) == [second.id]
+    assert listed_ids(database, children=True) == [second.id]
+    assert listed_ids(database, unit="skane", children=True) == [third.id, first.id]
+    assert listed_ids(database, posts=True) == [third.id]
     assert listed_ids(database, role="mentor") == [second.id]
     assert listed_ids(database, member_id=holder) == [second.id, first.id]
     assert listed_ids(database, open=True) == [third.id, second.id]

@@ -42,16 +42,19 @@ def vacancies_of(database: Database, unit: str = "SE", **query: Any) -> list[tup
 
 def test_required_roles_depend_on_unit_kind(small_with_club: Database) -> None:
     assert vacancies_of(small_with_club, "norr") == [
+        ("0001", "chair"),
         ("0001", "programme_officer"),
         ("0001", "union_leader"),
         ("0001", "welcome_officer"),
         ("0001-by", "welcome_officer"),
+        ("0002", "chair"),
         ("0002", "programme_officer"),
         ("0002", "union_leader"),
         ("0002", "welcome_officer"),
+        ("norr", "chair"),
         ("norr", "welcome_officer"),
     ]
-    assert len(vacancies_of(small_with_club)) == 12
+    assert len(vacancies_of(small_with_club)) == 18
 
 
 def test_vacancies_can_be_filtered_by_role(small_with_club: Database) -> None:
@@ -78,4 +81,4 @@ def test_closed_unit_has_no_vacancies(small_with_club: Database) -> None:
         closing = UnitPatch(on=date(2025, 3, 1), open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "0003", closing)
 
-    assert vacancies_of(small_with_club, "syd") == [("syd", "welcome_officer")]
+    assert vacancies_of(small_with_club, "syd") == [("syd", "chair"), ("syd", "welcome_officer")]

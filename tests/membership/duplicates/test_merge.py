@@ -74,7 +74,9 @@ def test_merge_publishes_member_merged_event(database: Database, vault: Vault) -
         clear_published(session)
         assert merge_in(session, vault, mistake.id, into.id)
 
-    assert published_events(database) == [
+    *events, (last, _) = published_events(database)
+    assert last == "address_changed"
+    assert events == [
         (
             "member_merged",
             {

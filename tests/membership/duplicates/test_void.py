@@ -14,10 +14,10 @@ from services.membership.assignments.queries import lock_open_assignments
 from services.membership.duplicates.merge import merge_members
 from services.membership.duplicates.merge_details import MergeDetails, delete_old_details
 from services.membership.duplicates.void import void_merge
+from services.membership.lifecycle.updates import update_member
 from services.membership.members.models import Member
 from services.membership.members.queries import decrypt_member
 from services.membership.members.schemas import MemberPatch
-from services.membership.members.updates import update_member
 from services.membership.mentorships.queries import lock_open_mentorships
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.erasure import erase_member

@@ -4,19 +4,33 @@ from datetime import date, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
+from cryptography.fernet import Fernet
+from sqlalchemy import delete
+
 from infra import clock
+from infra.correspondence.recipients import AnswerLinksRequest, AudienceRequest
 from infra.database import Database
+from infra.events.outbox import OutboxRow
 from infra.organisation.units import load_tree
+from infra.security.encryption import Cipher
+from services.membership.correspondence.audience import list_audience
 from services.membership.lifecycle.joins import join_all
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample
 from services.membership.panel.schemas import InvitationsRequest, PanelRequest, WaveRequest
-from services.membership.panel.use_cases import close_wave, plan_wave, record_answer
+from services.membership.panel.use_cases import (
+    close_wave,
+    create_answer_links,
+    plan_wave,
+    record_answer,
+)
+from services.membership.personal_data.blind_index import BlindIndex
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
 from tests.membership.factories.members import Row, clear_published, join_request
 
 TODAY = clock.today()
+SIGNER = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tokens"))
 
 
 def seed_members(database: Database, vault: Vault, count: int, unit: str) -> list[UUID]:
@@ -44,13 +58,28 @@ def create_wave(database: Database, **changes: Any) -> Wave:
 def invite(
     database: Database, wave_id: UUID, size: int, seed: int = 1
 ) -> list[tuple[UUID, str]] | None:
-    """Invite a random sample of members, and return (member id, token) pairs.
+    """Draw a random sample, and return the (member id, token) pairs that mail would get.
 
     Returns None if the call repeats an earlier invitation request.
     """
     with database.transaction() as session:
         tree = load_tree(session)
-        return invite_sample(session, tree, wave_id, InvitationsRequest(seed=seed, size=size))[1]
+        draw, new = invite_sample(session, tree, wave_id, InvitationsRequest(seed=seed, size=size))
+        if not new:
+            return None
+        audience = AudienceRequest(units=["SE"], sender_unit="SE", draw_id=draw.id)
+        ids = list_audience(session, tree, audience).reachable
+        assert len(ids) == draw.invited
+    with database.transaction() as session:
+        session.execute(delete(OutboxRow).where(OutboxRow.name == "panel_sample_drawn"))
+    return links_of(database, wave_id, ids)
+
+
+def links_of(database: Database, wave_id: UUID, member_ids: list[UUID]) -> list[tuple[UUID, str]]:
+    request = AnswerLinksRequest(question_id=wave_id, member_ids=member_ids)
+    with database.read_only() as session:
+        links = create_answer_links(session, SIGNER, request).links
+    return [(link.member_id, link.path.removeprefix("/svara#p=")) for link in links]
 
 
 def draw_tokens(database: Database, wave_id: UUID, size: int, seed: int = 1) -> list[str]:
@@ -76,7 +105,7 @@ def answer_fields(**changes: Any) -> Row:
 def submit_answer(database: Database, token: str, **changes: Any) -> None:
     """Submit a survey answer using an invitation token."""
     with database.transaction() as session:
-        record_answer(session, PanelRequest(token=token, **answer_fields(**changes)))
+        record_answer(session, SIGNER, PanelRequest(token=token, **answer_fields(**changes)))
 
 
 def end_wave(database: Database, wave_id: UUID) -> Wave:

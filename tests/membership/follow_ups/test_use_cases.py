@@ -403,7 +403,7 @@ def test_note_with_contact_details_or_invalid_text_is_rejected(
 
 
 def test_district_token_is_limited_to_its_district(membership: Running) -> None:
-    token = membership.token("membership:read membership:write", "skane")
+    token = membership.token("membership:read membership:appoint", "skane")
 
     def status(method: str, path: str, sent: Any = None) -> int:
         return membership.call(method, "membership", path, sent, token).status_code

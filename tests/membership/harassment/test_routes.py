@@ -25,7 +25,7 @@ def read(membership: Running, subject: str) -> list[str]:
 def test_reading_report_is_recorded_in_access_log(membership: Running) -> None:
     contacts = [post_member(membership)["id"] for _ in range(2)]
     path, body = "/units/SE/harassment-contacts", {"members": contacts}
-    of_district = token_of("the office", "skane")
+    of_district = token_of("the office", "skane", "membership:appoint")
     refused = membership.call("PUT", "membership", path, body, token=of_district)
     named = membership.call("PUT", "membership", path, body)
     report = {"id": str(uuid4()), "unit": "SE", "text": "Det som hände."}

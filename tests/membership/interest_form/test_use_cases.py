@@ -149,6 +149,38 @@ def test_genuine_request_is_kept_when_phone_number_is_spammed(
     assert list(form.wishes().values()) == [["join"]]
 
 
+def signed_up_addresses(form: Form) -> list[str | None]:
+    """Return the address to which each sign-up is confirmed, one for each prospect."""
+    events = published_events(form.database)
+    ids = dict.fromkeys(
+        data["prospect_id"] for name, data in events if name == "prospect_signed_up"
+    )
+    with form.database.read_only() as session:
+        prospects = [session.get_one(Prospect, UUID(each)) for each in ids]
+    return [form.vault.decrypt(each.personal or b"")["email"] for each in prospects]
+
+
+@pytest.mark.parametrize("addresses", ["aaaaaa", "abcdef"])
+def test_confirmations_do_not_reveal_that_number_is_known(form: Form, addresses: str) -> None:
+    form.send(email="kim@example.org")
+    emails, activity_id = [f"{letter}@example.org" for letter in addresses], uuid4()
+    for number, email in enumerate(emails):
+        form.send(name=f"Namn {number}", email=email, activity_id=activity_id)
+
+    assert signed_up_addresses(form) == (emails if addresses == "abcdef" else emails[:5])
+    with form.database.read_only() as session:
+        assert len([*filter(None, session.scalars(select(Prospect.phone_mark)))]) == 5
+
+
+@pytest.mark.parametrize("email", ["kim@example.org", None])
+def test_stranger_who_fills_a_number_gets_no_confirmation(form: Form, email: str | None) -> None:
+    for number in range(MAX_PROSPECTS_PER_NUMBER):
+        form.send(email=f"stranger{number}@example.org")
+    form.send(email=email, activity_id=uuid4())
+
+    assert signed_up_addresses(form) == [email]
+
+
 def test_known_prospects_are_not_exempt_from_daily_request_limit(
     form: Form, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -130,7 +130,7 @@ def test_two_members_cannot_concurrently_get_same_personal_number(
     assert isinstance(refused, Conflict)
 
 
-def test_concurrent_identical_merges_publish_one_event(
+def test_concurrent_identical_merges_publish_only_once(
     small_postgresql: Database, vault: Vault
 ) -> None:
     with small_postgresql.transaction() as session:
@@ -142,7 +142,8 @@ def test_concurrent_identical_merges_publish_one_event(
     again = during(small_postgresql, merge, merge).result()
 
     assert again[1] is False
-    assert [name for name, _ in published_events(small_postgresql)][2:] == ["member_merged"]
+    names = [name for name, _ in published_events(small_postgresql)]
+    assert names[2:] == ["member_merged", "address_changed"]
 
 
 def test_duplicate_list_is_paginated_on_postgresql(

@@ -185,7 +185,7 @@ def test_patched_personal_data_is_absent_from_response_and_log(membership: Runni
 
     assert [answer.status_code for answer in answers] == [200, 200]
     assert answers[0].json() == answers[1].json()
-    assert feed_head(membership) == before
+    assert feed_head(membership) == before + 1  # The address changed, once.
     updated = answers[0].json()
     assert updated["interests"] == ["vård"]
     assert (updated["recruited_by"], updated["paid_until"]) == ("m-9", "2026-12-31")

@@ -18,7 +18,13 @@ from services.membership.panel.use_cases import close_finished_wave, close_wave,
 from services.membership.personal_data.vault import Vault
 from tests.concurrency import during
 from tests.membership.factories.members import published_events
-from tests.membership.factories.panel import answer_fields, create_wave, draw_tokens, seed_members
+from tests.membership.factories.panel import (
+    SIGNER,
+    answer_fields,
+    create_wave,
+    draw_tokens,
+    seed_members,
+)
 
 
 @pytest.fixture
@@ -30,7 +36,9 @@ def with_members(small_postgresql: Database, vault: Vault) -> Database:
 
 def answer_work(token: str) -> Callable[[Session], Any]:
     """Return a function that submits an answer, as the service does."""
-    return lambda session: record_answer(session, PanelRequest(token=token, **answer_fields()))
+    return lambda session: record_answer(
+        session, SIGNER, PanelRequest(token=token, **answer_fields())
+    )
 
 
 def close_work(found: Wave) -> Callable[[Session], Any]:
@@ -91,14 +99,14 @@ def test_replica_skips_wave_that_another_replica_is_closing(with_members: Databa
             assert not close_finished_wave(other, tomorrow)
 
 
-def test_concurrent_identical_sampling_requests_issue_tokens_once(with_members: Database) -> None:
+def test_concurrent_identical_sampling_requests_draw_once(with_members: Database) -> None:
     panel_wave = create_wave(with_members)
 
     def draw(session: Session) -> Any:
         tree = load_tree(session)
         return invite_sample(session, tree, panel_wave.id, InvitationsRequest(seed=1, size=5))[1]
 
-    assert during(with_members, draw, draw).result() is None
+    assert during(with_members, draw, draw).result() is False
 
 
 def answered(database: Database, found: Wave) -> int:
@@ -112,4 +120,4 @@ def submit_answers(database: Database, *answering_tokens: str) -> None:
     """Submit one answer for each token."""
     with database.transaction() as session:
         for token in answering_tokens:
-            record_answer(session, PanelRequest(token=token, **answer_fields()))
+            record_answer(session, SIGNER, PanelRequest(token=token, **answer_fields()))

@@ -10,10 +10,9 @@ import pytest
 import requests
 
 from infra import clock
-from infra.security.auth import SCOPES
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
-from services.access.roles import ROLES
 from tests import fork_server
+from tests.answer_links import panel_tokens
 from tests.membership.factories.members import Row
 from tests.membership.requests import post
 from tests.process import Running, eventually
@@ -39,7 +38,8 @@ def wave_body(**changes: Any) -> Row:
 def post_members(membership: Running, count: int) -> None:
     """Create `count` members."""
     body = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Åsa"}
-    answer = post(membership, "/members/batch", {"items": [body] * count})[1]
+    items = [{**body, "email": f"{uuid4().hex}@example.se"} for _ in range(count)]
+    answer = post(membership, "/members/batch", {"items": items})[1]
     assert answer["created"] == count
 
 
@@ -52,9 +52,8 @@ def post_wave(membership: Running, **changes: Any) -> str:
 
 def post_invitations(membership: Running, path: str, size: int) -> list[str]:
     """Invite a random sample of members to the survey, and return their tokens."""
-    status, made = post(membership, f"{path}/invitations", {"seed": 1, "size": size})
-    assert status == 201
-    return [each["token"] for each in made["invitations"]]
+    assert post(membership, f"{path}/invitations", {"seed": 1, "size": size})[0] == 201
+    return list(panel_tokens(membership, path.rpartition("/")[2]).values())
 
 
 def post_answer(membership: Running, body: Any, **headers: str) -> requests.Response:
@@ -73,8 +72,8 @@ def test_survey_wave_can_be_created_answered_and_closed(membership: Running) -> 
     drawn, redrawn = (post(membership, f"{path}/invitations", drawing) for _ in range(2))
     another = post(membership, f"{path}/invitations", {"seed": 7, "size": 11})
     statuses = [
-        post_answer(membership, {**GOOD, "token": each["token"]}).status_code
-        for each in drawn[1]["invitations"][:11]
+        post_answer(membership, {**GOOD, "token": token}).status_code
+        for token in list(panel_tokens(membership, body["id"]).values())[:11]
     ]
     closed, reclosed = (post(membership, f"{path}/close", {}) for _ in range(2))
 
@@ -86,7 +85,8 @@ def test_survey_wave_can_be_created_answered_and_closed(membership: Running) -> 
         200,
         409,
     ]
-    assert redrawn[1] == {**drawn[1], "invitations": []}
+    assert redrawn[1] == drawn[1]
+    assert drawn[1].keys() == {"id", "wave_id", "seed", "size", "invited"}
     assert statuses == [201] * 11
     assert closed == reclosed
     assert membership.call("GET", "membership", path).json() == {
@@ -136,13 +136,14 @@ def test_survey_answer_cannot_be_traced_through_logs_or_events(
 
 
 def wave_events(membership: Running, path: str, after: int) -> list[Row]:
-    """Return the survey wave's events that follow the given feed position.
+    """Return the survey wave's answers that follow the given feed position.
 
     Returns an empty list while any event is still waiting for a feed position.
     """
     feed = membership.call("GET", "membership", f"/events?after={after}&limit=5000").json()
     wave_id = path.rsplit("/", 1)[1]
-    events = [e for e in feed["items"] if e["data"].get("wave_id") == wave_id]
+    answers = (e for e in feed["items"] if e["type"] == "membership.panel_answered.v1")
+    events = [e for e in answers if e["data"]["wave_id"] == wave_id]
     return [] if feed["pending"] else events
 
 
@@ -228,19 +229,9 @@ def test_invalid_wave_or_invitation_request_returns_422(
     assert (status, set(problem["errors"])) == (422, fields)
 
 
-def test_creating_invitations_requires_panel_scope(membership: Running) -> None:
-    path = f"{post_wave(membership)}/invitations"
-    others = membership.token(" ".join(set(SCOPES) - {"membership:panel"}))
-
-    response = membership.call("POST", "membership", path, {"seed": 1, "size": 1}, others)
-
-    assert response.status_code == 403
-    assert not any("membership:panel" in scopes for scopes in ROLES.values())
-
-
 def test_wave_routes_require_party_wide_token(membership: Running) -> None:
     path = post_wave(membership)
-    token = membership.token("membership:read membership:write membership:panel", "skane")
+    token = membership.token("membership:read membership:write", "skane")
 
     def status(method: str, address: str, body: Any = None) -> int:
         return membership.call(method, "membership", address, body, token).status_code

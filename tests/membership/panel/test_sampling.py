@@ -1,20 +1,25 @@
 """Tests that sampling is random, reproducible by seed and proportional by district."""
 
+import sqlite3
+from contextlib import closing
 from datetime import timedelta
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import select, text
+from sqlalchemy import select
 
 from infra import clock, context
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
+from infra.organisation.units import load_tree
 from services.membership.lifecycle.use_cases import end_membership
 from services.membership.members.schemas import LeaveRequest
-from services.membership.panel.models import Drawn, Invitation, Tally
-from services.membership.panel.sampling import draw_members
-from services.membership.panel.use_cases import hash_token
+from services.membership.panel.models import Tally
+from services.membership.panel.sampling import draw_members, invite_sample
+from services.membership.panel.schemas import InvitationsRequest
 from services.membership.personal_data.vault import Vault
+from tests.membership.factories.mail import bounce
+from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.panel import (
     TODAY,
     closing_on,
@@ -22,6 +27,7 @@ from tests.membership.factories.panel import (
     draw_tokens,
     end_wave,
     invite,
+    links_of,
     seed_members,
 )
 from tests.switches import count_switches
@@ -64,7 +70,7 @@ def test_sample_is_proportional_to_district_size(database: Database, vault: Vaul
         == len({token for _, token in invitations})
         == 50
     )
-    assert all(len(token) == 43 for _, token in invitations)
+    assert all(len(token) == 64 for _, token in invitations)
     assert invite(database, panel_wave.id, 50) is None
     with database.read_only() as session:
         tallies = session.execute(select(Tally.unit, Tally.invited).order_by(Tally.unit)).all()
@@ -131,34 +137,49 @@ def test_sampling_rejects_closed_expired_or_unknown_wave(
         invite(database, past.id, 2)
 
 
-def test_token_is_stored_hashed_and_without_member_id(database: Database, vault: Vault) -> None:
-    member_ids = seed_members(database, vault, 30, "1280")
-    panel_wave = create_wave(database)
-    invitations = invite(database, panel_wave.id, 20)
+def test_draw_publishes_one_event_without_members(database: Database, vault: Vault) -> None:
+    seed_members(database, vault, 3, "1280")
+    wave_id, request = create_wave(database).id, InvitationsRequest(seed=1, size=2)
 
-    assert invitations is not None
-    with database.read_only() as session:
-        rows = session.execute(text("SELECT * FROM panel_invitation")).all()
-    secret = {part for member_id, token in invitations for part in (token, member_id.hex)}
-    assert {row.token for row in rows} == {hash_token(token) for _, token in invitations}
-    assert not secret & {str(value) for row in rows for value in row}
-    assert not {i.hex for i in member_ids} & {row.token.hex() for row in rows}
-    assert Invitation.__table__.columns.keys() == ["token", "wave_id", "unit", "used"]
+    for _ in range(2):
+        with database.transaction() as session:
+            draw, _new = invite_sample(session, load_tree(session), wave_id, request)
+
+    data = {"wave_id": str(wave_id), "draw_id": str(draw.id)}
+    assert published_events(database) == [("panel_sample_drawn", data)]
 
 
-def test_row_order_does_not_link_tokens_to_members(database: Database, vault: Vault) -> None:
-    seed_members(database, vault, 40, "1280")
-    panel_wave = create_wave(database)
-    invite(database, panel_wave.id, 30)
+def test_sampling_skips_members_whom_mail_cannot_reach(database: Database, vault: Vault) -> None:
+    reachable, bounced = seed_members(database, vault, 2, "1280")
+    seed_member(database, vault, email=None)
+    seed_member(database, vault, protected=True)
+    bounce(database, vault, bounced)
 
-    with database.read_only() as session:
-        stored = session.execute(text("SELECT token FROM panel_invitation ORDER BY rowid"))
-        hashes = [row.token for row in stored]
-        ids = session.execute(text("SELECT member_id FROM panel_drawn ORDER BY rowid"))
-        drawn_ids = [row.member_id for row in ids]
+    assert list(dict(invite(database, create_wave(database).id, 4) or ())) == [reachable]
 
-    assert hashes == sorted(hashes)
-    assert drawn_ids == sorted(drawn_ids)
+
+def test_only_drawn_members_get_links_until_wave_closes(database: Database, vault: Vault) -> None:
+    member_ids = seed_members(database, vault, 5, "1280")
+    wave_id = create_wave(database).id
+    drawn = dict(invite(database, wave_id, 2) or ())
+
+    assert dict(links_of(database, wave_id, member_ids)).keys() == drawn.keys()
+    end_wave(database, wave_id)
+    assert links_of(database, wave_id, member_ids) == []
+
+
+def test_making_tokens_changes_nothing_in_the_database(database: Database, vault: Vault) -> None:
+    def dump() -> list[str]:
+        with closing(sqlite3.connect(str(database.engine.url.database))) as connection:
+            return list(connection.iterdump())
+
+    member_ids = seed_members(database, vault, 5, "1280")
+    wave_id = create_wave(database).id
+    invite(database, wave_id, 5)
+    before = dump()
+
+    assert len(links_of(database, wave_id, member_ids)) == 5
+    assert dump() == before
 
 
 def test_district_with_few_invitations_is_counted_at_party_level(
@@ -187,7 +208,7 @@ def test_members_registered_by_district_are_counted_in_that_district(
     assert dict(invited) == {"skane": 20}
 
 
-def test_sampled_rows_are_stored_in_key_order_across_chunks(
+def test_sampling_yields_between_chunks(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.panel.sampling.MEMBERS_PER_PART", 10)
@@ -195,10 +216,5 @@ def test_sampled_rows_are_stored_in_key_order_across_chunks(
     with count_switches() as switches:
         invite(database, create_wave(database).id, 30)
 
-    # Sampling has three steps. Each step handles three chunks and yields to other threads twice.
-    assert switches.call_count == 3 * 2
-    with database.read_only() as session:
-        members = session.scalars(select(Drawn.member_id).order_by(text("rowid"))).all()
-        hashes = session.scalars(select(Invitation.token).order_by(text("rowid"))).all()
-    assert len(members) == len(hashes) == 30
-    assert (members, hashes) == (sorted(members), sorted(hashes))
+    # Sampling has two steps. Each step handles three chunks and yields to other threads twice.
+    assert switches.call_count == 2 * 2

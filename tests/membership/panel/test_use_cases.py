@@ -16,15 +16,15 @@ from infra import clock
 from infra.database import Base, Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.query_strings import Paging
-from services.membership.panel.models import QUESTIONS, Drawn, Invitation, Tally, Wave
+from services.membership.panel.models import QUESTIONS, Drawn, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
 from services.membership.panel.queries import list_waves, waves_with_counts
 from services.membership.panel.schemas import WaveRequest
+from services.membership.panel.tokens import hash_token, new_token
 from services.membership.panel.use_cases import (
     close_finished_wave,
     erase_panel,
     export_panel,
-    hash_token,
     plan_wave,
 )
 from services.membership.personal_data.vault import Vault
@@ -112,7 +112,7 @@ def test_token_error_is_identical_for_reused_early_and_late_tokens(
     not_yet, closed = draw_tokens(database, early.id, 1)[0], draw_tokens(database, ended.id, 1)[0]
     submit_answer(database, used)
     end_wave(database, ended.id)
-    before = [table_rows(database, model) for model in (Invitation, Tally)]
+    before = [table_rows(database, model) for model in (UsedToken, Tally)]
     messages = set()
 
     for token in (used, not_yet, closed):
@@ -123,12 +123,18 @@ def test_token_error_is_identical_for_reused_early_and_late_tokens(
     with pytest.raises(Conflict) as refused:
         submit_answer(database, unused)
     messages.add(refused.value.detail)
-    for foreign in ("", "x", used[:-1], used.swapcase(), hash_token(unused).hex()):
+    malformed = ("", "x", used[:-1], f"{used}=", used.swapcase(), hash_token(unused).hex())
+    forged = (
+        new_token(vault, panel_wave.id, "skane"),
+        used[:30] + unused[30:],
+        not_yet[:21] + used[21:],
+    )
+    for foreign in malformed + forged:
         with pytest.raises(NotFound):
             submit_answer(database, foreign)
 
     assert len(messages) == 1
-    assert [table_rows(database, model) for model in (Invitation, Tally)] == before
+    assert [table_rows(database, model) for model in (UsedToken, Tally)] == before
 
 
 def test_stored_tally_does_not_depend_on_answer_order(database: Database, vault: Vault) -> None:
@@ -149,12 +155,12 @@ def test_stored_tally_does_not_depend_on_answer_order(database: Database, vault:
 
 
 def test_panel_tables_have_no_column_linking_answers_to_members() -> None:
-    columns = {model: set(model.__table__.columns.keys()) for model in (Tally, Invitation, Drawn)}
+    columns = {model: set(model.__table__.columns.keys()) for model in (Tally, UsedToken, Drawn)}
 
     assert columns == {
         Tally: {"wave_id", "unit", "invited", "answered", "answers"},
-        Invitation: {"token", "wave_id", "unit", "used"},
-        Drawn: {"wave_id", "member_id"},
+        UsedToken: {"wave_id", "digest"},
+        Drawn: {"wave_id", "member_id", "draw_id", "unit"},
     }
 
 
@@ -183,7 +189,7 @@ def test_answers_are_published_then_deleted_when_wave_closes(
     }
     assert wave_counts(database, panel_wave) == (20, 16)
     assert [row["answers"] for row in table_rows(database, Tally)] == ["[]"]
-    assert [row["used"] for row in table_rows(database, Invitation)] == [True] * 20
+    assert table_rows(database, UsedToken) == []
 
 
 def test_answers_are_published_in_random_order(

@@ -18,10 +18,10 @@ from services.membership.members.models import Member
 from services.membership.personal_data.access_log import (
     ACCESS_KINDS,
     accesses_to_member,
-    export_accesses,
     log_access,
 )
 from services.membership.personal_data.vault import Vault
+from services.membership.privacy.readers import export_accesses
 from tests import people
 from tests.membership.factories.members import Row, create_member
 from tests.membership.requests import token_of
@@ -93,7 +93,13 @@ def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Runni
     }
     (row,) = log_of(membership, member_id)
     assert row.pop("at").endswith("Z")
-    assert row == {"member_id": member_id, "who": "test", "purpose": WHY, "what": "read"}
+    assert row == {
+        "member_id": member_id,
+        "who": "test",
+        "reader": None,
+        "purpose": WHY,
+        "what": "read",
+    }
 
 
 def test_read_without_purpose_omits_personal_data_and_logs_nothing(membership: Running) -> None:

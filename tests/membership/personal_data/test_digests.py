@@ -5,7 +5,7 @@ from uuid import uuid4
 import pytest
 
 from tests.membership.factories.members import Row
-from tests.membership.requests import get, post, token_of
+from tests.membership.requests import WRITING, get, post, token_of
 from tests.process import Running
 
 
@@ -33,7 +33,8 @@ def test_only_original_sender_can_replay_request(
     membership: Running, path: str, body: Row, wrong: Row
 ) -> None:
     request = {"id": str(uuid4()), "unit": "1280", **body}
-    sender, other = token_of("anna", "SE"), token_of("bo")
+    scopes = f"{WRITING} membership:appoint"
+    sender, other = token_of("anna", "SE", scopes), token_of("bo", scopes=scopes)
     assert post(membership, path, request, token=sender)[0] == 201
 
     again = post(membership, path, request, token=sender)

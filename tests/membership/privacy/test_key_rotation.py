@@ -35,6 +35,7 @@ OLD, NEW, LOST = (Fernet.generate_key().decode() for _ in range(3))
 KEYS = Cipher([NEW, OLD])
 
 NOT_ENCRYPTED = {
+    "bounced_address.email_mark",
     "interest_key.digest",
     "interest_key.person_mark",
     "erased_index.mark",
@@ -44,7 +45,7 @@ NOT_ENCRYPTED = {
     "member.digest",
     "member_name_word.mark",
     *(f"member.{name}" for name in IDENTIFYING_INDEXES + LIKELY_INDEXES),
-    "panel_invitation.token",
+    "panel_used_token.digest",
     "prospect.digest",
     "prospect.email_mark",
     "prospect.phone_mark",
@@ -111,6 +112,7 @@ def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None
             "follow_up.text": 0,
             "harassment_report.content": 0,
             "merge_details.details": 0,
+            "address_change.former": 0,
         }
 
     first, second = (list(rotate_rows(database, KEYS)) for _ in "12")

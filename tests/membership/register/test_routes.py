@@ -157,3 +157,35 @@ def test_row_for_former_member_requires_leave_date_and_reason(
 def test_update_requires_purpose_header(membership: Running) -> None:
     response = send_json(membership, "POST", "/members/batch", {"items": [SVEA], "update": True})
     assert set(response["errors"]) == {"X-Purpose"}
+
+
+@pytest.mark.parametrize("line_break", ["\n", "\r", "\x85", "\u2028"])
+def test_name_with_line_break_is_refused_on_every_route(
+    membership: Running, line_break: str
+) -> None:
+    member = {"unit": "1280", "joined_on": "2020-03-04", "source": "import", "name": "Bo Ek"}
+    member_id = send_json(membership, "POST", "/members", member)["id"]
+    name = {"name": f"Bo{line_break}Bcc: x@example.org"}
+    contact = {"unit": "1280", "email": "bo@example.org", **name}
+    prospect = {**contact, "source": "conversation", "consent_at": "2024-03-01T12:00:00Z"}
+    interest = {**contact, "key": "k" * 32, "wish": "join", "consent": True}
+
+    results = [
+        send_json(membership, "POST", "/members", member | name),
+        send_json(membership, "PATCH", f"/members/{member_id}", name, **{"X-Purpose": "Rättelse"}),
+        send_json(membership, "POST", "/prospects", prospect),
+        send_json(membership, "POST", "/interest", interest),
+    ]
+    for update in (False, True):
+        body = {"items": [member | name], "update": update}
+        batch = send_json(membership, "POST", "/members/batch", body, **{"X-Purpose": "Import"})
+        results += batch["results"]
+
+    assert ["line break" in each["errors"]["name"][0] for each in results] == [True] * 6
+
+
+def test_address_with_swedish_letters_is_stored(membership: Running) -> None:
+    row = {"unit": "1280", "joined_on": "2020-03-04", "name": "Åsa Ås", "email": "åsa@Umeå.se"}
+
+    assert post_rows(membership, row) == ["created"]
+    assert find_member(membership, email="åsa@umeå.se")["personal"]["email"] == "åsa@umeå.se"

@@ -15,9 +15,9 @@ from infra.validation.batch_results import DIFFERS
 from infra.validation.schema import load
 from services.membership.checks import reaches_all
 from services.membership.duplicates.merge import merge_members
+from services.membership.lifecycle.updates import update_member
 from services.membership.members.models import Member
 from services.membership.members.schemas import MemberPatch
-from services.membership.members.updates import update_member
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.schemas import RegisterRow

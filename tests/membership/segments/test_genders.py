@@ -5,9 +5,9 @@ import pytest
 from infra.database import Database
 from infra.errors import Conflict
 from infra.validation.schema import load
+from services.membership.lifecycle.updates import update_member
 from services.membership.members.models import Member
 from services.membership.members.schemas import MemberPatch
-from services.membership.members.updates import update_member
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.segments.genders import set_gender

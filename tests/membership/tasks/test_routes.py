@@ -88,9 +88,9 @@ def test_assignment_removes_vacancy(membership: Running) -> None:
     member = post_member_id(membership, unit="1263")
     post(membership, "/assignments", assignment_body(member, unit="1263", role="welcome_officer"))
 
-    roles = ["programme_officer", "union_leader", "welcome_officer"]
+    roles = ["chair", "programme_officer", "union_leader", "welcome_officer"]
     assert before == [{"unit": "1263", "role": role} for role in roles]
-    assert [row["role"] for row in get(membership, path)["items"]] == roles[:2]
+    assert [row["role"] for row in get(membership, path)["items"]] == roles[:3]
     assert get(membership, "/welcome?unit=1263")["vacancies"] == []
 
 

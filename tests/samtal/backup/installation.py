@@ -2,7 +2,7 @@
 
 import json
 import shutil
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
@@ -31,11 +31,11 @@ class Installation:
         return result.stdout + result.stderr
 
     @contextmanager
-    def running(self) -> Iterator[System]:
+    def running(self, names: Sequence[str] = SERVICES) -> Iterator[System]:
         """Run the services, and kill them at the end."""
-        services = fork_server.start(SERVICES, self.home, self.env, ports=self.ports)
+        services = fork_server.start(names, self.home, self.env, ports=self.ports)
         try:
-            yield System(dict.fromkeys(SERVICES, services), "own")
+            yield System(dict.fromkeys(names, services), "own")
         finally:
             services.close()
 

@@ -17,6 +17,7 @@ from infra.config import SERVICES
 from infra.rabbitmq import topology
 from tests.conftest import System
 from tests.process import DATA_KEY, ORGANISATION, eventually
+from tests.samtal.backup import mail
 from tests.samtal.backup.installation import (
     BRANCH,
     YEAR,
@@ -28,8 +29,9 @@ from tests.samtal.backup.installation import (
     report,
 )
 from tests.samtal.webhook.sample_site import Site, site  # noqa: F401
-from tests.servers import PostgresServer, RabbitServer
+from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.servers.postgres import install_clients
+from tests.servers.smtp import SmtpServer
 
 pytestmark = pytest.mark.long
 VHOST = "backup"
@@ -86,22 +88,42 @@ def add_webhook(samtal: Installation, receiver: Site) -> None:
     receiver.secret = receiver.secret.split()[0]
 
 
-def test_embedded_backup_under_load_restores_everything(tmp_path: Path, site: Site) -> None:  # noqa: F811
+@pytest.fixture
+def smtp(tmp_path: Path) -> Iterator[SmtpServer]:
+    """A mail server that is down until the test starts it."""
+    server = SmtpServer(tmp_path / "smtp", free_ports(1)[0])
+    yield server
+    server.stop()
+
+
+def test_embedded_backup_under_load_restores_everything(
+    tmp_path: Path,
+    site: Site,  # noqa: F811
+    smtp: SmtpServer,
+) -> None:
     # Without a configured token key, the data folder has the only copy.
-    samtal = Installation(tmp_path / "var", {"SAMTAL_TOKEN_KEY": ""})
+    samtal = Installation(tmp_path / "var", {"SAMTAL_TOKEN_KEY": "", **smtp.env})
     path = tmp_path / "backup.zip"
     samtal.use_test_token_key_in_folder()
     with samtal.running() as system:
+        mailing_id = mail.queue_mail(system)
+    with samtal.running([name for name in SERVICES if name != "mail"]) as system:
+        # The backup has this join, but not the welcome that follows from it.
+        mail.join_today(system, "unheard")
         add_webhook(samtal, site)
         with samtal.delivering_webhooks():
             check = back_up_under_load(samtal, system, path)
             eventually(lambda: site.events, "the webhook receives")
         assert "membership runs at" in samtal.samtal("restore", path, ok=False)
+    smtp.start()
+    with samtal.running():
+        eventually(lambda: len(smtp.received()) == 3, "the mail leaves after the backup")
     samtal.destroy_folder()
     assert "The restore is complete" in samtal.samtal("restore", path)
     with samtal.running() as system:
         check(system)
         check_webhook_continues(samtal, system, site)
+        mail.check_only_new_mail_leaves(system, smtp, mailing_id)
     with ZipFile(path) as file:
         contents = b"".join(file.read(name) for name in file.namelist())
     assert DATA_KEY.encode() not in contents

@@ -8,16 +8,18 @@ import sys
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import closing
+from functools import partial
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from threading import Thread
+from typing import Any
 
 import pytest
 import requests
 
 from infra import clock
 from infra.config import SERVICES
-from samtal.demo import state
+from samtal.demo import mailings, state
 from tests import fork_server, process
 from tests.process import TIMEOUT_SECONDS, Running, eventually
 from tests.servers import free_ports
@@ -247,18 +249,36 @@ def test_running_demo_rejects_import_started_from_another_folder(
     assert f"export SAMTAL_HOME={tmp_path}\n" in result.stderr
 
 
+def test_demo_mailbox_has_mailing_and_welcome(played: Running) -> None:
+    def find(search: str) -> list[dict[str, Any]]:
+        return list(played.call("GET", "mail", f"/mailbox?search={search}").json()["items"])
+
+    mailing, *_ = eventually(partial(find, mailings.SUBJECT), "the mailing has arrived")
+    assert mailings.TEXT in mailing["text"]
+    welcome, *_ = eventually(partial(find, "Välkommen till"), "a welcome has arrived")
+    assert "https://party.example/introduktion" in welcome["text"]
+    page = requests.get(f"{played.url('access')}/mailbox", timeout=TIMEOUT_SECONDS)
+    assert '<meta name="demo"' in page.text
+    url = f"{played.url('access')}/mail/mailbox"
+    for headers, status in (({}, 200), ({"Via": "proxy"}, 404), ({"Host": "evil.example"}, 404)):
+        assert requests.get(url, headers=headers, timeout=TIMEOUT_SECONDS).status_code == status
+
+
 def test_trials_open_in_branch_whose_officers_hold_posts(played: Running) -> None:
     trials = played.call("GET", "access", "/trials").json()["items"]
-    assert [each["unit"] for each in trials] == [*["1293"] * 4, "skane", "SE"]
+    assert [each["unit"] for each in trials] == [*["1293"] * 8, "skane", "SE"]
     vacancies = played.call("GET", "membership", "/vacancies?unit=1293").json()["items"]
     vacant = {each["unit"] for each in vacancies}
     assert "1293-sosdala" in vacant
     assert "1293" not in vacant
-    for role in ("welcome_officer", "programme_officer"):
-        assert played.call("POST", "access", "/trials/begin", {"role": role, "unit": "1293"}).ok
-        link = played.call("GET", "access", "/links?unit=1293").json()["items"][0]
-        posts = played.call("GET", "membership", f"/assignments?unit=1293&role={role}").json()
-        assert [link["assignment_id"]] == [p["id"] for p in posts["items"] if p["unit"] == "1293"]
+    for trial in trials:
+        body = {"role": trial["role"], "unit": trial["unit"]}
+        assert played.call("POST", "access", "/trials/begin", body).ok
+
+
+def test_setup_refuses_the_demo(played: Running) -> None:
+    home = Path(played.env["SAMTAL_HOME"])
+    assert "has the demo" in fork_server.samtal(["setup"], home, played.env, ok=False).stderr
 
 
 @pytest.mark.parametrize(
@@ -266,7 +286,7 @@ def test_trials_open_in_branch_whose_officers_hold_posts(played: Running) -> Non
     ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP", "Via"],
 )
 def test_proxied_request_cannot_start_trial_session(played: Running, header: str) -> None:
-    url, body = f"{played.url('access')}/trials/begin", {"role": "leader", "unit": "SE"}
+    url, body = f"{played.url('access')}/trials/begin", {"role": "chair", "unit": "SE"}
     assert played.http.post(url, json=body, timeout=TIMEOUT_SECONDS).ok
     forwarded = played.http.post(
         url, json=body, headers={header: "192.0.2.1"}, timeout=TIMEOUT_SECONDS

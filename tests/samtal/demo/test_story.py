@@ -6,6 +6,7 @@ from datetime import date, timedelta
 
 import pytest
 
+from infra.organisation.posts import CHAIR
 from samtal.demo.expected import GOALS, SHARES
 from samtal.demo.facts import Fact, Request
 from samtal.demo.obligations import EDUCATION, INTRODUCTION, LEADERS
@@ -68,7 +69,7 @@ def test_dates_are_in_order_and_never_in_future(story: Story) -> None:
     assert max(report.held_on for report in story.reports) <= AUTUMN
     for owed in story.obligations:
         if owed.offered_on is not None:
-            assert owed.member.joined_on < owed.offered_on <= AUTUMN
+            assert owed.member.joined_on <= owed.offered_on <= AUTUMN
             assert owed.member.left_on is None or owed.offered_on < owed.member.left_on
 
 
@@ -176,7 +177,7 @@ def test_members_get_assignments_soon_after_joining(story: Story) -> None:
         assert wait >= timedelta(14)
         assert years_before <= 2
         assert wait <= timedelta(120) or years_before > 0
-    members = Counter(each.member.id for each in story.assignments)
+    members = Counter(each.member.id for each in story.assignments if each.role != CHAIR)
     assert set(members.values()) == {1}
 
 

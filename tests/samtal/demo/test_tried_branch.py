@@ -1,12 +1,14 @@
 """Tests the branch that visitors of the demo sign in to."""
 
 from datetime import date, timedelta
+from statistics import mean
 from unittest.mock import Mock
 
 import pytest
 
 from infra import clock
-from samtal.demo import people
+from infra.organisation.posts import CHAIR, POSTS
+from samtal.demo import mailings, people
 from samtal.demo.facts import Request
 from samtal.demo.meetings import Planning
 from samtal.demo.plan import DEFAULT_SCALE
@@ -35,6 +37,18 @@ def test_branch_has_about_500_members_and_its_officers(story: Story) -> None:
     assert value("welcome_officers") == value("programme_officers") == value("union_leaders") == 1
 
 
+def test_branch_fills_every_post_and_most_units_have_chairs(story: Story) -> None:
+    held = [each for each in story.assignments if each.role in POSTS and each.ended_on is None]
+    pairs = {(each.role, each.unit) for each in held}
+    assert {role for role, unit in pairs if unit == "1293"} == set(POSTS)
+    assert ("registrar", "SE") in pairs
+    chaired = {unit for role, unit in pairs if role == CHAIR}
+    assert chaired > {"SE", *story.plan.districts}
+    assert mean(each.code in chaired for each in story.plan.branches) > 0.5
+    recent = [each for each in held if each.started_on > story.plan.imported_on - timedelta(30)]
+    assert len(recent) < 20
+
+
 def test_meetings_are_coming_and_waiting_for_reports(story: Story) -> None:
     today = story.plan.today
     coming = [each for each in unreported(story) if each.day > today]
@@ -43,6 +57,17 @@ def test_meetings_are_coming_and_waiting_for_reports(story: Story) -> None:
     paths = [request.path for each in coming for request in each.before]
     assert paths.count("/interest") == 6
     assert len(paths) > 12
+
+
+def test_branch_writes_to_new_members_and_some_lack_addresses(story: Story) -> None:
+    steps = [step for fact in mailings.generate(story.plan) for step in fact.steps]
+    assert [each.path for each in steps if isinstance(each, Request)] == [
+        "/mailings",
+        "/invitations",
+    ]
+    since = clock.add_months(story.plan.today, -6)
+    new = [each for each in story.members if each.branch.is_tried and each.joined_on > since]
+    assert {"email" in each.person for each in new} == {True, False}
 
 
 def test_everybody_to_call_has_a_number_for_fiction(story: Story) -> None:

@@ -16,6 +16,7 @@ from werkzeug.wrappers import Request, Response
 from infra.config import SERVICES
 from infra.formats import json
 from samtal.doctor.finding import NAME_WIDTH
+from samtal.doctor.sign_in import PASSKEY_ORIGIN
 from tests import fork_server, process
 from tests.gateway import gateway
 from tests.process import DATA_KEY, Running
@@ -122,7 +123,31 @@ def test_certificate_is_verified_only_at_public_address(running: Running, tmp_pa
         assert "set REQUESTS_CA_BUNDLE" in says(running, "gateway", **public)
         assert says(running, "gateway", **public, REQUESTS_CA_BUNDLE=str(pem)).startswith("ok ")
         line = says(running, "gateway", **public, SAMTAL_GATEWAY_ADDRESS=local)
+        plain = {"SAMTAL_PUBLIC_ADDRESS": url, "SAMTAL_GATEWAY_ADDRESS": local}
+        assert "Begin SAMTAL_PUBLIC_ADDRESS with https://" in says(running, "gateway", **plain)
     assert line.endswith(f"https://{local} reaches membership, access")
+
+
+def test_missing_chair_and_address_without_passkeys_are_reported(running: Running) -> None:
+    assert says(running, "chair").endswith("Run: samtal setup")
+    line = says(running, "public address")
+    assert line.startswith("not ok")
+    assert "passkeys do not work at http://127.0.0.1:" in line
+
+
+@pytest.mark.parametrize(
+    ("address", "works"),
+    [
+        ("https://samtal.party.example", True),
+        ("http://localhost:8000", True),
+        ("https://192.0.2.1:8080", False),
+        ("https://[::1]", False),
+        ("http://samtal.party.example", False),
+        ("https://party.example/samtal", False),
+    ],
+)
+def test_passkeys_need_tls_and_host_name_or_localhost(address: str, works: bool) -> None:
+    assert bool(PASSKEY_ORIGIN.fullmatch(address)) == works
 
 
 def test_provider_is_checked_as_access_sees_it(running: Running, tmp_path: Path) -> None:

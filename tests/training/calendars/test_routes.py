@@ -66,7 +66,8 @@ def test_calendar_shows_session_only_to_enrolled_members(training: Running) -> N
     (event,) = Calendar.from_ical(response.content).events
     assert response.headers["Content-Type"] == "text/calendar; charset=utf-8"
     assert event.decoded("DTSTART").astimezone(UTC) == SOON
-    assert (str(event["LOCATION"]), str(event["DESCRIPTION"])) == ("1281", LINK)
+    about = f"Du kan delta på plats eller digitalt.\n\n{LINK}"
+    assert (str(event["LOCATION"]), str(event["DESCRIPTION"])) == ("1281", about)
     assert str(ANNA) not in response.text
     assert not Calendar.from_ical(
         get_calendar(training, post_calendar(training, BO)["address"]).content

@@ -197,7 +197,7 @@ def test_session_with_completions_cannot_be_postponed(
 ) -> None:
     record_completion(session, booked_session, MEMBER, ENDS)
     later = {"starts_at": NOW + timedelta(days=1), "ends_at": NOW + timedelta(days=2)}
-    change_session(tree, booked_session, request_of(SessionChange, later))
+    change_session(session, tree, booked_session, request_of(SessionChange, later))
     with pytest.raises(Conflict):
         fit_capacity(session, booked_session)
 

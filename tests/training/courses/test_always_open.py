@@ -107,7 +107,7 @@ def test_always_open_session_cannot_be_edited_or_cancelled(
     enrol(session, introduction, MEMBER)
     assert calendar_entries(session, tree, MEMBER) == ()
     with pytest.raises(Conflict):
-        change_session(tree, introduction, request_of(SessionChange, {"capacity": 3}))
+        change_session(session, tree, introduction, request_of(SessionChange, {"capacity": 3}))
     with pytest.raises(Conflict):
         introduction.cancel("weather")
 

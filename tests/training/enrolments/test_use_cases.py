@@ -96,12 +96,14 @@ def test_capacity_cannot_drop_below_number_enrolled(
     session: Session, tree: Tree, two_seat_session: CourseSession
 ) -> None:
     enrol(session, two_seat_session, ANNA, BO, CIA, DAG)
-    assert change_session(tree, two_seat_session, request_of(SessionChange, {"capacity": 3}))
+    assert change_session(
+        session, tree, two_seat_session, request_of(SessionChange, {"capacity": 3})
+    )
     fit_capacity(session, two_seat_session)
     assert list(enrolment_states(session, two_seat_session).values()) == ["enrolled"] * 3 + [
         "waiting"
     ]
-    change_session(tree, two_seat_session, request_of(SessionChange, {"capacity": 2}))
+    change_session(session, tree, two_seat_session, request_of(SessionChange, {"capacity": 2}))
     with pytest.raises(Conflict):
         fit_capacity(session, two_seat_session)
 

@@ -112,7 +112,7 @@ def test_session_creation_is_idempotent_even_after_edit(
     )
     with pytest.raises(Conflict):
         plan_session(session, tree, request_of(SessionRequest, {**fields, "capacity": 6}))
-    assert change_session(tree, course_session, request_of(SessionChange, {"capacity": 7}))
+    assert change_session(session, tree, course_session, request_of(SessionChange, {"capacity": 7}))
     assert plan_session(session, tree, request_of(SessionRequest, fields)) == (
         course_session,
         False,
@@ -127,14 +127,17 @@ def test_changing_start_time_updates_session_date(
     course_session = plan(session, tree, basic_course)
     later = {"starts_at": STARTS + timedelta(days=1), "ends_at": STARTS + timedelta(days=2)}
     assert [
-        change_session(tree, course_session, request_of(SessionChange, later)) for _ in range(2)
+        change_session(session, tree, course_session, request_of(SessionChange, later))
+        for _ in range(2)
     ] == [
         True,
         False,
     ]
     assert (course_session.starts_on, course_session.version) == (date(2026, 6, 12), 2)
     with pytest.raises(Invalid):
-        change_session(tree, course_session, request_of(SessionChange, {"ends_at": STARTS}))
+        change_session(
+            session, tree, course_session, request_of(SessionChange, {"ends_at": STARTS})
+        )
     assert course_session.version == 2
 
 
@@ -143,11 +146,13 @@ def test_cancelled_session_cannot_be_changed(
 ) -> None:
     course_session = plan(session, tree, basic_course)
     assert [course_session.cancel("illness") for _ in range(2)] == [True, False]
-    assert not change_session(tree, course_session, request_of(SessionChange, {"capacity": None}))
+    assert not change_session(
+        session, tree, course_session, request_of(SessionChange, {"capacity": None})
+    )
     with pytest.raises(Conflict):
         course_session.cancel("weather")
     with pytest.raises(Conflict):
-        change_session(tree, course_session, request_of(SessionChange, {"capacity": 3}))
+        change_session(session, tree, course_session, request_of(SessionChange, {"capacity": 3}))
 
 
 def test_sessions_can_be_filtered_by_unit_course_and_date(
@@ -201,3 +206,12 @@ def test_session_without_times_becomes_all_day_calendar_entry(
         date(2026, 6, 2),
         False,
     )
+
+
+def test_calendar_entry_says_how_to_take_part(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    basic_course.description = "Ta med dator."
+    remote = plan(session, tree, basic_course, mode="remote", link="https://example.se/kurs")
+    about = calendar_entry(tree, remote, basic_course).about
+    assert about == "Kursen är digital.\n\nhttps://example.se/kurs\n\nTa med dator."

@@ -5,6 +5,7 @@ from uuid import uuid4
 import sqlalchemy as sa
 from alembic import op
 
+from infra import clock
 from infra.database.migrations.operations import (
     BIG_KEY,
     INSTANT,
@@ -62,8 +63,11 @@ def upgrade() -> None:
         sa.Column("head", sa.BigInteger, nullable=False),
         sa.Column("room", sa.BigInteger),
         sa.Column("backed_up_at", INSTANT),
+        sa.Column("created_at", INSTANT, nullable=False),
+        sa.Column("restored_at", INSTANT),
     )
-    op.bulk_insert(feed_head, [{"id": 1, "epoch": epoch, "head": 0, "room": _create_partitions()}])
+    head = {"id": 1, "epoch": epoch, "head": 0, "created_at": clock.now()}
+    op.bulk_insert(feed_head, [head | {"room": _create_partitions()}])
     op.create_table(
         "feed_revocation",
         sa.Column("subscriber", sa.String(64), primary_key=True),

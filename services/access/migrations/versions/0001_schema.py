@@ -4,6 +4,7 @@ import sqlalchemy as sa
 from alembic import op
 
 from infra.database.migrations.operations import (
+    BIG_KEY,
     INSTANT,
     draft_revision,
 )
@@ -49,7 +50,6 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("digest", sa.LargeBinary, nullable=False),
-        sa.Column("role", sa.String(20), nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("until", INSTANT, nullable=False),
         sa.Column("devices", sa.Integer, nullable=False),
@@ -57,16 +57,12 @@ def upgrade() -> None:
         sa.Column("created_at", INSTANT, nullable=False),
         sa.Column("revoked_at", INSTANT),
         sa.Column("label", sa.String(100)),
-        sa.Column("assignment_id", sa.Uuid),
         sa.Column("activity_id", sa.Uuid),
         sa.Column("creator", sa.String(64)),
-        sa.Column("creator_session_id", sa.Uuid),
     )
     op.create_index("ix_link_creator", "link", ["creator"])
-    op.create_index("ix_link_assignment_id", "link", ["assignment_id"])
     op.create_index("link_by_unit", "link", ["unit", "created_at", "id"])
     op.create_index("link_by_digest", "link", ["digest"], unique=True)
-    op.create_index("link_by_creator_session", "link", ["creator_session_id"])
     op.create_table(
         "organisation",
         sa.Column("unit", sa.String(64), primary_key=True),
@@ -83,14 +79,83 @@ def upgrade() -> None:
         sa.Column("started_on", sa.Date),
         sa.Column("ended_on", sa.Date),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+        sa.Column("changed_at", INSTANT, nullable=False),
     )
     op.create_index("post_by_member", "post", ["member_id"])
     op.create_table(
         "sign_in",
         sa.Column("digest", sa.LargeBinary, primary_key=True),
-        sa.Column("state", sa.String(64)),
+        sa.Column("state", sa.String(64), nullable=False),
         sa.Column("nonce", sa.String(64), nullable=False),
         sa.Column("verifier", sa.String(128), nullable=False),
         sa.Column("expires_at", INSTANT, nullable=False),
-        sa.Column("member_id", sa.Uuid),
+        sa.Column("is_own_device", sa.Boolean, nullable=False),
     )
+    op.create_table(
+        "attempt",
+        sa.Column("id", BIG_KEY, primary_key=True, autoincrement=True),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("expires_at", INSTANT, nullable=False),
+    )
+    op.create_index("attempt_by_digest", "attempt", ["digest"])
+    op.create_table(
+        "challenge",
+        sa.Column("value", sa.LargeBinary, primary_key=True),
+        sa.Column("expires_at", INSTANT, nullable=False),
+    )
+    op.create_table(
+        "invitation",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("role", sa.String(40), nullable=False),
+        sa.Column("cause", sa.String(20), nullable=False),
+        sa.Column("state", sa.String(20), nullable=False),
+        sa.Column("digest", sa.LargeBinary),
+        sa.Column("address_id", sa.Uuid),
+        sa.Column("created_at", INSTANT, nullable=False),
+        sa.Column("due_at", INSTANT, nullable=False),
+        sa.Column("expires_at", INSTANT, nullable=False),
+    )
+    op.create_index("invitation_by_member", "invitation", ["member_id"], unique=True)
+    op.create_index("invitation_by_digest", "invitation", ["digest"], unique=True)
+    op.create_table(
+        "passkey",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("reach", sa.String(64), nullable=False),
+        sa.Column("credential_id", sa.LargeBinary, nullable=False),
+        sa.Column("public_key", sa.LargeBinary, nullable=False),
+        sa.Column("sign_count", sa.BigInteger, nullable=False),
+        sa.Column("device", sa.String(40)),
+        sa.Column("created_at", INSTANT, nullable=False),
+        sa.Column("used_at", INSTANT, nullable=False),
+    )
+    op.create_index("passkey_by_member", "passkey", ["member_id"])
+    op.create_index("passkey_by_credential", "passkey", ["credential_id"], unique=True)
+    op.create_table(
+        "person_session",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("method", sa.String(10), nullable=False),
+        sa.Column("reach", sa.String(64)),
+        sa.Column("passkey_id", sa.Uuid),
+        sa.Column("device", sa.String(40)),
+        sa.Column("is_own_device", sa.Boolean, nullable=False),
+        sa.Column("opened_at", INSTANT, nullable=False),
+        sa.Column("used_at", INSTANT, nullable=False),
+        sa.Column("ends_at", INSTANT, nullable=False),
+    )
+    op.create_index("person_session_by_digest", "person_session", ["digest"], unique=True)
+    op.create_index("person_session_by_member", "person_session", ["member_id"])
+    op.create_table(
+        "sign_in_code",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("browser", sa.LargeBinary, nullable=False),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("owners", sa.JSON, nullable=False),
+        sa.Column("attempts", sa.Integer, nullable=False),
+        sa.Column("expires_at", INSTANT, nullable=False),
+    )
+    op.create_index("sign_in_code_by_browser", "sign_in_code", ["browser"])

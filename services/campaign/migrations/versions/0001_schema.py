@@ -172,6 +172,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("creator", sa.Uuid),
         sa.Column("made_at", INSTANT, nullable=False),
         sa.Column("revoked_at", INSTANT),
         sa.Column("sender", sa.LargeBinary),

@@ -41,11 +41,52 @@ def upgrade() -> None:
         sa.Column("member_id", sa.Uuid, nullable=False),
         sa.Column("at", INSTANT, nullable=False),
         sa.Column("who", sa.Text, nullable=False),
+        sa.Column("who_posts", sa.Text),
+        sa.Column("who_unit", sa.String(64)),
         sa.Column("purpose", sa.String(200), nullable=False),
         sa.Column("what", sa.String(10), nullable=False),
+        sa.Column("counted_on", sa.Date),
     )
     op.create_index("access_log_by_member", "access_log", ["member_id", "id"])
+    op.create_index(
+        "access_log_by_reader",
+        "access_log",
+        ["counted_on", "who", "member_id"],
+        **where("counted_on IS NOT NULL"),
+    )
     forbid_changes("access_log", "the access log is only added to")
+    op.create_table(
+        "unchecked_reading",
+        sa.Column("id", BIG_KEY, primary_key=True),
+        sa.Column("who", sa.Text, nullable=False),
+        sa.Column("day", sa.Date, nullable=False),
+    )
+    op.create_table(
+        "audit_entry",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("at", INSTANT, nullable=False),
+        sa.Column("kind", sa.String(30), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("member_id", sa.Uuid),
+        sa.Column("post", sa.String(40)),
+        sa.Column("who", sa.Text, nullable=False),
+        sa.Column("who_posts", sa.Text),
+        sa.Column("who_unit", sa.String(64)),
+    )
+    op.create_index("audit_entry_by_time", "audit_entry", ["at", "id"])
+    op.create_index("audit_entry_by_unit", "audit_entry", ["unit", "at"])
+    forbid_changes("audit_entry", "the audit is only added to")
+    op.create_table(
+        "bounced_address",
+        sa.Column("person_id", sa.Uuid, primary_key=True),
+        sa.Column("email_mark", sa.LargeBinary, primary_key=True),
+    )
+    op.create_table(
+        "call_choice",
+        sa.Column("person_id", sa.Uuid, primary_key=True),
+        sa.Column("do_not_call", sa.Boolean, nullable=False),
+        sa.Column("version", sa.BigInteger, nullable=False),
+    )
     op.create_table(
         "member",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -77,6 +118,7 @@ def upgrade() -> None:
         sa.Column("unpublished_until", sa.Date),
         sa.Column("protected", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("identified_by", sa.String(64)),
+        sa.Column("registered_by", sa.Text),
     )
     op.create_index("member_by_day", "member", ["joined_on", "id"])
     op.create_index("member_by_unit", "member", ["unit", "status"])
@@ -129,6 +171,16 @@ def upgrade() -> None:
         ["name_phone_mark"],
         **where("name_phone_mark IS NOT NULL"),
     )
+    op.create_table(
+        "address_change",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
+        sa.Column("at", INSTANT, nullable=False),
+        sa.Column("who", sa.Text),
+        sa.Column("way", sa.String(10), nullable=False),
+        sa.Column("former", sa.LargeBinary),
+    )
+    op.create_index("address_change_by_member", "address_change", ["member_id", "at"])
     op.create_table(
         "assignment",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -356,6 +408,7 @@ def upgrade() -> None:
         "panel_draw",
         sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), primary_key=True),
         sa.Column("seed", sa.BigInteger, primary_key=True),
+        sa.Column("id", sa.Uuid, nullable=False),
         sa.Column("size", sa.Integer, nullable=False),
         sa.Column("invited", sa.Integer, nullable=False),
     )
@@ -363,16 +416,16 @@ def upgrade() -> None:
         "panel_drawn",
         sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), primary_key=True),
         sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("draw_id", sa.Uuid, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
     )
     op.create_index("panel_drawn_by_member", "panel_drawn", ["member_id"])
+    op.create_index("panel_drawn_by_draw", "panel_drawn", ["draw_id", "member_id"])
     op.create_table(
-        "panel_invitation",
-        sa.Column("token", sa.LargeBinary, primary_key=True),
-        sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), nullable=False),
-        sa.Column("unit", sa.String(64), nullable=False),
-        sa.Column("used", sa.Boolean, nullable=False),
+        "panel_used_token",
+        sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), primary_key=True),
+        sa.Column("digest", sa.LargeBinary, primary_key=True),
     )
-    op.create_index("panel_invitation_by_wave", "panel_invitation", ["wave_id"])
     op.create_table(
         "panel_tally",
         sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), primary_key=True),

@@ -37,6 +37,7 @@ def upgrade() -> None:
         sa.Column("description", sa.Text),
         sa.Column("partners", sa.JSON),
         sa.Column("always_open", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("link", sa.String(500)),
     )
     op.create_index("course_by_unit", "course", ["unit", "id"])
     op.create_index("course_by_kind", "course", ["kind", "id"])
@@ -85,6 +86,7 @@ def upgrade() -> None:
         sa.Column("number", sa.Integer, nullable=False),
         sa.Column("enrolled_at", INSTANT, nullable=False),
         sa.Column("state", sa.String(20), nullable=False),
+        sa.Column("state_at_cancellation", sa.String(20)),
         sa.Column("grade", sa.Integer),
         sa.Column("review_id", sa.Uuid),
         sa.Column("offer_id", sa.Uuid),
@@ -164,7 +166,7 @@ def upgrade() -> None:
     op.create_table(
         "offer",
         sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("obligation_id", sa.Uuid, nullable=False),
+        sa.Column("obligation_id", sa.Uuid),
         sa.Column("member_id", sa.Uuid, nullable=False),
         sa.Column("kind", sa.String(40), nullable=False),
         sa.Column("offered_on", sa.Date, nullable=False),

@@ -1,0 +1,1 @@
+"""The requests and responses of the calls that mail makes to the other services."""

@@ -1,0 +1,75 @@
+"""What mail asks about occasions: campaign's activities, and training's course sessions."""
+
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Annotated, Literal
+from uuid import UUID
+
+from infra.validation.fields import Text, UnitCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class OccasionRequest:
+    id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class OccasionDetails:
+    """An activity or a course session as it is now. `uid` and `version` are for calendars.
+
+    A session without times has only `starts_on`. A course that is always open has no day either.
+    `is_over` is also true for an activity that was held.
+    """
+
+    id: UUID
+    uid: str
+    version: int
+    unit: UnitCode
+    open: bool
+    title: str
+    description: Annotated[str | None, Text(high=20_000)]
+    mode: Literal["physical", "remote", "hybrid"]
+    place: Annotated[str | None, Text(high=500)]
+    link: Annotated[str | None, Text(high=500)]
+    starts_on: date | None
+    starts_at: datetime | None
+    ends_at: datetime | None
+    is_cancelled: bool
+    is_over: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class Participants:
+    """The ids of the members and prospects who have a seat, and of those who wait for one.
+
+    A cancelled occasion keeps its participants.
+    """
+
+    seated: list[UUID]
+    waiting: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class DayRequest:
+    day: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class OccasionIds:
+    """The planned occasions that start on a day, and in which somebody has a seat."""
+
+    ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class WelcomeRequest:
+    """`unit` is the unit of a new member."""
+
+    unit: UnitCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class WelcomeOccasion:
+    """From campaign, the next open meeting. From training, the digital introduction."""
+
+    occasion: OccasionDetails | None

@@ -1,0 +1,142 @@
+"""What mail asks about people: who is on a list, where they are reached, and their links."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Annotated, Literal
+from uuid import UUID
+
+from marshmallow.validate import Length
+
+from infra.validation.fields import Text, UnitCode
+
+MAX_IDS = 1000
+AUDIENCE_PAGE_SIZE = 1000
+
+MemberList = Literal["all", "new"]
+"""A named list of members. New members joined in the last six months."""
+
+Obstacle = Literal["no_address", "bounced_before", "not_member"]
+"""Why a person can get no mail."""
+
+Ids = Annotated[list[UUID], Length(1, MAX_IDS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AudienceRequest:
+    """Selects the current members in `units` and below who match all other fields.
+
+    A member with a protected identity is selected only if `sender_unit` is the member's own unit.
+    `draw_id` selects the members of a panel sample. `after` is the previous page's `next`.
+    """
+
+    units: list[UnitCode]
+    sender_unit: UnitCode
+    member_list: MemberList = "all"
+    member_ids: Ids | None = None
+    draw_id: UUID | None = None
+    after: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AudiencePage:
+    """Up to AUDIENCE_PAGE_SIZE members in order of id, grouped by whether mail reaches them."""
+
+    reachable: list[UUID]
+    no_address: list[UUID]
+    bounced_before: list[UUID]
+    next: UUID | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecipientsRequest:
+    """`person_ids` are members or prospects. Members see `purpose` in their access log.
+
+    With `despite_bounce`, an address that has bounced is returned too.
+    """
+
+    person_ids: Ids
+    purpose: str
+    despite_bounce: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class Recipient:
+    """A member or prospect who can get mail. A prospect has no `first_name`.
+
+    `address_id` changes with the address, and reveals nothing about it.
+    """
+
+    person_id: UUID
+    unit: UnitCode
+    protected: bool
+    first_name: str | None
+    email: Annotated[str, Text(high=320)]
+    address_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class Unreachable:
+    person_id: UUID
+    obstacle: Obstacle
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecipientsResponse:
+    """Each requested id is in one of the lists. Unknown, erased and merged ids are `not_member`."""
+
+    recipients: list[Recipient]
+    unreachable: list[Unreachable]
+
+
+@dataclass(frozen=True, kw_only=True)
+class QuestionRequest:
+    id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class Question:
+    """A consultation or a panel wave. `unit` asks it, of the members in `units` and below.
+
+    It can be answered from `opens_at` to `closes_at`, unless `is_over`.
+    """
+
+    title: Annotated[str, Text(high=5000)]
+    unit: UnitCode
+    units: list[UnitCode]
+    opens_at: datetime
+    closes_at: datetime
+    is_over: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnswerLinksRequest:
+    question_id: UUID
+    member_ids: Ids
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnswerLink:
+    """`path` follows the site's address, such as `/svara#r=…`. It answers for the member."""
+
+    member_id: UUID
+    path: Annotated[str, Text(high=1000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnswerLinks:
+    """New links, which cannot be retrieved again. A member who may not answer has none."""
+
+    links: list[AnswerLink]
+
+
+@dataclass(frozen=True, kw_only=True)
+class FormerAddressRequest:
+    change_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class FormerAddress:
+    """The address that a change replaced. It is kept only as long as mail may wait."""
+
+    recipient: Recipient
+    changed_at: datetime

@@ -1,0 +1,109 @@
+"""The settings for sending mail. docs/operating/mail.md explains them."""
+
+import re
+from dataclasses import dataclass, field
+from email.headerregistry import Address
+from email.utils import parseaddr
+from urllib.parse import unquote, urlsplit
+
+from environs import Env
+from marshmallow.validate import Range
+
+from infra.errors import ConfigError
+from infra.security.origins import PROTECTED_ORIGIN
+
+SMTP_PORTS = {"smtp": 587, "smtps": 465, "smtp+plain": 25}
+DEFAULT_NAME = "Partiet"
+IMAP_PORTS = {"imaps": 993}
+ASCII_ADDRESS = re.compile(r"[\w+-]+(\.[\w+-]+)*@[\w-]+(\.[\w-]+)*", re.ASCII)
+
+
+@dataclass(frozen=True)
+class MailServer:
+    """An SMTP or IMAP server. `folder` is the path of its URL, without the first slash."""
+
+    scheme: str
+    host: str
+    port: int
+    user: str | None
+    password: str = field(repr=False)
+    folder: str
+
+
+@dataclass(frozen=True)
+class MailSettings:
+    """Without `smtp`, messages go to a local Maildir. `rate` is in messages a second, or 0."""
+
+    smtp: MailServer | None
+    sender: Address
+    rate: int
+    bounce_address: Address | None
+    bounce_mailbox: MailServer | None
+
+    @property
+    def party(self) -> str:
+        """The name with which messages are signed."""
+        return self.sender.display_name or DEFAULT_NAME
+
+
+def read_mail_settings(env: Env, smtp_url: str | None, bounce_url: str | None) -> MailSettings:
+    """Read the settings. Raises ConfigError if one is invalid, or lacks another that it needs."""
+    sender = _read_address(env, "SAMTAL_MAIL_FROM")
+    bounce_address = _read_address(env, "SAMTAL_BOUNCE_ADDRESS")
+    if smtp_url and sender is None:
+        raise ConfigError(
+            "SAMTAL_SMTP_URL needs SAMTAL_MAIL_FROM. Write it as Partiet <hej@party.example>"
+        )
+    if smtp_url and not re.fullmatch(PROTECTED_ORIGIN + "/?", env.str("SAMTAL_PUBLIC_ADDRESS", "")):
+        raise ConfigError(
+            "SAMTAL_SMTP_URL needs a SAMTAL_PUBLIC_ADDRESS that begins with https://, for the "
+            "links in messages. Write it as https://samtal.party.example, or http://localhost:8000"
+        )
+    if bool(bounce_url) != (bounce_address is not None):
+        raise ConfigError(
+            "SAMTAL_BOUNCE_URL and SAMTAL_BOUNCE_ADDRESS go together: set both, or neither"
+        )
+    return MailSettings(
+        smtp=_parse_server("SAMTAL_SMTP_URL", smtp_url, SMTP_PORTS),
+        sender=sender or Address(DEFAULT_NAME, "samtal", "localhost"),
+        rate=env.int("SAMTAL_MAIL_RATE", 100, validate=Range(0, 10_000)),
+        bounce_address=bounce_address,
+        bounce_mailbox=_parse_server("SAMTAL_BOUNCE_URL", bounce_url, IMAP_PORTS),
+    )
+
+
+def _read_address(env: Env, name: str) -> Address | None:
+    text = env.str(name, "").strip()
+    if not text:
+        return None
+    display_name, address = parseaddr(text)
+    if not text.isprintable() or not ASCII_ADDRESS.fullmatch(address):
+        raise ConfigError(
+            f"{name} is not one address in ASCII. Write it as Partiet <hej@party.example>, "
+            "with double quotes around a name that has a comma."
+        )
+    return Address(display_name, addr_spec=address)
+
+
+def _parse_server(name: str, url: str | None, ports: dict[str, int]) -> MailServer | None:
+    if not url:
+        return None
+    remedy = (
+        f"Write {name} as {next(iter(ports))}://user:password@host:port, with special characters "
+        f"in the password percent-encoded. The schemes are {', '.join(ports)}."
+    )
+    try:
+        parts = urlsplit(url)
+        port = parts.port or ports[parts.scheme]
+    except (ValueError, KeyError):
+        # The error's own text can quote the password.
+        raise ConfigError(remedy) from None
+    user, password = unquote(parts.username or ""), unquote(parts.password or "")
+    if not parts.hostname or parts.query or parts.fragment:
+        raise ConfigError(remedy)
+    if not (user + password).isascii():
+        raise ConfigError(f"The user and password of {name} must be in ASCII.")
+    if user and parts.scheme == "smtp+plain":
+        raise ConfigError(f"{name} would send its password unencrypted. Use smtp:// or smtps://")
+    folder = unquote(parts.path.lstrip("/"))
+    return MailServer(parts.scheme, parts.hostname, port, user or None, password, folder)

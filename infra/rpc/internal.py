@@ -1,0 +1,34 @@
+"""The `@internal` decorator, which exposes a service method to Samtal's own services only."""
+
+from collections.abc import Callable
+from typing import Any, TypeVar, get_type_hints
+
+from nameko.extensions import register_entrypoint
+
+from infra.api.declaration import Route
+from infra.errors import Problem
+from infra.rabbitmq.topology import INTERNAL_PREFIX
+from infra.rpc.entrypoint import RpcEntrypoint
+
+Method = TypeVar("Method", bound=Callable[..., Any])
+
+
+def internal(scope: str) -> Callable[[Method], Method]:
+    """Expose the decorated method over RPC, and not over HTTP.
+
+    The method takes a `body` and returns a dataclass. Its name must begin with `internal_`, by
+    which the broker refuses other systems. Successful calls are logged at debug level.
+    """
+
+    def register(function: Method) -> Method:
+        name, hints = function.__name__, get_type_hints(function)
+        if not name.startswith(INTERNAL_PREFIX):
+            raise TypeError(f"Rename {name} to {INTERNAL_PREFIX}{name}.")
+        route = Route(
+            "POST", name, scope=scope, body=hints["body"], response=hints["return"], polled=True
+        )
+        options = {"expected_exceptions": Problem, "sensitive_arguments": ("body",)}
+        register_entrypoint(function, RpcEntrypoint(route, **options))
+        return function
+
+    return register

@@ -1,0 +1,147 @@
+"""Who makes a request, according to its token."""
+
+from collections.abc import Iterable
+from dataclasses import asdict, dataclass
+from datetime import UTC, datetime, timedelta
+from typing import Any
+from uuid import UUID
+
+from infra import clock
+from infra.errors import Forbidden
+from infra.organisation.tree import ROOT, Tree
+
+NO_UNIT = ""
+"""The unit of a token for a member's own pages. It reaches no unit."""
+
+CONFIRMATION_PERIOD = timedelta(minutes=5)
+
+
+@dataclass(frozen=True, slots=True)
+class LinkSession:
+    """The sign-in session of a phone that opened an evening's link.
+
+    `until` is the time when the link expires.
+    """
+
+    id: UUID
+    opened_at: datetime
+    until: datetime
+
+    def as_claim(self) -> dict[str, str]:
+        return {name: str(value) for name, value in asdict(self).items()}
+
+    @classmethod
+    def from_claim(cls, claim: Any) -> "LinkSession":
+        opened_at, until = (datetime.fromisoformat(claim[name]) for name in ("opened_at", "until"))
+        return cls(UUID(str(claim["id"])), opened_at.astimezone(UTC), until.astimezone(UTC))
+
+
+@dataclass(frozen=True, slots=True)
+class Person:
+    """A member who has signed in.
+
+    `posts` are those that the token stands for, in the token's unit. `reach` is the highest unit
+    whose posts the sign-in can open, and None after a mailed code. `verified_at` is when the person
+    last used a passkey or a party account.
+    """
+
+    member_id: UUID
+    session_id: UUID
+    posts: tuple[str, ...] = ()
+    reach: str | None = None
+    verified_at: datetime | None = None
+
+    def require_confirmation(self) -> None:
+        """Raise Forbidden unless the person has just used a passkey or a party account.
+
+        The problem has `"needs": "confirmation"`.
+        """
+        if self.verified_at is None or self.verified_at + CONFIRMATION_PERIOD < clock.now():
+            refusal = Forbidden("Confirm who you are with your passkey, and try again.")
+            refusal.more["needs"] = "confirmation"
+            raise refusal
+
+    def as_claim(self) -> dict[str, Any]:
+        return {
+            "session_id": str(self.session_id),
+            "posts": self.posts,
+            "reach": self.reach,
+            "verified_at": self.verified_at and self.verified_at.isoformat(),
+        }
+
+    @classmethod
+    def from_claim(cls, subject: str, claim: Any) -> "Person":
+        verified_at = claim["verified_at"] and datetime.fromisoformat(claim["verified_at"])
+        posts = tuple(map(str, claim["posts"]))
+        return cls(
+            UUID(subject), UUID(str(claim["session_id"])), posts, claim["reach"], verified_at
+        )
+
+
+# Tracers record the `repr` of a worker's context data, which must not say who the caller is.
+@dataclass(frozen=True, slots=True, repr=False)
+class Caller:
+    """An authenticated caller, with access to one unit and that unit's descendants.
+
+    If `sources` is set, the token is valid only for the listed services. If `resource` is set, the
+    token is valid only for that record. `session` is set for a phone with an evening's link, and
+    `person` for a member who has signed in.
+    """
+
+    subject: str
+    scopes: frozenset[str]
+    unit: str
+    expires: float
+    sources: frozenset[str] | None = None
+    session: LinkSession | None = None
+    resource: str | None = None
+    issued: float = 0
+    person: Person | None = None
+
+    def __repr__(self) -> str:
+        """Return only the logged name, because tracers print a worker's context data."""
+        return self.logged_as
+
+    @property
+    def name(self) -> str:
+        """The token's subject. For a token tied to one resource, that is the resource."""
+        return self.resource or self.subject
+
+    @property
+    def logged_as(self) -> str:
+        """The caller's name in logs. A member id is personal data, so a person is their session."""
+        return str(self.person.session_id) if self.person else self.name
+
+    def require(self, scope: str) -> None:
+        """Raise Forbidden unless the token has the scope. `ops` needs a party-wide token."""
+        if scope not in self.scopes:
+            raise Forbidden(f"The token lacks the scope {scope}. Use a token that has it.")
+        if scope == "ops" and self.unit != ROOT:
+            raise Forbidden("The scope ops needs a token whose unit is the whole organisation.")
+
+    def require_person(self) -> Person:
+        """Return the member who has signed in. Raises Forbidden for any other token."""
+        if self.person is None:
+            raise Forbidden("The token is not a person's. Sign in as a member.")
+        return self.person
+
+    def require_confirmation(self) -> None:
+        """As `Person.require_confirmation`. Tokens of other systems pass."""
+        if self.person is not None:
+            self.person.require_confirmation()
+
+    def check_resource(self, path_values: Iterable[object]) -> None:
+        """Raise Forbidden if the token is limited to a resource that is not in the URL path."""
+        if self.resource is not None and self.resource not in map(str, path_values):
+            raise Forbidden("The token is for something else. Use another token.")
+
+    def reaches(self, tree: Tree, unit: str) -> bool:
+        """Whether the caller's token covers `unit`."""
+        return self.unit == ROOT or tree.within(unit, self.unit)
+
+    def must_reach(self, tree: Tree, unit: str) -> None:
+        """Raise Forbidden unless the caller's token covers `unit`."""
+        if not self.reaches(tree, unit):
+            raise Forbidden(
+                "The token does not reach the unit. Use one for it, or for a unit above."
+            )

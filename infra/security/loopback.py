@@ -1,0 +1,37 @@
+"""Whether a request comes from this computer, where the demo opens its doors to everybody."""
+
+from dataclasses import dataclass, fields
+from typing import Annotated
+from urllib.parse import urlsplit
+
+from infra.config import SERVICES, Config
+from infra.validation.fields import Text
+
+LOOPBACK = ("127.0.0.1", "localhost")
+
+
+@dataclass(frozen=True, kw_only=True)
+class HostHeader:
+    host: Annotated[str, Text(0, data_key="Host")] = ""
+    forwarded: Annotated[str, Text(0, data_key="Forwarded")] = ""
+    forwarded_for: Annotated[str, Text(0, data_key="X-Forwarded-For")] = ""
+    forwarded_host: Annotated[str, Text(0, data_key="X-Forwarded-Host")] = ""
+    scheme: Annotated[str, Text(0, data_key="X-Forwarded-Proto")] = ""
+    via: Annotated[str, Text(0, data_key="Via")] = ""
+    real_ip: Annotated[str, Text(0, data_key="X-Real-IP")] = ""
+
+    @property
+    def is_loopback(self) -> bool:
+        """Whether the request was sent to a loopback host without passing through a proxy."""
+        if any(getattr(self, each.name) for each in fields(HostHeader) if each.name != "host"):
+            return False
+        try:
+            return urlsplit(f"//{self.host}").hostname in LOOPBACK
+        except ValueError:
+            return False
+
+
+def is_local_demo(settings: Config, headers: HostHeader) -> bool:
+    """Whether the demo listens on loopback only, and the request has passed no proxy."""
+    listeners = (HostHeader(host=settings.listen_address(name)) for name in SERVICES)
+    return settings.plays_demo and all(each.is_loopback for each in (headers, *listeners))

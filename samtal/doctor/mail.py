@@ -1,0 +1,50 @@
+"""Checks mail by asking the service, which alone has the mail servers' passwords."""
+
+from collections.abc import Iterator
+
+import click
+
+from samtal.client import Client, Json
+from samtal.doctor.finding import Finding, check
+
+MAX_WAIT_SECONDS = 3600
+GUIDE = "see docs/operating/mail.md"
+
+
+def findings(client: Client) -> Iterator[Finding]:
+    try:
+        status = client.get("mail", "/status")
+    except click.ClickException as error:
+        yield Finding(False, "mail server", error.message)
+        return
+    yield check("mail server", check_server, status)
+    yield check("mail waiting", check_waiting, status)
+    if status["mailbox"] is None:
+        yield check("mail bounces", check_bounces, status)
+
+
+def check_server(status: Json) -> str:
+    mailbox = status["mailbox"]
+    if problem := status["problem"]:
+        remedy = f"that mail can write to {mailbox}" if mailbox else "it and SAMTAL_SMTP_URL"
+        raise click.ClickException(f"{problem.rstrip('.')}. Check {remedy}: {GUIDE}")
+    if mailbox:
+        return f"none: nothing is sent, and messages stay in {mailbox}. To send, {GUIDE}"
+    return "accepts mail's connection"
+
+
+def check_waiting(status: Json) -> str:
+    text = f"{status['waiting']} deliveries, the oldest for {status['wait_seconds'] // 60:.0f} min"
+    if status["wait_seconds"] > MAX_WAIT_SECONDS:
+        raise click.ClickException(f"{text}. Check the mail server, SAMTAL_MAIL_RATE and the log")
+    return text if status["waiting"] or status["wait_seconds"] else "none"
+
+
+def check_bounces(status: Json) -> str:
+    if problem := status["bounce_problem"]:
+        raise click.ClickException(
+            f"{problem.rstrip('.')}. Check the mailbox and SAMTAL_BOUNCE_URL: {GUIDE}"
+        )
+    if status["reads_bounces"]:
+        return "mail can open the mailbox"
+    return f"no mailbox, so most dead addresses go unnoticed: {GUIDE}"

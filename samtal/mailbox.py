@@ -1,0 +1,32 @@
+import click
+
+from infra import clock, config
+from services.mail.mailbox.queries import newest_messages
+
+
+@click.command("mailbox")
+@click.option("--to", "address", metavar="ADDRESS", help="Only the messages to this address.")
+@click.option("--limit", type=click.IntRange(1), default=5, show_default=True, help="How many.")
+def command(address: str | None, limit: int) -> None:
+    """Print the newest messages of the local mailbox, the newest last.
+
+    Without a mail server, invitations and sign-in codes stay there. Give each only to its
+    recipient. With Compose, run: docker compose exec mail samtal mailbox
+    """
+    folder = config.load().home / "mailbox"
+    try:
+        messages = newest_messages(folder, address, limit)
+    except OSError as error:
+        raise click.ClickException(
+            f"{folder} cannot be read: {error.strerror}. Run this as the user that runs mail."
+        ) from None
+    if not messages:
+        raise click.ClickException(
+            f"{folder} has no {'such message' if address else 'messages'} yet. If mail runs "
+            "elsewhere, run this there; with Compose: docker compose exec mail samtal mailbox"
+        )
+    for message in reversed(messages):
+        sent_at = message.sent_at.astimezone(clock.STOCKHOLM)
+        heading = f"To: {message.to}\nDate: {sent_at:%Y-%m-%d %H:%M}\nSubject: {message.subject}"
+        click.secho(heading, bold=True)
+        click.echo(f"\n{message.text.strip()}\n")

@@ -1,0 +1,59 @@
+"""The dependencies that only access needs."""
+
+from collections.abc import Callable, Sequence
+from typing import Any, TypeVar
+from uuid import UUID
+
+from infra.correspondence.sign_in import (
+    Accepted,
+    AddressOwners,
+    AddressRequest,
+    Identities,
+    IdentitiesRequest,
+    Identity,
+    SecretMessage,
+)
+from infra.errors import Forbidden, Unauthorized, Unavailable
+from infra.observability import outages
+from infra.rpc.client import RpcClient
+from infra.service import Service
+from infra.validation.schema import dump, schema_of
+
+Result = TypeVar("Result")
+
+SIGNING_IN = "Inloggning"
+"""The purpose that members see in their access log."""
+
+
+class AccessBase(Service):
+    """Base class for the features that call membership and mail.
+
+    The calls raise Unavailable. Never make one inside a transaction.
+    """
+
+    call_membership = RpcClient("membership")
+    call_mail = RpcClient("mail")
+
+    def find_address_owners(self, email: str) -> AddressOwners:
+        request = AddressRequest(email=email)
+        return self._call("membership", "find_address_owners", request, AddressOwners)
+
+    def identities(self, member_ids: Sequence[UUID], *, named: bool = False) -> list[Identity]:
+        """Return those who are current members."""
+        request = IdentitiesRequest(member_ids=[*member_ids], purpose=SIGNING_IN if named else None)
+        return self._call("membership", "get_identities", request, Identities).members
+
+    def send_secret(self, message: SecretMessage) -> None:
+        self._call("mail", "send_secret", message, Accepted)
+
+    def _call(self, service: str, method: str, request: object, result: type[Result]) -> Result:
+        client: Callable[..., Any] = self.call_mail if service == "mail" else self.call_membership
+        outage, token = outages.calls(self.name, service), self.tokens.for_service(self.name)
+        try:
+            reply = client(f"internal_{method}", token, body=dump(type(request), request))
+        except (Unavailable, Unauthorized, Forbidden) as error:
+            outage.failed(error)
+            raise Unavailable(f"{service} does not answer. Try again in a few seconds.") from None
+        outage.succeeded()
+        loaded: Result = schema_of(result, ignore_unknown=True).load(reply)
+        return loaded

@@ -1,0 +1,1 @@
+"""Invitations, with which the holder of a post registers a first passkey."""

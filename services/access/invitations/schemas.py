@@ -1,0 +1,78 @@
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Annotated, Literal
+from uuid import UUID
+
+from infra.organisation.posts import POSTS
+from infra.validation.fields import QueryFlag, Text, UnitCode, Word
+from infra.validation.query_strings import UnitPageQuery
+from services.access.passkeys.schemas import PasskeyOptions, PasskeySignInRequest
+
+PostName = Annotated[str, Word(*POSTS)]
+State = Literal["passkey", "invited", "waiting", "no_address", "uninvited"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvitationRequest:
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvitationResponse:
+    """An invitation for the member's posts in `unit` and below. Its key goes only by mail."""
+
+    member_id: UUID
+    unit: UnitCode
+    expires_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class SetupInvitation(InvitationResponse):
+    """The link is the site's address, `/start#i=` and the key."""
+
+    key: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvitationKey:
+    key: Annotated[str, Text(high=100)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvitationPreview(PasskeyOptions):
+    """Who is invited to which post, and the options for `navigator.credentials.create`."""
+
+    name: str
+    role: PostName
+    unit: UnitCode
+    unit_name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class AcceptRequest(InvitationKey, PasskeySignInRequest):
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class HoldersQuery(UnitPageQuery):
+    """`own` selects the posts of the unit itself, and `children` those one level down."""
+
+    own: QueryFlag | None = None
+    children: QueryFlag | None = None
+    role: Annotated[str | None, Word(*POSTS)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Holder:
+    """A post, and whether its holder can open it.
+
+    The `state` is `passkey`, `invited` (until `invited_until`), `waiting` (for mail to take the
+    invitation), `no_address` or `uninvited`. A party account opens the post in every state.
+    """
+
+    assignment_id: UUID
+    member_id: UUID
+    role: PostName
+    unit: UnitCode
+    state: State
+    invited_until: datetime | None

@@ -1,0 +1,1 @@
+"""Follows the register: posts that begin or end, and members who leave."""

@@ -1,0 +1,1 @@
+"""Passkeys (WebAuthn), which open posts."""

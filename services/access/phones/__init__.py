@@ -1,0 +1,1 @@
+"""The phones that have opened an evening's link, and their tokens."""

@@ -1,0 +1,91 @@
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from infra.service import Service, subscribe
+from services.mail.automatic import schemas
+from services.mail.automatic.use_cases import (
+    invite_panel,
+    new_events,
+    notify_participants,
+    notify_person,
+    warn,
+    welcome,
+)
+from services.mail.contents.swedish import format_day
+from services.mail.member_changes.merges import follow_prospects
+
+
+class AutomaticHandlers(Service):
+    @subscribe("membership.member_joined.v1")
+    def welcome_members(self, session: Session, events: list[Event[schemas.JoinedData]]) -> None:
+        joins = [event.data for event in events]
+        follow_prospects(session, {j.prospect_id: j.member_id for j in joins if j.prospect_id})
+        welcome(session, events)
+
+    @subscribe("membership.panel_sample_drawn.v1")
+    def invite_panel(self, session: Session, events: list[Event[schemas.DrawData]]) -> None:
+        for event in new_events(session, events):
+            invite_panel(session, event)
+
+    @subscribe("campaign.signup_recorded.v1", schemas.SignupData)
+    @subscribe("campaign.seat_assigned.v1")
+    def confirm_signups(
+        self, session: Session, events: list[Event[schemas.ActivitySeatData]]
+    ) -> None:
+        for event in new_events(session, events):
+            seat = event.data
+            person_id = seat.member_id or seat.prospect_id
+            notify_person(session, event, _kind_of(seat), seat.activity_id, person_id)
+
+    @subscribe("training.enrolment_recorded.v1", schemas.EnrolmentData)
+    @subscribe("training.seat_assigned.v1")
+    def confirm_enrolments(
+        self, session: Session, events: list[Event[schemas.SessionSeatData]]
+    ) -> None:
+        for event in new_events(session, events):
+            seat = event.data
+            notify_person(session, event, _kind_of(seat), seat.session_id, seat.member_id)
+
+    @subscribe("campaign.activity_moved.v1")
+    @subscribe("campaign.activity_cancelled.v1")
+    def announce_activity_changes(
+        self, session: Session, events: list[Event[schemas.ActivityData]]
+    ) -> None:
+        for event in new_events(session, events):
+            notify_participants(session, event, event.data.activity_id)
+
+    @subscribe("training.session_moved.v1")
+    @subscribe("training.session_cancelled.v1")
+    def announce_session_changes(
+        self, session: Session, events: list[Event[schemas.SessionData]]
+    ) -> None:
+        for event in new_events(session, events):
+            notify_participants(session, event, event.data.session_id)
+
+    @subscribe("membership.address_changed.v1")
+    def warn_former_addresses(
+        self, session: Session, events: list[Event[schemas.AddressData]]
+    ) -> None:
+        for event in new_events(session, events):
+            change = event.data
+            if change.had_address:
+                warn(
+                    session, event, "address_changed", [change.member_id], about_id=change.change_id
+                )
+
+    @subscribe("access.passkey_registered.v1")
+    def warn_of_passkeys(self, session: Session, events: list[Event[schemas.PasskeyData]]) -> None:
+        for event in new_events(session, events):
+            warn(session, event, "passkey_registered", [event.data.member_id], unit=event.data.unit)
+
+    @subscribe("membership.reading_limit_passed.v1")
+    def warn_chairs(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
+        for event in new_events(session, events):
+            read, day = event.data, format_day(event.data.day)
+            warn(session, event, "large_read", read.chair_ids, unit=read.unit, subject=day)
+
+
+def _kind_of(seat: schemas.ActivitySeatData | schemas.SessionSeatData) -> str:
+    if isinstance(seat, schemas.SignupData | schemas.EnrolmentData):
+        return "waiting_list" if seat.waiting else "confirmation"
+    return "seat"

@@ -1,0 +1,71 @@
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from infra.validation.fields import UnitCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoinedData:
+    member_id: UUID
+    joined_on: date
+    previous_left_on: date | None = None
+    revision: int | None = None
+    prospect_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityData:
+    activity_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivitySeatData(ActivityData):
+    member_id: UUID | None = None
+    prospect_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignupData(ActivitySeatData):
+    waiting: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionData:
+    session_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionSeatData(SessionData):
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class EnrolmentData(SessionSeatData):
+    waiting: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class DrawData:
+    wave_id: UUID
+    draw_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddressData:
+    change_id: UUID
+    member_id: UUID
+    had_address: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class PasskeyData:
+    member_id: UUID
+    unit: UnitCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReadingData:
+    unit: UnitCode
+    day: date
+    chair_ids: list[UUID]

@@ -1,0 +1,1 @@
+"""Bounces: reads delivery status notifications from a mailbox."""

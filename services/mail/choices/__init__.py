@@ -1,0 +1,1 @@
+"""What people choose not to get."""

@@ -1,0 +1,159 @@
+"""Gathers the contents of a message from the services that know the facts."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from functools import cache
+from urllib.parse import quote
+from uuid import UUID
+
+from infra import clock
+from infra.correspondence.occasions import OccasionDetails
+from infra.correspondence.recipients import Recipient
+from infra.errors import NotFound
+from infra.formats import ical
+from infra.organisation.tree import Tree
+from services.mail.contents.models import Content
+from services.mail.contents.swedish import (
+    POST_NAMES,
+    format_details,
+    format_instant,
+    format_unit,
+    format_when,
+)
+from services.mail.lookups.queries import Lookups
+from services.mail.messages.kinds import KINDS, QUESTIONS
+from services.mail.messages.models import Message
+
+Contents = dict[UUID, Content]
+
+FOR_SEATED = ("confirmation", "seat", "reminder", "moved", "cancelled")
+FOR_WAITING = ("waiting_list", "moved", "cancelled")
+
+
+@dataclass(frozen=True)
+class ContentReader:
+    """`site` is the address at which people open the pages, and `party` the party's name."""
+
+    lookups: Lookups
+    tree: Tree
+    site: str
+    party: str
+
+    def read(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
+        """Return the content for each recipient, unless the message is outdated for them."""
+        ids = [recipient.person_id for recipient in recipients]
+        if message.kind == "welcome":
+            welcome = cache(self._welcome)
+            return {each.person_id: welcome(each.unit) for each in recipients}
+        if KINDS[message.kind].is_security:
+            return {each.person_id: self._security(message, each) for each in recipients}
+        if message.source is None or message.about_id is None:
+            return dict.fromkeys(ids, Content(self.own_words(message)))
+        try:
+            if message.kind in QUESTIONS:
+                return self._question(message, message.source, message.about_id, ids)
+            return self._occasion(message, message.source, message.about_id, ids)
+        except NotFound:
+            return {}
+
+    def own_words(self, message: Message) -> dict[str, str]:
+        """Return the values that an officer supplied."""
+        unit = self._name(message.unit or "")
+        return {"unit": unit, "subject": message.subject or "", "text": message.text or ""}
+
+    def _security(self, message: Message, recipient: Recipient) -> Content:
+        if message.kind == "sign_in_code":
+            # A couple can share the address, so the message tells nothing about either.
+            return Content({"site": self.site, "party": self.party})
+        unit, subject = message.unit or recipient.unit, message.subject or ""
+        values = {"site": self.site, "unit": self._name(unit), "unit_code": quote(unit)}
+        values |= {"post": POST_NAMES.get(subject, ""), "day": subject}
+        return Content(values | {"when": format_instant(message.created_at)})
+
+    def _welcome(self, unit: str) -> Content:
+        meeting = self.lookups.welcome_occasion("campaign", unit)
+        introduction = self.lookups.welcome_occasion("training", unit)
+        values = (self._describe("campaign", meeting) if meeting else {}) | {
+            "unit": self._name(unit)
+        }
+        if introduction is None or introduction.link is None:
+            return Content(values)
+        values["introduction_link"] = introduction.link
+        return Content(values, offered_id=introduction.id)
+
+    def _question(self, message: Message, source: str, about_id: UUID, ids: list[UUID]) -> Contents:
+        question = self.lookups.question(source, about_id)
+        if question.is_over:
+            return {}
+        values = self.own_words(message)
+        values |= {"title": question.title, "closes": format_instant(question.closes_at)}
+        return {
+            member_id: Content(values | {"answer_link": self.site + path})
+            for member_id, path in self.lookups.answer_paths(source, about_id, ids).items()
+        }
+
+    def _occasion(self, message: Message, source: str, about_id: UUID, ids: list[UUID]) -> Contents:
+        occasion, kind = self.lookups.occasion(source, about_id), message.kind
+        if is_outdated(kind, occasion):
+            return {}
+        values = self._describe(source, occasion)
+        if kind in ("meeting", "course"):
+            offered_id = occasion.id if kind == "course" else None
+            return dict.fromkeys(ids, Content(values | self.own_words(message), None, offered_id))
+        participants = self.lookups.participants(source, about_id)
+        contents: Contents = {}
+        if kind in FOR_WAITING:
+            # The link to an online meeting is for those who have a seat.
+            without_link = self._describe(source, replace(occasion, link=None))
+            without_link["details"] += "\n\nDu står på väntelistan. Vi skriver om du får en plats."
+            contents |= dict.fromkeys(participants.waiting, Content(without_link))
+        if kind in FOR_SEATED:
+            entry = None if kind == "reminder" else calendar_entry(occasion, values["details"])
+            contents |= dict.fromkeys(participants.seated, Content(values, entry))
+        return contents
+
+    def _describe(self, source: str, occasion: OccasionDetails) -> dict[str, str]:
+        has_page = source == "campaign" and occasion.open
+        page = f"{self.site}/mot-oss/{occasion.unit}" if has_page else None
+        return {
+            "unit": self._name(occasion.unit),
+            "title": occasion.title,
+            "when": format_when(occasion),
+            "details": format_details(occasion, page),
+        }
+
+    def _name(self, unit: str) -> str:
+        return format_unit(self.party, self.tree.get(unit))
+
+
+def is_outdated(kind: str, occasion: OccasionDetails) -> bool:
+    """Whether the occasion has changed so that a message of this kind would mislead."""
+    if occasion.is_over or occasion.is_cancelled != (kind == "cancelled"):
+        return True
+    if kind != "reminder" or occasion.starts_on is None:
+        return False
+    if occasion.starts_on > clock.today() + timedelta(days=1):
+        return True
+    if occasion.starts_at is None:
+        return occasion.starts_on <= clock.today()
+    return occasion.starts_at <= clock.now()
+
+
+def calendar_entry(occasion: OccasionDetails, details: str) -> ical.Occasion | None:
+    """Return the occasion's calendar entry, or None for a course that is always open."""
+    if occasion.starts_on is None:
+        return None
+    starts, ends = occasion.starts_on, occasion.starts_on + timedelta(days=1)
+    if occasion.starts_at and occasion.ends_at:
+        starts, ends = ical.local(occasion.starts_at), ical.local(occasion.ends_at)
+    return ical.Occasion(
+        uid=occasion.uid,
+        title=occasion.title,
+        starts=starts,
+        ends=ends,
+        sequence=occasion.version,
+        cancelled=occasion.is_cancelled,
+        about=details,
+        place=(occasion.link or "Digitalt") if occasion.mode == "remote" else occasion.place,
+    )

@@ -1,0 +1,1 @@
+"""Deliveries: one for each message and recipient, with what became of it."""

@@ -1,0 +1,1 @@
+"""The calls by which mail asks the other services for current facts."""

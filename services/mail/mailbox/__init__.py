@@ -1,0 +1,1 @@
+"""Reads the local mailbox, for the demo's visitors and for `samtal mailbox`."""

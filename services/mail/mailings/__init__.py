@@ -1,0 +1,1 @@
+"""Mailings and invitations: what officers send, and what became of it."""

@@ -1,0 +1,97 @@
+"""Checks an invitation against the service that knows its occasion or question."""
+
+from typing import NamedTuple
+from uuid import UUID
+
+from infra import clock
+from infra.correspondence.recipients import AudienceRequest
+from infra.database.idempotent_create import digest_of
+from infra.errors import Conflict, NotFound, invalid
+from infra.organisation.tree import Tree
+from infra.security.caller import Caller
+from infra.validation.fields import MAX_LINE_LENGTH
+from services.mail.lookups.queries import Lookups
+from services.mail.mailings.schemas import InvitationRequest
+from services.mail.messages.models import Message
+from services.mail.messages.use_cases import new_message
+
+SOURCES = {"meeting": "campaign", "course": "training", "consultation": "campaign"}
+LISTS = {
+    "meeting": "/campaign/activities",
+    "course": "/training/sessions",
+    "consultation": "/campaign/consultations",
+}
+
+
+class Topic(NamedTuple):
+    title: str
+    units: list[str]
+
+
+def new_invitation(
+    lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
+) -> Message:
+    """Build an invitation, or raise a Problem. The caller must reach `request.unit`."""
+    tree.check_active_on(request.unit, clock.today())
+    read = _consultation if request.kind == "consultation" else _occasion
+    try:
+        topic = read(lookups, tree, caller, request)
+    except NotFound:
+        raise invalid(
+            "about_id", f"It is unknown. Use an id from GET {LISTS[request.kind]}."
+        ) from None
+    audience = AudienceRequest(
+        units=topic.units,
+        sender_unit=caller.unit,
+        member_list=request.member_list,
+        member_ids=request.member_ids,
+    )
+    if request.member_ids:
+        _check_members(lookups, audience, request.member_ids)
+    return new_message(
+        audience,
+        id=request.id,
+        kind=request.kind,
+        source=SOURCES[request.kind],
+        about_id=request.about_id,
+        unit=request.unit,
+        subject=" ".join(topic.title.split())[:MAX_LINE_LENGTH],
+        text=request.text,
+        digest=digest_of(vars(request)),
+    )
+
+
+def _occasion(lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest) -> Topic:
+    occasion = lookups.occasion(SOURCES[request.kind], request.about_id)
+    if not occasion.open:
+        caller.must_reach(tree, occasion.unit)
+    if occasion.is_over or occasion.is_cancelled:
+        raise Conflict(f"The {request.kind} is over or cancelled. Choose another one.")
+    return Topic(occasion.title, [request.unit])
+
+
+def _consultation(
+    lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
+) -> Topic:
+    question = lookups.question("campaign", request.about_id)
+    caller.must_reach(tree, question.unit)
+    if question.is_over:
+        raise Conflict("The consultation is over. Choose another one.")
+    units = [unit for unit in question.units if tree.within(unit, request.unit)]
+    if any(tree.within(request.unit, unit) for unit in question.units):
+        units = [request.unit]
+    if not units:
+        raise invalid("unit", "The consultation does not ask this unit. Use one that it asks.")
+    return Topic(question.title, units)
+
+
+def _check_members(lookups: Lookups, audience: AudienceRequest, member_ids: list[UUID]) -> None:
+    missing = set(member_ids)
+    for page in lookups.audience(audience):
+        missing -= {*page.reachable, *page.no_address, *page.bounced_before}
+    if missing:
+        # The same answer for all causes, so that it tells nothing about other units' members.
+        raise invalid(
+            "member_ids",
+            f"{len(missing)} of them are not current members of the unit and list. Leave them out.",
+        )

@@ -1,0 +1,125 @@
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Annotated, Literal
+from uuid import UUID
+
+from marshmallow import ValidationError
+from marshmallow.validate import Length
+
+from infra.correspondence.recipients import MAX_IDS, MemberList
+from infra.ids import new_id
+from infra.validation.fields import NewId, QueryFlag, Text, UnitCode, Word, check_distinct
+from infra.validation.query_strings import UnitPageQuery, UnitQuery
+from services.mail.deliveries.models import REASONS, STATES
+from services.mail.messages.kinds import SENT_BY_OFFICERS
+
+MAX_TEXT_LENGTH = 20_000
+
+
+@dataclass(frozen=True, kw_only=True)
+class AudienceQuery(UnitQuery):
+    member_list: MemberList = "all"
+
+
+@dataclass(frozen=True, kw_only=True)
+class AudienceResponse:
+    """How many members would get a mailing now, and why the others would not.
+
+    `local_mailbox` is true if no mail server is set, so that messages reach nobody.
+    """
+
+    recipients: int
+    no_address: int
+    bounced_before: int
+    unsubscribed: int
+    local_mailbox: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class Draft:
+    """The text is sent as it is written. It is no template."""
+
+    unit: UnitCode
+    subject: str
+    text: Annotated[str, Text(high=MAX_TEXT_LENGTH)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class MailingRequest(Draft):
+    """A mailing to a list of the members in `unit` and below."""
+
+    id: NewId = field(default_factory=new_id)
+    member_list: MemberList = "all"
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrialResponse:
+    local_mailbox: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvitationRequest:
+    """`about_id` is an activity, a course session or a consultation, as `kind` says.
+
+    The invitation goes to the members in `unit` and below who are on `member_list`, and among
+    `member_ids` if that is set. `text` adds the sender's own words.
+
+    A consultation goes to whole units, since whoever picks the voters can work out a vote.
+    """
+
+    id: NewId = field(default_factory=new_id)
+    kind: Literal["meeting", "course", "consultation"]
+    about_id: UUID
+    unit: UnitCode
+    member_list: MemberList = "all"
+    member_ids: Annotated[list[UUID] | None, Length(1, MAX_IDS), check_distinct] = None
+    text: Annotated[str | None, Text(high=2000)] = None
+
+    def __post_init__(self) -> None:
+        if self.kind == "consultation" and (self.member_ids or self.member_list != "all"):
+            name = "member_ids" if self.member_ids else "member_list"
+            raise ValidationError("A consultation asks everybody. Leave this out.", name)
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeliveryCount:
+    state: Annotated[str, Word(*STATES)]
+    reason: Annotated[str | None, Word(*(each for words in REASONS.values() for each in words))]
+    count: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class MessageResponse:
+    """A mailing or an invitation. The `subject` of an invitation is the title of its occasion.
+
+    Nothing is sent before `due_at`. `deliveries` grows until `is_prepared`. `is_finished` is true
+    once nothing waits; a bounce can still come later. `member_list` is null for chosen members.
+    `is_server_down` is true if the message waits because the mail server takes no mail.
+    `creator` is the member who sent it, and null for another system.
+    """
+
+    id: UUID
+    kind: Annotated[str, Word(*SENT_BY_OFFICERS)]
+    unit: UnitCode
+    member_list: MemberList | None
+    about_id: UUID | None
+    subject: str | None
+    text: Annotated[str | None, Text(high=MAX_TEXT_LENGTH)]
+    creator: UUID | None
+    created_at: datetime
+    due_at: datetime
+    stopped_at: datetime | None
+    is_prepared: bool
+    is_finished: bool
+    is_server_down: bool
+    deliveries: list[DeliveryCount]
+
+
+@dataclass(frozen=True, kw_only=True)
+class MessagesQuery(UnitPageQuery):
+    finished: QueryFlag | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class StopRequest:
+    pass

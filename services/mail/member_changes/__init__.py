@@ -1,0 +1,1 @@
+"""Follows merges and erasures of members, and prospects who join."""

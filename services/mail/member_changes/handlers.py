@@ -1,0 +1,23 @@
+from typing import cast
+
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from infra.organisation.merges import MergeData
+from infra.service import Service, subscribe
+from services.mail.member_changes.erasure import erase_people
+from services.mail.member_changes.merges import apply_merges
+from services.mail.member_changes.schemas import ErasedData
+
+
+class MemberHandlers(Service):
+    @subscribe("membership.member_merged.v1", MergeData)
+    @subscribe("membership.merge_voided.v1", MergeData)
+    @subscribe("membership.member_erased.v1", ErasedData)
+    def follow_members(self, session: Session, events: list[Event[MergeData | ErasedData]]) -> None:
+        """Apply the merges of a batch first, so that an erasure also covers the merged ids."""
+        merges = [event for event in events if isinstance(event.data, MergeData)]
+        if merges:
+            apply_merges(session, cast("list[Event[MergeData]]", merges))
+        if erased := {each.data.member_id for each in events if isinstance(each.data, ErasedData)}:
+            erase_people(session, erased)

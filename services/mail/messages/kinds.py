@@ -1,0 +1,44 @@
+"""The kinds of message, and how each is sent."""
+
+from typing import NamedTuple
+
+CODE, INVITATION, URGENT, TIMELY, BULK = range(5)
+"""The priorities. Only sign-in codes have CODE, which keeps them out of all counts and metrics."""
+
+
+class Kind(NamedTuple):
+    """A lower `priority` is sent first. `choice` turns the kind off, if anything does.
+
+    A message that `is_security` has a fixed text and no link to the choices, and is sent also to
+    an address that has bounced. Its own bounce marks the address only if it `marks_address`.
+    """
+
+    priority: int
+    choice: str | None = None
+    is_security: bool = False
+    marks_address: bool = True
+
+
+KINDS = {
+    # Anybody can ask for a code, and a mark would tell that the address is a member's.
+    "sign_in_code": Kind(CODE, is_security=True, marks_address=False),
+    "post_invitation": Kind(INVITATION, is_security=True),
+    "address_changed": Kind(URGENT, is_security=True, marks_address=False),
+    "passkey_registered": Kind(URGENT, is_security=True),
+    "large_read": Kind(URGENT, is_security=True),
+    "confirmation": Kind(URGENT),
+    "waiting_list": Kind(URGENT),
+    "seat": Kind(URGENT),
+    "moved": Kind(URGENT),
+    "cancelled": Kind(URGENT),
+    "welcome": Kind(TIMELY),
+    "reminder": Kind(TIMELY, "reminders"),
+    "meeting": Kind(BULK, "invitations"),
+    "course": Kind(BULK, "invitations"),
+    "consultation": Kind(BULK, "questions"),
+    "panel": Kind(BULK, "questions"),
+    "mailing": Kind(BULK, "mailings"),
+}
+
+QUESTIONS = ("consultation", "panel")
+SENT_BY_OFFICERS = ("meeting", "course", *QUESTIONS, "mailing")

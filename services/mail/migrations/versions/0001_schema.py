@@ -1,0 +1,75 @@
+"""The schema of mail. Until 1.0, edit this migration instead of adding one."""
+
+import sqlalchemy as sa
+from alembic import op
+
+from infra.database.migrations.operations import INSTANT, draft_revision
+
+revision = draft_revision(__file__)
+down_revision = None
+
+
+def upgrade() -> None:
+    op.create_table(
+        "choice",
+        sa.Column("person_id", sa.Uuid, primary_key=True),
+        sa.Column("name", sa.String(20), primary_key=True),
+        sa.Column("wanted", sa.Boolean, nullable=False),
+        sa.Column("version", sa.Integer, nullable=False),
+        sa.Column("changed_at", INSTANT, nullable=False),
+    )
+    op.create_table(
+        "merged_person",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("into_id", sa.Uuid),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+    )
+    op.create_index("merged_person_by_target", "merged_person", ["into_id"])
+    op.create_table(
+        "mail_template",
+        sa.Column("kind", sa.String(20), primary_key=True),
+        sa.Column("subject", sa.String(200), nullable=False),
+        sa.Column("text", sa.Text, nullable=False),
+    )
+    op.create_table(
+        "message",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Column("kind", sa.String(20), nullable=False),
+        sa.Column("source", sa.String(20)),
+        sa.Column("about_id", sa.Uuid),
+        sa.Column("unit", sa.String(64)),
+        sa.Column("subject", sa.String(200)),
+        sa.Column("text", sa.Text),
+        sa.Column("audience", sa.JSON),
+        sa.Column("is_prepared", sa.Boolean, nullable=False),
+        sa.Column("created_at", INSTANT, nullable=False),
+        sa.Column("due_at", INSTANT, nullable=False),
+        sa.Column("stopped_at", INSTANT),
+        sa.Column("creator", sa.Uuid),
+        sa.Column("digest", sa.LargeBinary),
+    )
+    op.create_index("message_to_prepare", "message", ["is_prepared", "due_at"])
+    op.create_index("message_by_unit", "message", ["unit", "created_at", "id"])
+    op.create_table(
+        "delivery",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("message_id", sa.Uuid, sa.ForeignKey("message.id"), nullable=False),
+        sa.Column("person_id", sa.Uuid),
+        sa.Column("priority", sa.Integer, nullable=False),
+        sa.Column("state", sa.String(20), nullable=False),
+        sa.Column("reason", sa.String(20)),
+        sa.Column("due_at", INSTANT, nullable=False),
+        sa.Column("attempts", sa.Integer, nullable=False),
+        sa.Column("sent_at", INSTANT),
+        sa.Column("address_id", sa.Uuid),
+        sa.Column("offered_id", sa.Uuid),
+        sa.Column("key_digest", sa.LargeBinary),
+        sa.Column("secret", sa.LargeBinary),
+        sa.Column("expires_at", INSTANT),
+    )
+    op.create_index("delivery_once", "delivery", ["message_id", "person_id"], unique=True)
+    op.create_index("delivery_queue", "delivery", ["state", "priority", "due_at"])
+    op.create_index("delivery_by_state", "delivery", ["message_id", "state", "reason"])
+    op.create_index("delivery_by_person", "delivery", ["person_id"])
+    op.create_index("delivery_by_key", "delivery", ["key_digest"], unique=True)

@@ -1,0 +1,1 @@
+"""Retention: deletes old messages and their deliveries."""

@@ -1,0 +1,1 @@
+"""Turning messages into deliveries, and sending those that are due."""

@@ -1,0 +1,90 @@
+"""Gives each recipient of a message a delivery, one page of the audience at a time."""
+
+from contextlib import suppress
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence.recipients import AudiencePage, AudienceRequest
+from infra.database import Database
+from infra.errors import NotFound, Unavailable
+from infra.validation.schema import load
+from services.mail.choices.queries import unsubscribed
+from services.mail.deliveries.models import Delivery
+from services.mail.deliveries.use_cases import add_deliveries, settle_waiting
+from services.mail.lookups.queries import Lookups
+from services.mail.messages.kinds import KINDS, QUESTIONS
+from services.mail.messages.models import Message
+from services.mail.messages.use_cases import morning_of
+
+MAX_MESSAGES = 20
+
+
+def prepare_messages(database: Database, lookups: Lookups) -> bool:
+    """Prepare the next page of each due message, newest first. Returns whether any page was."""
+    query = select(Message).where(~Message.is_prepared, Message.due_at <= clock.now())
+    with database.read_only() as session:
+        messages = session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MESSAGES)).all()
+    has_progressed = False
+    for message in messages:
+        with suppress(Unavailable):
+            if message.kind in QUESTIONS and _postpone(database, lookups, message):
+                continue
+            _add_page(database, message.id, _next_page(lookups, message))
+            has_progressed = True
+    return has_progressed
+
+
+def _postpone(database: Database, lookups: Lookups, message: Message) -> bool:
+    """Make a message wait for the morning when its question opens. Returns whether it must."""
+    with suppress(NotFound):
+        if message.source and message.about_id:
+            question = lookups.question(message.source, message.about_id)
+            if question.opens_at > clock.now():
+                morning = morning_of(clock.day_of(question.opens_at))
+                is_open_then = question.opens_at < morning < question.closes_at
+                due_at = morning if is_open_then else question.opens_at
+                with database.transaction() as session:
+                    session.get_one(Message, message.id).due_at = due_at
+                return True
+    return False
+
+
+def _next_page(lookups: Lookups, message: Message) -> AudiencePage:
+    people: list[UUID] = []
+    with suppress(NotFound):
+        if message.audience is not None:
+            return lookups.audience_page(load(AudienceRequest, message.audience))
+        if message.source and message.about_id:
+            participants = lookups.participants(message.source, message.about_id)
+            people = participants.seated
+            if message.kind != "reminder":
+                people += participants.waiting
+    return AudiencePage(reachable=people, no_address=[], bounced_before=[], next=None)
+
+
+def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
+    """Two replicas may add the same page. A person still gets one delivery."""
+    with database.transaction() as session:
+        message = session.get_one(Message, message_id, with_for_update=True)
+        if message.is_prepared:
+            return
+        if message.audience is None:
+            _supersede(session, message)
+        unwilling = unsubscribed(session, KINDS[message.kind].choice, page.reachable)
+        add_deliveries(session, message, unwilling, "unsubscribed")
+        add_deliveries(session, message, page.no_address, "no_address")
+        add_deliveries(session, message, page.bounced_before, "bounced_before")
+        add_deliveries(session, message, {*page.reachable} - unwilling)
+        message.is_prepared = page.next is None
+        if message.audience is not None and page.next is not None:
+            message.audience = message.audience | {"after": str(page.next)}
+
+
+def _supersede(session: Session, message: Message) -> None:
+    """End the same news about the same occasion that still waits. Both would read the same."""
+    is_same = (Message.about_id == message.about_id) & (Message.kind == message.kind)
+    if ids := session.scalars(select(Message.id).where(is_same, Message.id != message.id)).all():
+        settle_waiting(session, Delivery.message_id.in_(ids), "suppressed", "outdated")

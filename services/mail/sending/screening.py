@@ -1,0 +1,117 @@
+"""Decides, just before sending, who still gets a message and what it says."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from uuid import UUID
+
+import structlog
+from cryptography.fernet import InvalidToken
+
+from infra import clock
+from infra.correspondence.recipients import Recipient, RecipientsResponse, Unreachable
+from infra.errors import NotFound
+from infra.organisation.tree import ROOT, Tree
+from infra.security.encryption import Cipher
+from services.mail.contents.models import Content
+from services.mail.contents.queries import ContentReader
+from services.mail.lookups.queries import Lookups
+from services.mail.messages.kinds import KINDS
+from services.mail.messages.models import Message
+from services.mail.smtp.transports import Outcome
+
+log = structlog.get_logger(__name__)
+
+MAX_WAIT = timedelta(days=7)
+
+
+@dataclass
+class Screening:
+    """The people who get the message, and the outcomes of all others, by person id."""
+
+    letters: dict[UUID, tuple[Recipient, Content]] = field(default_factory=dict)
+    dropped: dict[Outcome, list[UUID]] = field(default_factory=lambda: defaultdict(list))
+
+    def suppress(self, person_id: UUID, reason: str) -> None:
+        self.dropped[Outcome("suppressed", reason)].append(person_id)
+
+
+def outcome_for_all(message: Message, restored_at: datetime | None) -> Outcome | None:
+    """Return what ends every waiting delivery of a message, if anything does."""
+    if message.stopped_at is not None:
+        return Outcome("suppressed", "stopped")
+    if restored_at is not None and message.due_at < restored_at:
+        return Outcome("unknown", "restored")
+    if message.due_at + MAX_WAIT < clock.now():
+        return Outcome("failed", "expired")
+    return None
+
+
+def screen(
+    reader: ContentReader, message: Message, person_ids: Sequence[UUID], unsubscribed: set[UUID]
+) -> Screening:
+    """Ask for the current addresses and facts. Raises Unavailable if a service is down."""
+    screening = Screening()
+    for person_id in unsubscribed:
+        screening.suppress(person_id, "unsubscribed")
+    recipients = []
+    if willing := [each for each in person_ids if each not in unsubscribed]:
+        response = _find_recipients(reader.lookups, message, willing)
+        for each in response.unreachable:
+            screening.suppress(each.person_id, each.obstacle)
+        for recipient in response.recipients:
+            if _is_in_audience(reader.tree, message, recipient):
+                recipients.append(recipient)
+            else:
+                screening.suppress(recipient.person_id, "left_unit")
+    contents = reader.read(message, recipients) if recipients else {}
+    for recipient in recipients:
+        if content := contents.get(recipient.person_id):
+            values = {**content.values, "first_name": recipient.first_name or ""}
+            screening.letters[recipient.person_id] = recipient, replace(content, values=values)
+        else:
+            screening.suppress(recipient.person_id, "outdated")
+    return screening
+
+
+def add_secret(screening: Screening, cipher: Cipher, person_id: UUID, encrypted: bytes) -> None:
+    """Put a secret into the person's letter, or drop the letter if the address has changed."""
+    recipient, content = screening.letters.pop(person_id)
+    try:
+        stored = cipher.decrypt(encrypted)
+    except InvalidToken:
+        log.error("secret_unreadable")
+        screening.dropped[Outcome("failed", "error")].append(person_id)
+        return
+    if stored["address_id"] == str(recipient.address_id):
+        values = {**content.values, "secret": stored["secret"]}
+        screening.letters[person_id] = recipient, replace(content, values=values)
+    else:
+        screening.suppress(person_id, "outdated")
+
+
+def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> RecipientsResponse:
+    if message.kind != "address_changed" or message.about_id is None:
+        purpose = f"Sending mail: {message.kind}"
+        return lookups.recipients(ids, purpose, despite_bounce=KINDS[message.kind].is_security)
+    try:
+        former = lookups.former_address(message.about_id).recipient
+    except NotFound:
+        gone = [Unreachable(person_id=each, obstacle="no_address") for each in ids]
+        return RecipientsResponse(recipients=[], unreachable=gone)
+    # After a merge, the delivery has the member's new id.
+    return RecipientsResponse(
+        recipients=[replace(former, person_id=each) for each in ids], unreachable=[]
+    )
+
+
+def _is_in_audience(tree: Tree, message: Message, recipient: Recipient) -> bool:
+    """Whether the recipient is still within the reach of the officer who sent the message."""
+    if message.audience is None:
+        return True
+    if recipient.protected and recipient.unit != message.audience["sender_unit"]:
+        return False
+    return any(
+        unit == ROOT or tree.within(recipient.unit, unit) for unit in message.audience["units"]
+    )

@@ -1,0 +1,181 @@
+"""Sends the due deliveries, a small batch at a time over one connection."""
+
+import time
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from uuid import UUID
+
+import structlog
+
+from infra.config import Config
+from infra.correspondence.recipients import Recipient
+from infra.database import Database
+from infra.errors import Unavailable
+from infra.observability import outages
+from infra.security.encryption import Cipher
+from infra.security.url_keys import digest, new_key
+from services.mail.choices.queries import unsubscribed
+from services.mail.contents.composing import Composer
+from services.mail.contents.models import Content
+from services.mail.contents.queries import ContentReader
+from services.mail.deliveries import use_cases as deliveries
+from services.mail.deliveries.models import Delivery
+from services.mail.messages.kinds import KINDS
+from services.mail.messages.models import Message
+from services.mail.messages.use_cases import restored_at
+from services.mail.sending.pacing import Pace
+from services.mail.sending.screening import add_secret, outcome_for_all, screen
+from services.mail.smtp.transports import (
+    ConnectionSpent,
+    Outcome,
+    ServerDown,
+    Transport,
+    open_transport,
+)
+from services.mail.templates.use_cases import template_for
+
+log = structlog.get_logger(__name__)
+
+BATCH_SIZE = 25
+
+BATCH_SECONDS = 3
+"""How long a batch begins new messages, and how long each is sent on the same facts.
+
+The rest is then screened anew. Twice this fits in a graceful stop, which so interrupts no sending.
+"""
+
+
+@dataclass(frozen=True)
+class Sender:
+    settings: Config
+    database: Database
+    reader: ContentReader
+    pace: Pace
+
+    def send_batch(self, priorities: Collection[int]) -> bool:
+        """Send the next due deliveries. Returns False if the mail server or a service is down."""
+        limit = min(BATCH_SIZE, self.settings.mail.rate * BATCH_SECONDS)
+        try:
+            # Connect first, so that no address is read while nothing can be sent.
+            with open_transport(self.settings) as transport:
+                with self.database.transaction() as session:
+                    claimed = deliveries.claim(session, priorities, limit)
+                has_progressed = self._send_claimed(transport, claimed)
+        except ConnectionSpent:
+            has_progressed = True
+        except ServerDown as error:
+            outages.mail_server().failed(error, "sender")
+            self.pace.pause()
+            return False
+        outages.mail_server().succeeded("sender")
+        self.pace.resume()
+        return has_progressed
+
+    def _send_claimed(self, transport: Transport, claimed: dict[UUID, list[Delivery]]) -> bool:
+        deadline, has_progressed = time.monotonic() + BATCH_SECONDS, False
+        try:
+            while claimed and time.monotonic() < deadline:
+                message_id = next(iter(claimed))
+                # The lease holds these back, so that other messages get their turn.
+                with suppress(Unavailable):
+                    self._send_message(transport, message_id, claimed.pop(message_id))
+                    has_progressed = True
+        finally:
+            self._release([each.id for batch in claimed.values() for each in batch])
+        return has_progressed
+
+    def _send_message(self, transport: Transport, message_id: UUID, batch: list[Delivery]) -> None:
+        ids = {each.person_id: each.id for each in batch if each.person_id}
+        with self.database.read_only() as session:
+            message = session.get_one(Message, message_id)
+            outcome = outcome_for_all(message, restored_at(session))
+            unwilling = unsubscribed(session, KINDS[message.kind].choice, ids)
+            composer = Composer(self.settings, message.kind, template_for(session, message.kind))
+        if outcome is not None:
+            self._drop([each.id for each in batch], outcome)
+            return
+        self._drop([e.id for e in batch if not e.person_id], Outcome("suppressed", "not_member"))
+        screening = screen(self.reader, message, [*ids], unwilling)
+        for each in batch:
+            if each.expires_at and each.person_id in screening.letters:
+                cipher = Cipher(self.settings.secrets.data_keys)
+                add_secret(screening, cipher, each.person_id, each.secret or b"")
+        for outcome, person_ids in screening.dropped.items():
+            self._drop([ids[person_id] for person_id in person_ids], outcome)
+        unsent = {ids[person_id]: letter for person_id, letter in screening.letters.items()}
+        deadline = time.monotonic() + BATCH_SECONDS
+        try:
+            for delivery_id, (recipient, content) in [*unsent.items()]:
+                if time.monotonic() < deadline:
+                    self._deliver(transport, composer, delivery_id, recipient, content)
+                    del unsent[delivery_id]
+        finally:
+            self._release(unsent)
+
+    def _deliver(
+        self,
+        transport: Transport,
+        composer: Composer,
+        delivery_id: UUID,
+        recipient: Recipient,
+        content: Content,
+    ) -> None:
+        key, has_begun = new_key(), False
+        address_id = recipient.address_id if KINDS[composer.kind].marks_address else None
+
+        def begin() -> bool:
+            nonlocal has_begun
+            with self.database.transaction() as session:
+                has_begun = deliveries.begin(session, delivery_id, address_id, digest(key))
+            return has_begun
+
+        try:
+            envelope = composer.compose(delivery_id, recipient.email, key, content)
+        except Exception as error:
+            self._drop([delivery_id], _composing_failure(error, composer.kind))
+            return
+        self.pace.wait()
+        outcome = transport.send(envelope, begin)
+        if outcome and outcome.state == "sent":
+            self._record_sent(delivery_id, outcome.reason, content)
+        elif outcome:
+            states = deliveries.BEGUN if has_begun else ("waiting",)
+            self._record_failure(delivery_id, states, outcome, address_id)
+
+    def _record_sent(self, delivery_id: UUID, reason: str | None, content: Content) -> None:
+        # A message in the local mailbox has reached nobody.
+        has_left = reason is None or self.settings.plays_demo
+        with self.database.transaction() as session:
+            is_marked = deliveries.mark_sent(session, delivery_id, reason)
+            if is_marked and has_left and content.offered_id:
+                delivery = session.get_one(Delivery, delivery_id)
+                deliveries.record_offer(session, delivery, content.offered_id)
+
+    def _record_failure(
+        self, delivery_id: UUID, states: Collection[str], outcome: Outcome, address_id: UUID | None
+    ) -> None:
+        """Store an outcome, unless a bounce or an erasure has moved the delivery on."""
+        with self.database.transaction() as session:
+            delivery = session.get_one(Delivery, delivery_id, with_for_update=True)
+            if delivery.state not in states:
+                return
+            delivery.address_id = address_id if delivery.person_id else None
+            deliveries.settle(session, delivery, *outcome)
+
+    def _release(self, ids: Collection[UUID]) -> None:
+        if ids:
+            with self.database.transaction() as session:
+                deliveries.release(session, ids)
+
+    def _drop(self, ids: Sequence[UUID], outcome: Outcome) -> None:
+        if ids:
+            with self.database.transaction() as session:
+                deliveries.settle_waiting(session, Delivery.id.in_(ids), *outcome)
+
+
+def _composing_failure(error: Exception, kind: str) -> Outcome:
+    if isinstance(error, UnicodeError):
+        return Outcome("failed", "unsupported_address")
+    log.error("delivery_failed", kind=kind, exc_info=error)
+    return Outcome("failed", "error")

@@ -1,0 +1,1 @@
+"""The sign-in codes and invitations to posts that access hands over."""

@@ -1,0 +1,1 @@
+"""Handing messages to the mail server, or to the local mailbox."""

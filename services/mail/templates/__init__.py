@@ -1,0 +1,1 @@
+"""The texts of messages, which the party can replace."""

@@ -1,0 +1,36 @@
+"""The variables that each kind of message gives its template. Those about security are left out."""
+
+EXAMPLES = {
+    "first_name": "Maja",
+    "unit": "Partiet i Exempelby",
+    "title": "Samtal om skolan",
+    "when": "tisdag 12 januari 2027 kl. 18.00–20.00",
+    "details": "När: tisdag 12 januari 2027 kl. 18.00–20.00\nVar: Folkets hus",
+    "subject": "Höstens program",
+    "text": "Här står det som avsändaren har skrivit.",
+    "introduction_link": "https://party.example/introduktion",
+    "answer_link": "https://party.example/svara",
+    "closes": "söndag 31 januari 2027 kl. 18.00",
+}
+
+_COMMON = ("first_name", "unit")
+_OCCASION = (*_COMMON, "title", "when", "details")
+_QUESTION = (*_COMMON, "title", "text", "closes", "answer_link")
+
+VARIABLES = {
+    "welcome": (*_OCCASION, "introduction_link"),
+    "confirmation": _OCCASION,
+    "waiting_list": _OCCASION,
+    "seat": _OCCASION,
+    "moved": _OCCASION,
+    "cancelled": _OCCASION,
+    "reminder": _OCCASION,
+    "meeting": (*_OCCASION, "text"),
+    "course": (*_OCCASION, "text"),
+    "consultation": _QUESTION,
+    "panel": _QUESTION,
+    "mailing": (*_COMMON, "subject", "text"),
+}
+
+REPLACEABLE = tuple(kind for kind, names in VARIABLES.items() if "answer_link" not in names)
+"""The others stay fixed, since a template could send a secret elsewhere, or hide a warning."""

@@ -1,0 +1,54 @@
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.errors import NotFound
+from infra.organisation.merges import follow_merges
+from infra.security import url_keys
+from infra.validation.schema import UNSET
+from services.mail.choices.models import CHOICES, MergedPerson
+from services.mail.choices.use_cases import lock_choices, read_choices, save_choices
+from services.mail.deliveries.models import Delivery
+from services.mail.messages.kinds import KINDS
+from services.mail.messages.models import Message
+from services.mail.unsubscribe.schemas import ChoicesRequest, ChoicesResponse
+
+
+def get_choices(session: Session, key: str) -> ChoicesResponse:
+    """Return the choices of the key's recipient. Raises NotFound for an unknown key."""
+    return _describe(session, *_find_recipient(session, key))
+
+
+def unsubscribe(session: Session, key: str) -> ChoicesResponse:
+    """Turn off the group of the key's message. A message that is always sent changes nothing."""
+    lock_choices(session)
+    person_id, group = _find_recipient(session, key)
+    if group is not None:
+        save_choices(session, person_id, {group: False})
+    return _describe(session, person_id, group)
+
+
+def update_choices(session: Session, request: ChoicesRequest) -> ChoicesResponse:
+    lock_choices(session)
+    person_id, group = _find_recipient(session, request.key)
+    values = {name: getattr(request, name) for name in CHOICES}
+    changes = {name: wanted for name, wanted in values.items() if wanted is not UNSET}
+    save_choices(session, person_id, changes)
+    return _describe(session, person_id, group)
+
+
+def _find_recipient(session: Session, key: str) -> tuple[UUID, str | None]:
+    """Return the recipient's current id, and the group of the key's message."""
+    query = select(Delivery.person_id, Message.kind).join(Message)
+    row = session.execute(query.where(Delivery.key_digest == url_keys.digest(key))).one_or_none()
+    if row is None or row.person_id is None:
+        raise NotFound("`key` is wrong or too old. Use the whole link of a newer message.")
+    end = follow_merges(session, MergedPerson, [row.person_id])[row.person_id]
+    return end.last_id, KINDS[row.kind].choice
+
+
+def _describe(session: Session, person_id: UUID, group: str | None) -> ChoicesResponse:
+    fields: dict[str, Any] = {"group": group, **read_choices(session, person_id)}
+    return ChoicesResponse(**fields)

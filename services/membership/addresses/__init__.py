@@ -1,0 +1,1 @@
+"""Changes of e-mail addresses, which members sign in with."""

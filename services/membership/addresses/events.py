@@ -1,0 +1,13 @@
+from dataclasses import dataclass
+from uuid import UUID
+
+from services.membership.events import MembershipFact
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddressChanged(MembershipFact, subject="member/{member_id}"):
+    """A member's e-mail address was added, replaced or removed after the registration."""
+
+    change_id: UUID
+    member_id: UUID
+    had_address: bool

@@ -1,0 +1,112 @@
+"""Keeps anybody from taking over or removing a post by changing its holder's record.
+
+Every use case that changes who a member is, or their address, membership or unit, calls
+`check_may_change` first. Jobs have no caller, and pass every check here.
+"""
+
+from collections.abc import Collection
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, exists, literal, or_, select, union
+from sqlalchemy.orm import Session
+
+from infra import context
+from infra.database import advisory_lock
+from infra.errors import Conflict, Forbidden
+from infra.organisation.posts import CHAIR, POSTS
+from infra.organisation.tree import ROOT
+from infra.organisation.units import load_tree
+from infra.security.caller import Person
+from services.membership.assignments.models import Assignment
+from services.membership.harassment.models import HarassmentContacts, HarassmentReport
+from services.membership.members.models import Member
+
+APPOINT_SCOPE = "membership:appoint"
+PARTY_CHAIRS_LOCK = 20261227
+
+IS_HELD = Assignment.role.in_(POSTS) & Assignment.ended_on.is_(None)
+
+
+def check_may_change(
+    session: Session, member: Member, *, moves_posts: bool = False, left_on: date | None = None
+) -> None:
+    """Raise Forbidden unless the caller could appoint all the member's posts, or is the holder.
+
+    The holder needs a passkey that opens all the posts. That is not enough for a change that
+    `moves_posts` to another record or reopens them, because nobody appoints themselves.
+    A person must have just confirmed who they are, since the change can hand over a chair's post.
+
+    The posts that ended with the member's leave, or with the one on `left_on`, count too, since
+    voiding the leave reopens them. The caller must hold the row lock on the member.
+    """
+    about = context.current()
+    if about.unit is None or not (units := _post_units(session, member, left_on)):
+        return
+    person = about.person
+    is_holder = person is not None and person.member_id == member.id and member.status == "member"
+    is_own = person and is_holder and not moves_posts and _covers(session, person.reach, units)
+    if not is_own and not (APPOINT_SCOPE in about.scopes and _covers(session, about.unit, units)):
+        raise Forbidden(
+            "The member holds a post, or did on leaving. Ask a chair who could appoint all their "
+            f"posts, or use a token with the scope {APPOINT_SCOPE} that reaches them."
+        )
+    if person is not None:
+        person.require_confirmation()
+
+
+def check_still_holder(session: Session, person: Person, unit: str) -> None:
+    """Raise Forbidden if one of a token's posts has ended. A token outlives its post a little."""
+    held = select(Assignment.role).filter_by(member_id=person.member_id, unit=unit).where(IS_HELD)
+    if not set(person.posts) <= set(session.scalars(held)):
+        raise Forbidden("You no longer hold this post. Reload the page, or ask your chair.")
+
+
+def check_chair_remains(session: Session, removed: Collection[Assignment]) -> None:
+    """Raise Conflict if a person is about to remove the party's last chair. The operator may."""
+    ids = [
+        each.id for each in removed if (each.role, each.unit, each.ended_on) == (CHAIR, ROOT, None)
+    ]
+    if ids and context.current().person is not None:
+        # Otherwise two chairs who step down at once would each see the other remain.
+        advisory_lock(session, PARTY_CHAIRS_LOCK)
+        others = exists().where(
+            IS_HELD, Assignment.role == CHAIR, Assignment.unit == ROOT, Assignment.id.not_in(ids)
+        )
+        if not session.scalar(select(others)):
+            raise Conflict("This is the party's last chair. Appoint another chair first.")
+
+
+def is_holder() -> ColumnElement[bool]:
+    """Build a filter for the members who hold a post or receive harassment reports."""
+    return exists().where(IS_HELD, Assignment.member_id == Member.id) | _is_recipient(Member.id)
+
+
+def _post_units(session: Session, member: Member, left_on: date | None) -> set[str]:
+    days = [day for day in (member.left_on, left_on) if day is not None]
+    posts = select(Assignment.unit).where(
+        Assignment.member_id == member.id,
+        Assignment.role.in_(POSTS),
+        ~Assignment.voided,
+        or_(Assignment.ended_on.is_(None), Assignment.ended_by_leave.in_(days)),
+    )
+    # The party names the recipients of harassment reports, also those of a district.
+    named = select(literal(ROOT)).where(_is_recipient(member.id))
+    return set(session.scalars(union(posts, named)))
+
+
+def _is_recipient(member_id: UUID | Any) -> ColumnElement[bool]:
+    return or_(
+        *(
+            exists().where((model.first == member_id) | (model.second == member_id))
+            for model in (HarassmentContacts, HarassmentReport)
+        )
+    )
+
+
+def _covers(session: Session, top: str | None, units: Collection[str]) -> bool:
+    if top is None or top == ROOT:
+        return top == ROOT
+    tree = load_tree(session)
+    return all(tree.within(unit, top) for unit in units)

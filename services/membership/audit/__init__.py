@@ -1,0 +1,1 @@
+"""Records who appointed, invited, exported or read much."""

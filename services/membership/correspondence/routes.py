@@ -1,0 +1,49 @@
+from infra.correspondence.recipients import (
+    AudiencePage,
+    AudienceRequest,
+    RecipientsRequest,
+    RecipientsResponse,
+)
+from infra.correspondence.sign_in import (
+    AddressOwners,
+    AddressRequest,
+    Identities,
+    IdentitiesRequest,
+)
+from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
+from services.membership.correspondence.audience import list_audience
+from services.membership.correspondence.identities import find_owners, get_identities
+from services.membership.correspondence.recipients import get_recipients
+from services.membership.dependencies import MembershipRoutesBase
+
+
+class CorrespondenceRoutes(MembershipRoutesBase):
+    @internal("membership:mail")
+    def internal_list_audience(self, body: AudienceRequest) -> AudiencePage:
+        """List the ids of the members whom a message is for. This reads no personal data."""
+        with self.read_only_in(ROOT) as (session, tree):
+            return list_audience(session, tree, body)
+
+    @internal("membership:mail")
+    def internal_get_recipients(self, body: RecipientsRequest) -> RecipientsResponse:
+        """Read the addresses of members and prospects, and record it in the access log."""
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            self.authorise_unit(session, ROOT)
+            return get_recipients(session, vault, body, self.caller.subject)
+
+    @internal("membership:identify")
+    def internal_find_address_owners(self, body: AddressRequest) -> AddressOwners:
+        """Find the members who have an address. This decrypts nothing."""
+        vault = self.open_vault()
+        with self.read_only_in(ROOT) as (session, _):
+            return find_owners(session, vault, body.email)
+
+    @internal("membership:identify")
+    def internal_get_identities(self, body: IdentitiesRequest) -> Identities:
+        """Tell which ids are current members, and with a purpose their names."""
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            self.authorise_unit(session, ROOT)
+            return get_identities(session, vault, body, self.caller.subject)

@@ -1,0 +1,1 @@
+"""Shows the audit to chairs, and tells them when somebody reads much."""

@@ -1,0 +1,44 @@
+"""Signed tokens for answering a wave. Nothing is stored when a token is made."""
+
+import hmac
+import re
+import secrets
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from collections.abc import Iterable
+from hashlib import sha256
+from uuid import UUID
+
+from services.membership.personal_data.vault import Vault
+
+TOKEN = re.compile(r"[A-Za-z0-9_-]{64}")
+"""The wave's id, a random nonce and a signature, of 16 bytes each. They have only one spelling."""
+
+
+def new_token(vault: Vault, wave_id: UUID, unit: str) -> str:
+    """Return a token whose answer counts in `unit`. The signature covers the unit."""
+    content = wave_id.bytes + secrets.token_bytes(16)
+    return urlsafe_b64encode(content + _sign(vault, content, unit)).decode()
+
+
+def claimed_wave(token: str) -> UUID | None:
+    """Return the wave that the token names, without checking its signature."""
+    return UUID(bytes=urlsafe_b64decode(token)[:16]) if TOKEN.fullmatch(token) else None
+
+
+def signed_unit(vault: Vault, token: str, units: Iterable[str]) -> str | None:
+    """Return the one of `units` that a well-formed token was signed for."""
+    decoded = urlsafe_b64decode(token)
+    content, signature = decoded[:32], decoded[32:]
+    matches = (
+        unit for unit in units if hmac.compare_digest(_sign(vault, content, unit), signature)
+    )
+    return next(matches, None)
+
+
+def hash_token(token: str) -> bytes:
+    """Hash the token with SHA-256. Its random nonce makes a salt unnecessary."""
+    return sha256(token.encode()).digest()
+
+
+def _sign(vault: Vault, content: bytes, unit: str) -> bytes:
+    return vault.index("panel_token", f"{content.hex()}/{unit}")[:16]

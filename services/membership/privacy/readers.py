@@ -1,0 +1,55 @@
+"""Shows a member's access log with the people who read."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from datetime import datetime
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import context
+from infra.organisation.tree import Tree
+from infra.organisation.units import load_tree
+from infra.security.caller import NO_UNIT
+from infra.validation.fields import Word
+from infra.validation.schema import from_attributes
+from services.membership.members.officers import Names, OfficerResponse
+from services.membership.personal_data.access_log import ACCESS_KINDS, Access
+from services.membership.personal_data.vault import Vault
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccessResponse:
+    """An entry in the access log.
+
+    `member_id` is the id that the member had at the time of access. The member may since have been
+    merged into another member. `who` is the subject of the token. If a person read, that is their
+    member id, and `reader` describes them. If a system read, `reader` is null.
+    """
+
+    member_id: UUID
+    at: datetime
+    who: str
+    reader: OfficerResponse | None
+    purpose: str
+    what: Annotated[str, Word(*ACCESS_KINDS)]
+
+
+def describe_accesses(
+    session: Session, vault: Vault, tree: Tree, entries: Sequence[Access]
+) -> list[AccessResponse]:
+    names = Names(session, vault, (each.actor_id for each in entries))
+    return [
+        from_attributes(AccessResponse, each, reader=names.officer(tree, each)) for each in entries
+    ]
+
+
+def export_accesses(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    """Return the log as the member sees it, so without the name of any protected reader."""
+    query = select(Access).where(Access.member_id == member_id).order_by(Access.id)
+    entries = session.scalars(query).all()
+    with context.working_on(replace(context.current(), unit=NO_UNIT)):
+        described = describe_accesses(session, vault, load_tree(session), entries)
+    return [asdict(each) for each in described]

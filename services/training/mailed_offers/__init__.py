@@ -1,0 +1,1 @@
+"""Counts the invitations that mail has sent as training offers."""

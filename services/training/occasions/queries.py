@@ -1,0 +1,63 @@
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import exists, func, select
+from sqlalchemy.orm import Session
+
+from infra.correspondence.occasions import OccasionDetails, Participants
+from infra.organisation.tree import ROOT, Tree
+from infra.validation.schema import from_attributes
+from services.training.courses.models import Course
+from services.training.enrolments.models import Enrolment
+from services.training.obligations.deadlines import INTRODUCTION
+from services.training.sessions.calendar import venue_of
+from services.training.sessions.models import CourseSession
+
+
+def details_of(session: Session, tree: Tree, course_session: CourseSession) -> OccasionDetails:
+    course = session.get_one(Course, course_session.course_id)
+    return from_attributes(
+        OccasionDetails,
+        course_session,
+        uid=course_session.calendar_uid,
+        title=course.title,
+        description=course.description,
+        place=venue_of(tree, course_session),
+        starts_on=None if course_session.always_open else course_session.starts_on,
+        is_cancelled=course_session.status == "cancelled",
+    )
+
+
+def participants_of(session: Session, course_session: CourseSession) -> Participants:
+    ids: dict[str, list[UUID]] = {"enrolled": [], "waiting": []}
+    state = func.coalesce(Enrolment.state_at_cancellation, Enrolment.state)
+    query = select(Enrolment.member_id, state).where(
+        Enrolment.session_id == course_session.id, state.in_(ids)
+    )
+    for member_id, last_state in session.execute(query.order_by(Enrolment.number)):
+        if member_id is not None:
+            ids[last_state].append(member_id)
+    return Participants(seated=ids["enrolled"], waiting=ids["waiting"])
+
+
+def ids_with_participants(session: Session, day: date) -> list[UUID]:
+    """Return the planned sessions that start on the day, and in which somebody has a seat."""
+    query = select(CourseSession.id).where(
+        CourseSession.starts_on == day,
+        CourseSession.status == "planned",
+        CourseSession.id != CourseSession.course_id,
+        exists().where(Enrolment.session_id == CourseSession.id, Enrolment.state == "enrolled"),
+    )
+    return list(session.scalars(query.order_by(CourseSession.id)))
+
+
+def digital_introduction(session: Session, tree: Tree, unit: str) -> CourseSession | None:
+    """Return the session of the always-open introduction of the nearest unit that has one."""
+    path = tree.path(unit) if tree.get(unit) else [ROOT]
+    query = (
+        select(CourseSession)
+        .join(Course, Course.id == CourseSession.id)
+        .where(Course.kind == INTRODUCTION, Course.always_open, Course.unit.in_(path))
+        .order_by(Course.id.desc())
+    )
+    return min(session.scalars(query), key=lambda each: path.index(each.unit), default=None)

@@ -1,0 +1,108 @@
+"""Invitations, with which the holder of a post gets a passkey."""
+
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+
+import requests
+
+from infra.clock import now, rfc3339
+from tests.access.authenticator import PRESENT, Authenticator
+from tests.access.codes.test_routes import change_address
+from tests.access.people import Member, ok, signed_in
+from tests.conftest import IN_BOTH_MODES, System
+from tests.process import eventually
+from tests.secret_mail import invitation_sent_to
+
+
+def state_of(member: Member) -> str:
+    return str((member.holder(member.posts[-1]) or {})["state"])
+
+
+def invited(system: System, role: str = "registrar", unit: str = "1280") -> tuple[Member, str]:
+    member = Member(system)
+    member.appoint(role, unit)
+    return member, invitation_sent_to(system, member.email)
+
+
+def preview(member: Member, key: str) -> requests.Response:
+    return member.post("/access/invitations/preview", {"key": key})
+
+
+@IN_BOTH_MODES
+def test_appointment_mails_invitation_that_works_once(system: System) -> None:
+    member, key = invited(system)
+    shown = [ok(preview(member, key)) for _ in range(4)]
+    assert [shown[0][name] for name in ("name", "role", "unit_name")] == [
+        member.name,
+        "registrar",
+        "Malmö",
+    ]
+    eventually(lambda: state_of(member) == "invited", "the chair sees the invitation")
+    origin = member.authenticator.origin
+    bodies = [{"key": key, "credential": Authenticator(origin).create(e["options"])} for e in shown]
+    with ThreadPoolExecutor(4) as pool:
+        responses = pool.map(lambda body: member.post("/access/invitations/accept", body), bodies)
+    assert sorted(each.status_code for each in responses) == [200, 404, 404, 404]
+    assert (member.session()["unit"], state_of(member)) == ("1280", "passkey")
+
+
+def test_refused_passkey_leaves_invitation_open(embedded: System) -> None:
+    member, key = invited(embedded)
+    member.authenticator.flags = PRESENT
+    credential = member.authenticator.create(ok(preview(member, key))["options"])
+    refused = member.post("/access/invitations/accept", {"key": key, "credential": credential})
+    assert (refused.status_code, member.accept(key).status_code) == (422, 200)
+
+
+def test_higher_post_needs_a_new_invitation(embedded: System) -> None:
+    member, key = invited(embedded)
+    ok(member.accept(key))
+    member.appoint("study_organiser", "1280")
+    assert state_of(member) == "passkey"
+    member.appoint("registrar", "skane")
+    assert member.session("skane")["unit"] == "1280"
+    lower = member.authenticator
+    ok(member.accept())
+    assert [member.session(unit)["unit"] for unit in ("skane", "1280")] == ["skane", "1280"]
+    member.authenticator = lower
+    assert member.use_passkey().status_code == 404
+
+
+def test_invitation_ends_with_its_post(embedded: System) -> None:
+    member, key = invited(embedded, unit="skane")
+    member.appoint("registrar", "1280")
+    member.step_down(member.posts[0])
+    assert (preview(member, key).status_code, state_of(member)) == (404, "uninvited")
+
+
+def test_invitation_ends_with_its_address(embedded: System) -> None:
+    member, key = invited(embedded)
+    change_address(member)
+    assert preview(member, key).status_code == 404
+
+
+def test_chair_sees_that_holder_has_no_address(embedded: System) -> None:
+    member = Member(embedded, email=None)
+    member.appoint("registrar", "1280")
+    eventually(lambda: state_of(member) == "no_address", "the invitation is given up")
+
+
+def test_new_invitation_ends_passkeys_sessions_and_links(embedded: System) -> None:
+    chair, officer = signed_in(embedded), signed_in(embedded, "programme_officer")
+    evening = {"unit": "1280", "until": rfc3339(now() + timedelta(hours=5))}
+    link = ok(officer.call("POST", "access", "/links", evening))
+    response = chair.call("POST", "access", "/invitations", {"member_id": officer.member_id})
+    assert set(ok(response)) == {"member_id", "unit", "expires_at"}
+    refused = (officer.post("/access/me/token"), officer.use_passkey(), officer.open(link["key"]))
+    assert [each.status_code for each in refused] == [401, 404, 409]
+    ok(officer.accept())
+    assert officer.session()["unit"] == "1280"
+
+
+def test_chair_cannot_reset_holder_of_higher_post(embedded: System) -> None:
+    chair, officer = signed_in(embedded), signed_in(embedded, "registrar", "skane")
+    body = {"member_id": officer.member_id}
+    assert chair.call("POST", "access", "/invitations", body).status_code == 422
+    officer.appoint("registrar", "1280")
+    assert chair.call("POST", "access", "/invitations", body).status_code == 403
+    assert officer.session()["unit"] == "skane"

@@ -1,0 +1,78 @@
+"""Which appointments invite, and how long invitations and passkeys last."""
+
+from collections.abc import Callable
+from datetime import date, timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.events.event import Event
+from infra.organisation.assignments import AssignmentData, StartedData
+from infra.organisation.tree import Node, Tree
+from services.access.invitations.models import Invitation
+from services.access.invitations.queries import is_open
+from services.access.invitations.use_cases import invite, invite_appointed
+from services.access.passkeys.models import Passkey
+from services.access.passkeys.use_cases import remove_unused_passkeys
+from services.access.posts.models import Post
+from services.access.posts.use_cases import follow_posts
+
+TREE = Tree([Node("1280", "Malmö", "branch", None, None, True, date(1900, 1, 1))])
+Travel = Callable[..., None]
+
+
+def appoint(session: Session, ago: timedelta = timedelta(), **changes: Any) -> None:
+    post = {"member_id": uuid4(), "unit": "1280", "role": "chair", "started_on": clock.today()}
+    event: Event[AssignmentData] = Event(
+        id=uuid4(),
+        type="membership.assignment_started.v1",
+        source="membership",
+        position=1,
+        epoch="first",
+        time=clock.rfc3339(clock.now() - ago),
+        data=StartedData(assignment_id=uuid4(), **post | changes),
+    )
+    follow_posts(session, [event])
+    invite_appointed(session, TREE, [event])
+
+
+def open_invitations(session: Session) -> int:
+    return len(session.scalars(select(Invitation).where(is_open())).all())
+
+
+def test_history_corrections_and_tasks_invite_nobody(session: Session) -> None:
+    appoint(session, ago=timedelta(hours=1))
+    appoint(session, started_on=clock.today() - timedelta(days=31))
+    appoint(session, revision=1)
+    appoint(session, role="mentor")
+    assert open_invitations(session) == 0
+
+
+@pytest.mark.parametrize(("cause", "hours"), [("appointment", 7 * 24), ("setup", 1)])
+def test_invitation_expires(session: Session, travel: Travel, cause: str, hours: int) -> None:
+    appoint(session)
+    invite(session, session.scalars(select(Post)).one(), cause)
+    travel(hours=hours, minutes=-1)
+    assert open_invitations(session) == 1
+    travel(minutes=1)
+    assert open_invitations(session) == 0
+
+
+def test_passkey_outlives_last_post_by_an_hour(session: Session, travel: Travel) -> None:
+    appoint(session)
+    post, now = session.scalars(select(Post)).one(), clock.now()
+    key = {"credential_id": b"1", "public_key": b"", "sign_count": 0, "reach": "1280"}
+    session.add(Passkey(id=uuid4(), member_id=post.member_id, created_at=now, used_at=now, **key))
+
+    def is_kept(**duration: int) -> bool:
+        travel(**duration)
+        remove_unused_passkeys(session)
+        return session.scalar(select(Passkey.id)) is not None
+
+    assert is_kept(days=400)
+    post.ended_on, post.changed_at = clock.today(), clock.now()
+    assert (is_kept(minutes=59), is_kept(minutes=1)) == (True, False)

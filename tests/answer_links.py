@@ -1,0 +1,39 @@
+"""Makes the links that mail would send, directly in the databases of a running service."""
+
+from contextlib import closing
+from uuid import UUID
+
+from sqlalchemy import select
+
+from infra.correspondence.recipients import AnswerLinksRequest
+from infra.database import Database
+from infra.security.encryption import Cipher
+from services.access.consultation_links.use_cases import create_links
+from services.membership.panel.models import Drawn
+from services.membership.panel.use_cases import create_answer_links
+from services.membership.personal_data.vault import Vaults
+from tests.process import DATA_KEY, Running
+
+
+def consultation_key(access: Running, consultation_id: str, member_id: str) -> str:
+    """Return the key of a new link that lets the member answer the consultation."""
+    request = AnswerLinksRequest(question_id=UUID(consultation_id), member_ids=[UUID(member_id)])
+    with closing(database_of(access, "access")) as database, database.transaction() as session:
+        return create_links(session, request).links[0].path.removeprefix("/svara#r=")
+
+
+def panel_tokens(membership: Running, wave_id: str) -> dict[str, str]:
+    """Return a new token for each member who was drawn for the wave, by member id."""
+    with closing(database_of(membership, "membership")) as database:
+        vault = Vaults(Cipher([DATA_KEY])).open(database)
+        with database.read_only() as session:
+            drawn = session.scalars(select(Drawn.member_id).where(Drawn.wave_id == UUID(wave_id)))
+            request = AnswerLinksRequest(question_id=UUID(wave_id), member_ids=list(drawn))
+            links = create_answer_links(session, vault, request).links
+    return {str(link.member_id): link.path.removeprefix("/svara#p=") for link in links}
+
+
+def database_of(running: Running, service: str) -> Database:
+    embedded = f"sqlite:///{running.env['SAMTAL_HOME']}/{{service}}.db"
+    url = running.env.get("SAMTAL_DATABASE_URL", embedded).replace("{service}", service)
+    return Database(url.replace("postgresql://", "postgresql+psycopg2://"), service)

@@ -1,0 +1,156 @@
+"""Every route is tried with the real tokens of a member, of each post and of an evening's phone.
+
+The expected rights are written down here, so that widening a post or a route fails a test.
+"""
+
+from collections.abc import Callable
+from contextlib import closing
+from datetime import timedelta
+
+import jwt
+import pytest
+
+from infra import clock
+from infra.config import SERVICES
+from tests.access.people import Member, ok
+from tests.attacks.officers import OTHER_BRANCH, Officers
+from tests.attacks.over_rpc import BOTH_WAYS
+from tests.attacks.test_links import Phone
+from tests.attacks.test_rights import FROM_ANY_UNIT, asked, is_out_of_reach, place
+from tests.contract.api import Api, Operation
+from tests.contract.given import Body, Given
+
+WELCOME, PROGRAMME, STUDIES = "welcome_officer", "programme_officer", "study_organiser"
+UNION, REGISTRAR, CHAIR = "union_leader", "registrar", "chair"
+POSTS = {WELCOME, PROGRAMME, STUDIES, UNION, REGISTRAR, CHAIR}
+
+WHO_HAS = {
+    "me": {"member", *POSTS},
+    "metrics:read": POSTS,
+    "metrics:targets": {CHAIR},
+    "membership:read": POSTS,
+    "membership:contacts": {WELCOME, REGISTRAR, CHAIR},
+    "membership:welcome": {WELCOME, REGISTRAR, CHAIR},
+    "membership:prospect": {WELCOME, REGISTRAR, CHAIR},
+    "membership:join": {WELCOME, REGISTRAR, CHAIR},
+    "membership:organise": {PROGRAMME, REGISTRAR, CHAIR},
+    "membership:write": {REGISTRAR, CHAIR},
+    "membership:personal": {REGISTRAR, CHAIR},
+    "membership:erase": {REGISTRAR, CHAIR},
+    "membership:appoint": {CHAIR},
+    "campaign:read": {WELCOME, PROGRAMME, UNION, CHAIR},
+    "campaign:write": {PROGRAMME, UNION, CHAIR},
+    "campaign:report": {"phone", PROGRAMME, UNION, CHAIR},
+    "training:read": {STUDIES, CHAIR},
+    "training:write": {STUDIES, CHAIR},
+    "training:offer": {WELCOME, STUDIES, CHAIR},
+    "access:invite": {PROGRAMME, UNION, CHAIR},
+    "access:settings": {CHAIR},
+    "mail:invite": {WELCOME, PROGRAMME, STUDIES, CHAIR},
+    "mail:send": {PROGRAMME, CHAIR},
+    "mail:templates": {CHAIR},
+}
+"""Who gets past each scope. Nobody who signs in has any other."""
+
+ONLY = {
+    "access POST /invitations/setup": set(),
+    "membership GET /events": set(),
+    "campaign POST /consultations/{consultation_id}/answers": set(),
+    "access POST /invitations": {CHAIR},
+    "membership GET /audit": {CHAIR},
+    "membership PATCH /units/{code}": {CHAIR},
+    "membership PUT /units/{code}/harassment-contacts": {CHAIR},
+    "membership POST /members/batch": {REGISTRAR, CHAIR},
+    "membership GET /members/{member_id}/export": {REGISTRAR, CHAIR},
+    "membership POST /members/{member_id}/erase": {REGISTRAR, CHAIR},
+    "membership POST /members/{member_id}/leave": {REGISTRAR, CHAIR},
+    "membership POST /members/{member_id}/merge": {REGISTRAR, CHAIR},
+    "membership POST /members/search": {WELCOME, REGISTRAR, CHAIR},
+    "mail POST /mailings": {PROGRAMME, CHAIR},
+}
+"""Who may use the most dangerous routes, whichever scopes those ask for."""
+
+
+def allowed(op: Operation) -> set[str]:
+    return ONLY.get(str(op), WHO_HAS.get(str(op.scope), set()))
+
+
+def tokens_of(officers: Officers, who: str) -> Callable[[], str]:
+    if who == "phone":
+        phone = Phone(officers.system, OTHER_BRANCH)
+        return lambda: str(phone.token()["token"])
+    member = officers(who, OTHER_BRANCH)
+    return lambda: str(member.session()["token"])
+
+
+def as_volunteer(op: Operation, body: Body, token: str) -> Body:
+    """Keep a request within a phone's limits, which are checked before the unit."""
+    subject = jwt.decode(token, options={"verify_signature": False})["sub"]
+    if op.path == "/areas/hand-out":
+        until = clock.rfc3339(clock.now() + timedelta(minutes=30))
+        return {"unit": body["unit"], "assignee": subject, "until": until}
+    return body | dict.fromkeys({"assignee", "logged_by"} & set(body), subject)
+
+
+def fault(given: Given, op: Operation, who: str, token: str) -> str:
+    """Send a valid request about another branch, and describe what is wrong with the response."""
+    if who not in allowed(op):
+        answer = asked(given, op)(token)
+        is_right = answer.status_code == 403 and f"lacks the scope {op.scope}." in answer.text
+    elif place(op) in FROM_ANY_UNIT:
+        body = None if op.body is None else given.body(op)
+        answer = given.api.send(op, given.unsent(op)[0], body, given.query(op), token)
+        is_right = answer.ok
+    else:
+        path, body = given.unsent(op)
+        body = as_volunteer(op, body, token) if body and who == "phone" else body
+        answer = given.api.send(op, path, body, given.query(op), token)
+        is_right = is_out_of_reach(op, answer) and f"lacks the scope {op.scope}." not in answer.text
+    return "" if is_right else f"{op}: {answer.status_code} {answer.text[:200]}"
+
+
+def test_expected_rights_name_existing_routes_and_scopes(api: Api) -> None:
+    assert set(ONLY) <= set(map(str, api.operations))
+    assert set(WHO_HAS) <= {op.scope for op in api.operations}
+
+
+@pytest.mark.parametrize("who", ["member", "phone", *sorted(POSTS)])
+@BOTH_WAYS
+def test_token_has_its_rights_and_none_in_other_branches(given: Given, api: Api, who: str) -> None:
+    faults = []
+    with closing(Officers(api.system)) as officers:
+        new_token = tokens_of(officers, who)
+        for service in SERVICES:
+            ops = [
+                op for op in api.of(service) if op.scope and (op.scope != "me" or who == "phone")
+            ]
+            for op in ops:
+                # This can take longer than a person's token lives.
+                given.unsent(op)
+            token = new_token()
+            faults += [fault(given, op, who, token) for op in ops]
+    assert not any(faults), "\n".join(filter(None, faults))
+
+
+@pytest.mark.parametrize("who", ["member", CHAIR])
+@BOTH_WAYS
+def test_own_pages_reach_nothing_of_another_member(given: Given, api: Api, who: str) -> None:
+    own_pages = [op for op in api.operations if op.scope == "me"]
+    theirs = {str(op): given.unsent(op) for op in own_pages if op.in_path}
+    secrets = [given.officer.member_id, given.officer.email]
+    secrets += [value for path, _ in theirs.values() for value in path.values()]
+    member = Member(api.system, given.home)
+    if who == CHAIR:
+        member.appoint(CHAIR, given.home)
+    ok(member.accept() if who == CHAIR else member.use_code())
+    token = member.session()["token"]
+    for op in own_pages:
+        if op.in_path:
+            answer = api.send(op, *theirs[str(op)], token=token)
+            assert answer.status_code in ((404,) if who == CHAIR else (403, 404)), str(op)
+        elif op.method == "GET":
+            answer = api.send(op, token=token)
+            assert answer.ok, f"{op}: {answer.text}"
+            assert not [each for each in secrets if each in answer.text], str(op)
+    own = api.send(api.operation("membership GET /me"), token=token).json()
+    assert (own["id"], own["email"]) == (member.member_id, member.email)

@@ -1,0 +1,134 @@
+"""Traffic that causes mail, and the comparison of deliveries with what the mail server received."""
+
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import timedelta
+from typing import Any
+
+from infra import clock
+from tests.chaos.stage import Stage
+from tests.chaos.traffic import Reporter
+from tests.chaos.truth import Truth
+from tests.process import eventually
+
+Letter = tuple[str, str]
+"""A member's id, and `welcome`, `confirmation` or the subject of a mailing."""
+
+KINDS = {"Välkommen": "welcome", "Du är anmäld": "confirmation"}
+ARRIVED = ("sent", "unknown")
+ENDINGS = {
+    "member": ARRIVED,
+    "later": ARRIVED,
+    "nobody": ("bounced", "suppressed"),
+    "blocked": ("failed",),
+}
+"""The states in which mail may end, by the start of its address. See tests/servers/smtp.py."""
+
+COPIES = {"sent": (1,), "unknown": (0, 1)}
+MEMBERS_IN_BRANCH = 12
+DELIVERIES = """
+    SELECT concat_ws('|', person_id, coalesce(subject, kind), state)
+    FROM delivery JOIN message ON message.id = message_id"""
+UNFINISHED = """
+    SELECT (SELECT count(*) FROM delivery WHERE state IN ('waiting', 'sending'))
+        + (SELECT count(*) FROM message WHERE NOT is_prepared)"""
+
+
+class Correspondent(Reporter):
+    """Registers members with addresses, signs them up for a meeting, and sends them mailings.
+
+    `due` has every letter that must be attempted, with the states in which it may end.
+    """
+
+    steps = (("welcome", 3), ("sign_up", 2), ("mailing", 1))
+
+    def __init__(self, stage: Stage, truth: Truth, seed: int) -> None:
+        super().__init__(stage.urls, stage.token, truth, seed)
+        self.due: dict[Letter, tuple[str, ...]] = {}
+        self.pause = 0.3
+        self._branch = self._home()
+        self._readers: list[str] = []
+        self._meeting_id = self._plan_meeting()
+
+    def hurry(self) -> None:
+        """Keep the pace, or the mail would queue up for long."""
+
+    def _welcome(self) -> None:
+        if len(self._readers) == MEMBERS_IN_BRANCH:
+            self._branch, self._readers = self._home(), []
+        (start,) = self._random.choices(list(ENDINGS), (12, 1, 1, 1))
+        member = self._member() | {"unit": self._branch, "joined_on": str(clock.today())}
+        self._ask(
+            "membership", "/members", member | {"email": f"{start}.{member['id']}@example.se"}
+        )
+        self._joined([member])
+        self._readers.append(member["id"])
+        self.due[member["id"], "welcome"] = ENDINGS[start]
+
+    def _sign_up(self) -> None:
+        if self._members:
+            member_id = self._take(self._members)["id"]
+            body = {"id": self._id(), "member_id": member_id}
+            self._ask("campaign", f"/activities/{self._meeting_id}/signups", body)
+            self.due[member_id, "confirmation"] = self.due[member_id, "welcome"]
+
+    def _mailing(self) -> None:
+        subject = f"Utskick {self.asked}"
+        body = {"id": self._id(), "unit": self._branch, "subject": subject, "text": "Hej!"}
+        self._ask("mail", "/mailings", body)
+        self.due |= {(each, subject): self.due[each, "welcome"] for each in self._readers}
+
+    def _plan_meeting(self) -> Any:
+        start = clock.now() + timedelta(days=5)
+        body = {
+            "id": self._id(),
+            "unit": self._branch,
+            "kind": "theme_meeting",
+            "title": "Skolan",
+            "mode": "physical",
+            "place": "Folkets hus",
+            "starts_at": clock.rfc3339(start),
+            "ends_at": clock.rfc3339(start + timedelta(hours=2)),
+        }
+        return self._ask("campaign", "/activities", body)["id"]
+
+
+def received(stage: Stage) -> Counter[Letter]:
+    """Count the copies of each letter at the mail server."""
+    copies: Counter[Letter] = Counter()
+    for each in stage.smtp.received():
+        member_id, subject = each.recipient.partition("@")[0].partition(".")[2], each.subject
+        kind = next((kind for start, kind in KINDS.items() if subject.startswith(start)), subject)
+        copies[member_id, kind] += 1
+    return copies
+
+
+def settled_deliveries(stage: Stage, seconds: float) -> list[tuple[Letter, str]]:
+    """Wait until no mail is on its way, or the time is up. Returns each delivery with its state."""
+    with suppress(AssertionError):
+        eventually(lambda: _is_finished(stage), "no mail waits", seconds)
+    rows = (
+        row.split("|") for row in stage.database.execute(DELIVERIES, database="mail").split("\n")
+    )
+    return [((row[0], row[1]), row[2]) for row in rows if len(row) == 3]
+
+
+def mistakes(
+    due: dict[Letter, tuple[str, ...]],
+    deliveries: list[tuple[Letter, str]],
+    copies: Counter[Letter],
+) -> Iterator[str]:
+    """Describe each letter that came twice, is missing, or has a state that is not true."""
+    states = dict(deliveries)
+    for letter in sorted({*due, *states, *copies}):
+        state, count = states.get(letter, "no delivery"), copies[letter]
+        is_true = count in COPIES.get(state, (0,)) and state not in ("waiting", "sending")
+        if not is_true or state not in due.get(letter, (state,)):
+            yield f"{letter[1]} to {letter[0]}: {state}, received {count} times"
+    if len(states) < len(deliveries):
+        yield f"{len(deliveries) - len(states)} letters have several deliveries"
+
+
+def _is_finished(stage: Stage) -> bool:
+    return stage.database.execute(UNFINISHED, database="mail") == "0"

@@ -1,0 +1,19 @@
+from pathlib import Path
+
+import pytest
+
+from infra import config
+from infra.security.loopback import HostHeader, is_local_demo
+
+LOCAL = HostHeader(host="localhost:8000")
+
+
+def test_demo_is_open_only_on_loopback(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    assert not is_local_demo(config.load(), LOCAL)
+    (tmp_path / config.DEMO_FILE).touch()
+    assert is_local_demo(config.load(), LOCAL)
+    assert not is_local_demo(config.load(), HostHeader(host="localhost", via="proxy"))
+    assert not is_local_demo(config.load(), HostHeader(host="evil.example"))
+    monkeypatch.setenv("SAMTAL_ACCESS_ADDRESS", "0.0.0.0:8000")
+    assert not is_local_demo(config.load(), LOCAL)

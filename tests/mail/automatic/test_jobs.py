@@ -1,0 +1,25 @@
+from types import SimpleNamespace
+
+from infra.errors import Unavailable
+from services.mail.automatic.jobs import ReminderJobs
+from services.mail.sending.preparation import prepare_messages
+from tests.mail.office import Office
+
+
+def test_seated_are_reminded_once_while_campaign_is_down(office: Office, smtp) -> None:
+    def occasions_on(source: str, day: object) -> list:
+        if source == "campaign":
+            raise Unavailable
+        return [office.others.details.id] if day == office.others.details.starts_on else []
+
+    seated, waiting = office.person(), office.person()
+    office.others.waiting.add(waiting.person_id)
+    lookups = SimpleNamespace(occasions_on=occasions_on)
+    for _ in range(2):
+        ReminderJobs.remind_participants(
+            SimpleNamespace(database=office.database, lookups=lambda: lookups)
+        )
+        prepare_messages(office.database, office.others)
+        office.send()
+    assert [each.subject for each in smtp.received(seated.email)] == ["Påminnelse: Skolan"]
+    assert not smtp.received(waiting.email)

@@ -1,0 +1,79 @@
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+from uuid import uuid4
+
+from infra import clock
+from infra.events.event import Event
+from services.mail.automatic.handlers import AutomaticHandlers
+from services.mail.automatic.schemas import AddressData, PasskeyData, ReadingData
+from tests.mail.office import Office
+from tests.servers.smtp import SmtpServer
+
+HANDLERS = {
+    AddressData: AutomaticHandlers.warn_former_addresses,
+    PasskeyData: AutomaticHandlers.warn_of_passkeys,
+    ReadingData: AutomaticHandlers.warn_chairs,
+}
+
+
+def handle(office: Office, data: Any, days_ago: int = 0) -> None:
+    """Handle an event twice, and send what follows from it."""
+    time = clock.rfc3339(clock.now() - timedelta(days=days_ago))
+    event = Event(uuid4(), "membership", "", time, data, 1, "")
+    with office.database.transaction() as session:
+        HANDLERS[type(data)](None, session, [event, event])
+    office.send()
+
+
+def change_address(office: Office, prefix: str = "", *, had_address: bool = True) -> Any:
+    """Return the member with the new address, and with the former one."""
+    member, change_id = office.person(), uuid4()
+    former = office.others.former[change_id] = replace(member, email=f"{prefix}{uuid4().hex}@a.se")
+    handle(
+        office,
+        AddressData(change_id=change_id, member_id=member.person_id, had_address=had_address),
+    )
+    return member, former
+
+
+def test_changed_address_is_reported_to_former_address(office: Office, smtp: SmtpServer) -> None:
+    member, former = change_address(office)
+    [mail] = smtp.received(former.email)
+    assert "kontakta ordföranden i Partiet i Malmö" in mail.text
+    assert (member.email in mail.text, "avregistrera" in mail.text) == (False, False)
+    assert not smtp.received(member.email)
+
+
+def test_bounce_of_former_address_marks_nothing(office: Office) -> None:
+    member, _ = change_address(office, "nobody")
+    assert (office.state_of(member), office.published()) == (("bounced", "no_such_address"), [])
+
+
+def test_first_address_causes_no_notice(office: Office, smtp: SmtpServer) -> None:
+    member, former = change_address(office, had_address=False)
+    assert smtp.received(member.email) == smtp.received(former.email) == []
+
+
+def test_deleted_former_address_suppresses_the_notice(office: Office) -> None:
+    member = office.person()
+    handle(office, AddressData(change_id=uuid4(), member_id=member.person_id, had_address=True))
+    assert office.state_of(member) == ("suppressed", "no_address")
+
+
+def test_only_new_passkey_is_reported(office: Office, smtp: SmtpServer) -> None:
+    member = office.person()
+    for days_ago in (1, 0):
+        handle(office, PasskeyData(member_id=member.person_id, unit="1281"), days_ago)
+    [mail] = smtp.received(member.email)
+    assert "dina uppdrag i Partiet i Lund" in mail.text
+
+
+def test_large_read_is_reported_to_each_chair(office: Office, smtp: SmtpServer) -> None:
+    chairs = [office.person(), office.person()]
+    ids = [chair.person_id for chair in chairs]
+    handle(office, ReadingData(unit="1281", day=date(2026, 5, 1), chair_ids=ids))
+    for chair in chairs:
+        [mail] = smtp.received(chair.email)
+        assert "fredag 1 maj 2026" in mail.text
+        assert "https://samtal.party.example/posts/log?unit=1281" in mail.text

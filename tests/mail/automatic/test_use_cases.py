@@ -1,0 +1,77 @@
+from collections.abc import Iterator
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import Database
+from infra.events.event import Event
+from samtal.begin_epoch import begin_epoch
+from services.mail.automatic import use_cases
+from services.mail.automatic.schemas import JoinedData
+from services.mail.deliveries.models import Delivery
+from services.mail.messages.models import Message
+
+
+@pytest.fixture
+def session(database: Database) -> Iterator[Session]:
+    with database.transaction() as session:
+        yield session
+
+
+def joined(days_ago: int = 0, **changes) -> Event[JoinedData]:
+    values = {"member_id": uuid4(), "joined_on": clock.today() - timedelta(days=days_ago)}
+    time = clock.rfc3339(clock.now())
+    return Event(uuid4(), "membership", "", time, JoinedData(**values | changes), 1, "")
+
+
+def welcomed(session: Session) -> list:
+    return list(session.scalars(select(Delivery.person_id)))
+
+
+def test_only_recent_first_joins_are_welcomed(session: Session) -> None:
+    recent = joined(30)
+    use_cases.welcome(session, [joined(31), joined(4000), joined(revision=1), recent])
+    assert welcomed(session) == [recent.data.member_id]
+
+
+def test_rejoin_is_welcomed_once_despite_corrections(session: Session) -> None:
+    rejoin = {"member_id": uuid4(), "previous_left_on": clock.today() - timedelta(days=400)}
+    use_cases.welcome(session, [joined(revision=1, **rejoin), joined(2, revision=2, **rejoin)])
+    assert welcomed(session) == [rejoin["member_id"]]
+
+
+def test_same_event_twice_gives_one_delivery(session: Session) -> None:
+    event = joined()
+    for _ in range(2):
+        use_cases.welcome(session, [event, event._replace(id=uuid4())])
+        use_cases.notify_person(session, event, "seat", event.id, event.data.member_id)
+    assert len(welcomed(session)) == 2
+
+
+def test_events_from_before_database_or_restore_send_nothing(session: Session) -> None:
+    use_cases.welcome(session, [joined()._replace(time="2026-01-01T00:00:00Z")])
+    before_restore = joined()
+    begin_epoch(session)
+    use_cases.welcome(session, [before_restore])
+    assert welcomed(session) == []
+
+
+def test_occasion_gets_one_reminder_for_each_planned_day(session: Session) -> None:
+    ids, today = [uuid4()], clock.today()
+    for day in (today, today, today + timedelta(days=7)):
+        use_cases.remind(session, "campaign", ids, day)
+    assert len(session.scalars(select(Message)).all()) == 2
+
+
+def test_reminders_skip_nights_and_day_of_restore(session: Session, travel) -> None:
+    assert use_cases.day_to_remind_of(session) == clock.today() + timedelta(days=1)
+    begin_epoch(session)
+    assert use_cases.day_to_remind_of(session) is None
+    travel(hours=16)
+    assert use_cases.day_to_remind_of(session) is None
+    travel(hours=8)
+    assert use_cases.day_to_remind_of(session) == clock.today() + timedelta(days=1)

@@ -1,0 +1,167 @@
+"""Runs mail's senders in the test's own process, against scripted answers of the other services."""
+
+import json
+from collections.abc import Iterable
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+from environs import Env
+from sqlalchemy import select
+
+from infra import clock
+from infra.config import Config
+from infra.correspondence.occasions import OccasionDetails, Participants
+from infra.correspondence.recipients import (
+    AudiencePage,
+    AudienceRequest,
+    FormerAddress,
+    Recipient,
+    RecipientsResponse,
+    Unreachable,
+)
+from infra.database import Database
+from infra.errors import NotFound, Unavailable
+from infra.mail_settings import read_mail_settings
+from infra.organisation.tree import Node, Tree
+from services.mail.contents.queries import ContentReader
+from services.mail.deliveries.models import Delivery
+from services.mail.deliveries.use_cases import any_due
+from services.mail.messages.kinds import BULK
+from services.mail.messages.use_cases import new_message
+from services.mail.sending.pacing import Pace
+from services.mail.sending.preparation import prepare_messages
+from services.mail.sending.sender import Sender
+
+PRIORITIES = range(BULK + 1)
+TREE = Tree(
+    Node(code, name, kind, parent, None, True, clock.today())
+    for code, name, kind, parent in (
+        ("SE", "Partiet", "party", None),
+        ("1280", "Malmö", "branch", "SE"),
+        ("1281", "Lund", "branch", "SE"),
+    )
+)
+
+
+def meeting(**changes: Any) -> OccasionDetails:
+    """Return a meeting that starts in twenty hours."""
+    start = clock.now() + timedelta(hours=20)
+    values = {
+        "id": uuid4(),
+        "uid": "skolan@activity.samtal",
+        "version": 1,
+        "unit": "1280",
+        "open": True,
+        "title": "Skolan",
+        "description": "1. Fika\n2. Samtal",
+        "mode": "hybrid",
+        "place": "Folkets hus",
+        "link": "https://video.example/rum",
+        "starts_on": clock.day_of(start),
+        "starts_at": start,
+        "ends_at": start + timedelta(hours=2),
+        "is_cancelled": False,
+        "is_over": False,
+    }
+    return OccasionDetails(**values | changes)
+
+
+def with_smtp(settings: Config, url: str | None) -> Config:
+    """Return the settings with another mail server. The other variables must be set."""
+    return replace(settings, mail=read_mail_settings(Env(), url, None))
+
+
+@dataclass
+class Others:
+    """Answers in the place of `Lookups`. Everybody in `people` is on every list."""
+
+    people: dict[UUID, Recipient] = field(default_factory=dict)
+    gone: set[UUID] = field(default_factory=set)
+    bounced: set[UUID] = field(default_factory=set)
+    former: dict[UUID, Recipient] = field(default_factory=dict)
+    waiting: set[UUID] = field(default_factory=set)
+    details: OccasionDetails = field(default_factory=meeting)
+    is_down: bool = False
+    read_ids: list[UUID] = field(default_factory=list)
+
+    def audience_page(self, request: AudienceRequest) -> AudiencePage:
+        ids = sorted(each for each in self.people if not request.after or each > request.after)
+        last = ids[1] if len(ids) > 2 else None
+        return AudiencePage(reachable=ids[:2], no_address=[], bounced_before=[], next=last)
+
+    def recipients(
+        self, ids: Iterable[UUID], purpose: str, despite_bounce: bool
+    ) -> RecipientsResponse:
+        if self.is_down:
+            raise Unavailable
+        self.read_ids += ids
+        obstacles = {e: "bounced_before" for e in ids if e in self.bounced and not despite_bounce}
+        obstacles |= {e: "not_member" for e in ids if e in self.gone or e not in self.people}
+        return RecipientsResponse(
+            recipients=[self.people[each] for each in ids if each not in obstacles],
+            unreachable=[Unreachable(person_id=e, obstacle=why) for e, why in obstacles.items()],
+        )
+
+    def former_address(self, change_id: UUID) -> FormerAddress:
+        if change_id not in self.former:
+            raise NotFound
+        return FormerAddress(recipient=self.former[change_id], changed_at=clock.now())
+
+    def occasion(self, source: str, occasion_id: UUID) -> OccasionDetails:
+        return self.details
+
+    def participants(self, source: str, occasion_id: UUID) -> Participants:
+        return Participants(seated=[*self.people.keys() - self.waiting], waiting=[*self.waiting])
+
+
+@dataclass
+class Office:
+    settings: Config
+    database: Database
+    others: Others = field(default_factory=Others)
+
+    def person(self, prefix: str = "", **changes: Any) -> Recipient:
+        values = {"unit": "1280", "protected": False, "first_name": "Åsa", "address_id": uuid4()}
+        values |= {"person_id": uuid4(), "email": f"{prefix}{uuid4().hex}@example.se"}
+        recipient = Recipient(**values | changes)
+        self.others.people[recipient.person_id] = recipient
+        return recipient
+
+    def write(self, kind: str = "mailing") -> None:
+        """Store and prepare a message from Malmö to everybody."""
+        values: dict[str, Any] = {"unit": "1280", "subject": "Nytt", "text": "Hej"}
+        if kind != "mailing":
+            values |= {"source": "campaign", "about_id": self.others.details.id}
+        if kind in ("mailing", "meeting", "course"):
+            values["audience"] = AudienceRequest(units=["1280"], sender_unit="SE")
+        with self.database.transaction() as session:
+            session.add(new_message(id=uuid4(), kind=kind, **values))
+        while prepare_messages(self.database, self.others):
+            pass
+
+    def send(self) -> bool:
+        """Send everything that is due. Returns False if the mail server or a service is down."""
+        reader = ContentReader(self.others, TREE, "https://samtal.party.example", "Partiet")
+        sender = Sender(self.settings, self.database, reader, Pace(self.settings.mail.rate))
+        while self._is_anything_due():
+            if not sender.send_batch(PRIORITIES):
+                return False
+        return True
+
+    def state_of(self, recipient: Recipient) -> tuple[str, str | None]:
+        query = select(Delivery.state, Delivery.reason)
+        with self.database.read_only() as session:
+            row = session.execute(query.where(Delivery.person_id == recipient.person_id)).one()
+        return row.state, row.reason
+
+    def published(self) -> list[str]:
+        """Return the types of the events in the outbox."""
+        with self.database.read_only() as session:
+            bodies = session.connection().exec_driver_sql("SELECT body FROM outbox").scalars()
+            return [json.loads(body)["type"] for body in bodies]
+
+    def _is_anything_due(self) -> bool:
+        with self.database.read_only() as session:
+            return any_due(session, PRIORITIES)

@@ -1,0 +1,78 @@
+"""Messages that wait together, and other services that fail."""
+
+from datetime import timedelta
+from types import SimpleNamespace
+from unittest.mock import Mock
+from uuid import uuid4
+
+import pytest
+from nameko.exceptions import RemoteError
+
+from infra import clock
+from infra.errors import Unavailable
+from services.mail.lookups import queries
+from services.mail.lookups.queries import Lookups
+from services.mail.messages.models import Message
+from services.mail.messages.use_cases import morning_of, new_message
+from services.mail.sending.preparation import prepare_messages
+from tests.mail.office import Office, meeting
+
+
+@pytest.mark.parametrize("kind", ["moved", "reminder"])
+def test_same_news_that_waits_twice_is_sent_once(office: Office, smtp, kind: str) -> None:
+    person = office.person()
+    office.write(kind)
+    office.others.details = meeting()
+    for _ in range(3):
+        office.write(kind)
+    office.send()
+    # One for each of the two meetings.
+    assert len(smtp.received(person.email)) == 2
+
+
+@pytest.mark.parametrize(("closes", "due"), [(8, 6), (10, 9)])
+def test_invitation_waits_for_morning_unless_question_closes(
+    office: Office, closes: int, due: int
+) -> None:
+    midnight = morning_of(clock.today() + timedelta(days=2)) - timedelta(hours=9)
+    opens_at, closes_at = (midnight + timedelta(hours=each) for each in (6, closes))
+    message = new_message(id=uuid4(), kind="consultation", source="campaign", about_id=uuid4())
+    with office.database.transaction() as session:
+        session.add(message)
+    question = SimpleNamespace(opens_at=opens_at, closes_at=closes_at)
+    prepare_messages(office.database, Mock(question=lambda *_: question))
+    with office.database.read_only() as session:
+        assert session.get_one(Message, message.id).due_at == midnight + timedelta(hours=due)
+
+
+def test_error_about_one_message_holds_no_other(office: Office) -> None:
+    participants = {"seated": [str(uuid4())], "waiting": []}
+    clients = {"campaign": Mock(return_value=participants), "training": Mock()}
+    clients["training"].side_effect = RemoteError("KeyError")
+    with office.database.transaction() as session:
+        for source in clients:
+            session.add(new_message(id=uuid4(), kind="moved", source=source, about_id=uuid4()))
+    assert prepare_messages(office.database, Lookups(clients, "token"))
+
+
+def test_silent_service_is_left_alone_for_a_while(monkeypatch: pytest.MonkeyPatch) -> None:
+    seconds = [0]
+
+    def time_out(*_: object, **__: object) -> None:
+        seconds[0] += 10
+        raise Unavailable
+
+    monkeypatch.setattr(queries, "time", Mock(monotonic=lambda: seconds[0]))
+    lookups = Lookups({"training": (client := Mock(side_effect=time_out))}, "token")
+    for pause, calls in ((0, 1), (9, 1), (2, 2)):
+        seconds[0] += pause
+        with pytest.raises(Unavailable):
+            lookups.occasion("training", uuid4())
+        assert client.call_count == calls
+
+
+def test_sender_rests_while_membership_is_down(office: Office) -> None:
+    office.person()
+    office.write()
+    office.others.is_down = True
+    assert not office.send()

@@ -1,0 +1,253 @@
+"""The sender against a real mail server. The other services' answers are scripted."""
+
+import socket
+import time
+from dataclasses import replace
+from pathlib import Path
+from unittest.mock import Mock
+
+import pytest
+from structlog.testing import capture_logs
+
+from infra import clock
+from samtal.begin_epoch import begin_epoch
+from services.mail.choices.models import Choice
+from services.mail.deliveries import use_cases as deliveries
+from services.mail.sending import sender
+from services.mail.sending.pacing import Pace
+from services.mail.smtp import transports
+from services.mail.templates.models import Template
+from tests.mail.office import Office, meeting, with_smtp
+from tests.servers import free_ports
+from tests.servers.smtp import LOGIN, SmtpServer
+
+SENT, WAITING = ("sent", None), ("waiting", None)
+
+
+def test_temporary_refusal_is_retried_after_a_pause(office: Office, smtp, travel) -> None:
+    deferred, other = office.person("later"), office.person()
+    office.write()
+    office.send()
+    assert (office.state_of(deferred), office.state_of(other)) == (("waiting", "deferred"), SENT)
+    travel(seconds=11)
+    office.send()
+    assert office.state_of(deferred) == SENT
+    assert [len(smtp.received(each.email)) for each in (deferred, other)] == [1, 1]
+
+
+def test_unanswered_message_is_unknown_and_never_repeated(
+    office: Office, smtp, travel, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    send_content = transports.Smtp._send_content
+
+    def impatient(self: transports.Smtp, content: bytes):
+        self._client.sock.settimeout(1 if b"To: hang" in content else 60)
+        return send_content(self, content)
+
+    monkeypatch.setattr(transports.Smtp, "_send_content", impatient)
+    hanging, others = office.person("hang"), [office.person() for _ in range(3)]
+    office.write()
+    office.send()
+    travel(hours=1)
+    assert office.send()
+    assert office.state_of(hanging) == ("unknown", "interrupted")
+    assert len(smtp.received(hanging.email)) <= 1
+    assert [len(smtp.received(each.email)) for each in others] == [1, 1, 1]
+
+
+def test_crash_after_handing_over_is_not_repeated(
+    office: Office, smtp, travel, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def crash(*_: object) -> None:
+        raise SystemExit
+
+    person = office.person()
+    office.write()
+    with monkeypatch.context() as patch:
+        patch.setattr(deliveries, "mark_sent", crash)
+        with pytest.raises(SystemExit):
+            office.send()
+    travel(minutes=1)
+    office.send()
+    assert len(smtp.received(person.email)) == 1
+    with office.database.read_only() as session:
+        assert len(deliveries.interrupted_ids(session)) == 1
+
+
+def test_slow_batch_ends_early_and_releases_the_rest(
+    office: Office, smtp, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    person = office.person()
+    for _ in range(3):
+        office.write()
+    # Each message takes two seconds.
+    slow_time = Mock(monotonic=lambda: 2 * len(smtp.received(person.email)))
+    monkeypatch.setattr(sender, "time", slow_time)
+    monkeypatch.setattr(sender, "open_transport", batches := Mock(wraps=sender.open_transport))
+    office.send()
+    assert (len(smtp.received(person.email)), batches.call_count) == (3, 2)
+
+
+def test_silent_server_times_out_as_down(office: Office) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        settings = with_smtp(office.settings, f"smtp://127.0.0.1:{silent.getsockname()[1]}")
+        with pytest.raises(transports.ServerDown), transports.open_transport(settings, 0.1):
+            pass
+
+
+def test_reminder_is_dropped_after_day_long_outage(office: Office, smtp, travel) -> None:
+    person, working = office.person(), office.settings
+    office.write("reminder")
+    office.settings = with_smtp(working, f"smtp://127.0.0.1:{free_ports(1)[0]}")
+    assert not office.send()
+    assert (office.state_of(person), office.others.read_ids) == (WAITING, [])
+    travel(hours=20, minutes=1)
+    office.settings = working
+    office.send()
+    assert office.state_of(person) == ("suppressed", "outdated")
+    assert not smtp.received(person.email)
+
+
+def test_mail_waits_for_membership_and_then_expires(office: Office, travel) -> None:
+    person = office.person()
+    office.write()
+    office.others.is_down = True
+    office.send()
+    assert office.state_of(person) == WAITING
+    travel(days=8)
+    office.send()
+    assert office.state_of(person) == ("failed", "expired")
+
+
+def test_changes_while_mail_waits_suppress_it(office: Office, smtp) -> None:
+    dead, unwilling, moved, protected, reader = (office.person() for _ in range(5))
+    office.write()
+    office.others.gone.add(dead.person_id)
+    office.person(**vars(replace(moved, unit="1281")))
+    office.person(**vars(replace(protected, protected=True)))
+    with office.database.transaction() as session:
+        choice = {"name": "mailings", "wanted": False, "version": 1, "changed_at": clock.now()}
+        session.add(Choice(person_id=unwilling.person_id, **choice))
+    office.send()
+    suppressed = (dead, unwilling, moved, protected)
+    reasons = [office.state_of(each)[1] for each in suppressed]
+    assert reasons == ["not_member", "unsubscribed", "left_unit", "left_unit"]
+    assert not any(smtp.received(each.email) for each in suppressed)
+    assert office.state_of(reader) == SENT
+
+
+def test_mail_that_waited_before_restore_is_not_sent(office: Office, smtp) -> None:
+    person = office.person()
+    office.write()
+    with office.database.transaction() as session:
+        begin_epoch(session)
+    office.send()
+    assert office.state_of(person) == ("unknown", "restored")
+    office.write()
+    office.send()
+    assert len(smtp.received(person.email)) == 1
+
+
+def test_urgent_message_overtakes_earlier_mailing(office: Office, smtp) -> None:
+    addresses = {office.person().email for _ in range(3)}
+    office.write()
+    office.write("moved")
+    office.send()
+    subjects = [each.subject for each in smtp.received() if each.recipient in addresses]
+    assert subjects == ["Ändrat: Skolan"] * 3 + ["Nytt"] * 3
+
+
+def test_waiting_list_hears_of_move_without_link(office: Office, smtp) -> None:
+    seated, waiting = office.person(), office.person()
+    office.others.waiting.add(waiting.person_id)
+    office.write("moved")
+    office.send()
+    (first,), (second,) = smtp.received(seated.email), smtp.received(waiting.email)
+    assert all("https://video.example/rum" in text for text in (first.text, first.calendar))
+    assert ("video.example" in second.text, second.calendar) == (False, None)
+
+
+def test_cancellation_that_was_undone_is_not_sent(office: Office) -> None:
+    person = office.person()
+    office.others.details = meeting(is_cancelled=True)
+    office.write("cancelled")
+    office.others.details = meeting()
+    office.send()
+    assert office.state_of(person) == ("suppressed", "outdated")
+
+
+def test_only_accepted_course_invitation_is_an_offer(office: Office) -> None:
+    for prefix in ("", "later", "blocked"):
+        office.person(prefix)
+    office.write("course")
+    assert office.published() == []
+    office.send()
+    assert office.published() == ["mail.course_offered.v1"]
+
+
+def test_local_mailbox_gets_mail_but_makes_no_offer(office: Office, tmp_path: Path) -> None:
+    office.settings = with_smtp(office.settings, None)
+    person = office.person()
+    office.write("course")
+    office.send()
+    (file,) = (tmp_path / "mailbox/new").iterdir()
+    assert f"To: {person.email}\n" in file.read_text()
+    assert (office.state_of(person), office.published()) == (("sent", "local_mailbox"), [])
+
+
+def test_broken_stored_template_gives_way_to_built_in(office: Office, smtp) -> None:
+    person = office.person()
+    with office.database.transaction() as session:
+        session.add(Template(kind="mailing", subject="{{ oops", text="Hej"))
+    office.write()
+    with capture_logs() as lines:
+        office.send()
+    assert smtp.received(person.email)[0].subject == "Nytt"
+    assert [line["event"] for line in lines] == ["template_ignored"]
+
+
+def test_address_with_a_ring_needs_server_support(office: Office, smtp, tmp_path: Path) -> None:
+    local, domain = office.person("åsa"), office.person(email="asa@räksmörgås.se")
+    office.write()
+    office.send()
+    assert f"To: {local.email}\r\n".encode() in smtp.received(local.email)[0].raw
+    with SmtpServer(tmp_path / "old", free_ports(1)[0], utf8=False) as old:
+        office.settings = with_smtp(office.settings, old.env["SAMTAL_SMTP_URL"])
+        office.others.people = {domain.person_id: domain}
+        second = office.person("örjan")
+        office.write()
+        office.send()
+        assert [each.recipient for each in old.received()] == ["asa@xn--rksmrgs-5wao1o.se"]
+    assert office.state_of(second) == ("failed", "unsupported_address")
+
+
+def test_mail_waits_unless_tls_and_login_succeed(
+    office: Office, smtp, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    person = office.person()
+    office.write()
+    ports = free_ports(2)
+    with (
+        SmtpServer(tmp_path / "plain", ports[0]),
+        SmtpServer(tmp_path / "smtps", ports[1], "smtps") as implicit,
+    ):
+        for url in (
+            f"smtp://samtal:wrong@127.0.0.1:{smtp.port}",
+            f"smtp://127.0.0.1:{smtp.port}",
+            f"smtp://{LOGIN}@127.0.0.1:{ports[0]}",
+            # Its certificate is not trusted yet.
+            implicit.env["SAMTAL_SMTP_URL"],
+        ):
+            office.settings = with_smtp(office.settings, url)
+            assert (office.send(), office.state_of(person)) == (False, WAITING), url
+        monkeypatch.setenv("SSL_CERT_FILE", str(implicit.certificate))
+        transports._tls_context.cache_clear()
+        office.send()
+        assert len(implicit.received(person.email)) == 1
+
+
+def test_pace_keeps_within_rate() -> None:
+    pace, started = Pace(100), time.monotonic()
+    for _ in range(11):
+        pace.wait()
+    assert time.monotonic() - started >= 0.1

@@ -1,0 +1,54 @@
+"""Drives a running Samtal that sends to a real mail server."""
+
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+from uuid import uuid4
+
+from tests.conftest import System
+from tests.people import somebody
+from tests.process import eventually
+from tests.servers.smtp import Received, SmtpServer
+
+
+class Person(NamedTuple):
+    id: str
+    email: str | None
+
+
+@dataclass
+class MailSystem(System):
+    smtp: SmtpServer
+
+    def post(self, service: str, path: str, body: object = None, token: str | None = None) -> Any:
+        response = self.call("POST", service, path, body or {}, token)
+        assert response.ok, response.text
+        return response.json()
+
+    def join(self, unit: str = "1280", prefix: str = "", **changes: object) -> Person:
+        """Register a member who joined long ago. `prefix` chooses the mail server's reply."""
+        address = f"{prefix}{uuid4().hex}@example.se"
+        body = {**somebody(), "email": address, "unit": unit, "joined_on": "2020-01-01"}
+        body = {"source": "digital", **body, **changes}
+        return Person(self.post("membership", "/members", body)["id"], body["email"])
+
+    def wait_for_mail(self, person: Person, subject: str) -> Received:
+        """Wait for a message whose subject contains `subject`, and return the newest."""
+
+        def matching() -> list[Received]:
+            return [each for each in self.smtp.received(person.email) if subject in each.subject]
+
+        return eventually(matching, f"a message about {subject}")[-1]
+
+    def send_mailing(self, unit: str, token: str | None = None, **changes: object) -> Any:
+        body = {"unit": unit, "subject": "Nytt från oss", "text": "Kom på torsdag.", **changes}
+        return self.post("mail", "/mailings", body, token)
+
+    def result(self, message_id: str) -> dict[tuple[str, str | None], int]:
+        """Wait until nothing of a message waits, and return its counts by state and reason."""
+
+        def finished() -> Any:
+            message = self.call("GET", "mail", f"/messages/{message_id}").json()
+            return message["is_finished"] and message
+
+        counts = eventually(finished, "the message is finished")["deliveries"]
+        return {(each["state"], each["reason"]): each["count"] for each in counts}

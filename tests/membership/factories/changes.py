@@ -1,0 +1,89 @@
+"""Every way to change a member, as a function of a session and the member's id."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.database import Database
+from infra.organisation.units import load_tree
+from infra.validation.schema import load
+from services.membership.checks import reaches_all
+from services.membership.duplicates.merge import merge_members
+from services.membership.duplicates.void import void_merge
+from services.membership.lifecycle.corrections import correct_membership, void_leave
+from services.membership.lifecycle.updates import update_member
+from services.membership.lifecycle.use_cases import rejoin_member
+from services.membership.members.models import Member
+from services.membership.members.schemas import CorrectionRequest, MemberPatch, RejoinRequest
+from services.membership.personal_data.vault import Vault
+from services.membership.privacy.erasure import erase_member
+from services.membership.register.schemas import RegisterRow
+from services.membership.register.use_cases import RegisterImport
+from tests.membership.factories.members import create_member, leave, transfer
+
+LEFT = date(2025, 1, 1)
+LATER = date(2025, 2, 1)
+
+
+@dataclass
+class Changes:
+    """Each method runs in its own transaction, and raises the Problem that refuses it."""
+
+    database: Database
+    vault: Vault
+
+    def join(self, **changes: Any) -> UUID:
+        return create_member(self.database, self.vault, **changes).id
+
+    def edit(self, member_id: UUID, **fields: Any) -> None:
+        self._run(update_member, member_id, MemberPatch(**fields), self.vault)
+
+    def apply_row(self, member_id: UUID, **fields: Any) -> str:
+        """Import a row for the member, and return its status."""
+        row = load(RegisterRow, {"id": str(member_id), **fields})
+        with self.database.transaction() as session:
+            register = RegisterImport(session, load_tree(session), self.vault, reaches_all, True)
+            (outcome,) = register.store([row])
+        if outcome.problem is not None:
+            raise outcome.problem
+        return outcome.status
+
+    def leave(self, member_id: UUID) -> None:
+        leave(self.database, member_id, LEFT)
+
+    def transfer(self, member_id: UUID) -> None:
+        transfer(self.database, member_id, "1281", LATER)
+
+    def void_leave(self, member_id: UUID) -> None:
+        self._run_on(void_leave, member_id, LEFT, reaches_all)
+
+    def correct(self, member_id: UUID, **fields: Any) -> None:
+        self._run_on(correct_membership, member_id, CorrectionRequest(**fields))
+
+    def rejoin(self, member_id: UUID) -> None:
+        request = RejoinRequest(unit="1280", joined_on=LATER, source="digital")
+        self._run(lambda session: rejoin_member(session, load_tree(session), member_id, request))
+
+    def merge(self, member_id: UUID, into_id: UUID) -> None:
+        self._run(merge_members, self.vault, member_id, into_id, lambda _: None)
+
+    def void_merge(self, member_id: UUID) -> None:
+        with self.database.transaction() as session:
+            void_merge(session, load_tree(session), self.vault, member_id, lambda _: None)
+
+    def erase(self, member_id: UUID) -> None:
+        self._run(erase_member, member_id, reaches_all)
+
+    def _run_on(self, use_case: Callable[..., object], member_id: UUID, *more: Any) -> None:
+        def work(session: Session) -> None:
+            use_case(session, load_tree(session), session.get_one(Member, member_id), *more)
+
+        self._run(work)
+
+    def _run(self, use_case: Callable[..., object], *arguments: Any) -> None:
+        with self.database.transaction() as session:
+            use_case(session, *arguments)

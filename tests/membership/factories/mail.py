@@ -1,0 +1,41 @@
+"""Does what the mail service does: asks for addresses, and reports bounces and choices."""
+
+from uuid import UUID
+
+from infra.correspondence.recipients import RecipientsRequest, RecipientsResponse
+from infra.database import Database
+from services.membership.correspondence.recipients import get_recipients
+from services.membership.correspondence.schemas import BounceData, CallChoiceData
+from services.membership.correspondence.use_cases import apply_bounces, apply_call_choices
+from services.membership.personal_data.vault import Vault
+
+
+def recipients(database: Database, vault: Vault, *ids: UUID) -> RecipientsResponse:
+    request = RecipientsRequest(person_ids=list(ids), purpose="Utskick")
+    with database.transaction() as session:
+        return get_recipients(session, vault, request, "service:mail")
+
+
+def bounce_of(database: Database, vault: Vault, person_id: UUID) -> BounceData:
+    """Return the event that reports a bounce of the person's current address."""
+    (recipient,) = recipients(database, vault, person_id).recipients
+    return BounceData(person_id=person_id, address_id=recipient.address_id)
+
+
+def handle_bounces(database: Database, *bounces: BounceData) -> None:
+    with database.transaction() as session:
+        apply_bounces(session, bounces)
+
+
+def bounce(database: Database, vault: Vault, person_id: UUID) -> None:
+    handle_bounces(database, bounce_of(database, vault, person_id))
+
+
+def choose_calls(database: Database, person_id: UUID, *versions: int) -> None:
+    """Handle a person's choices in this order. An odd version says "do not call"."""
+    choices = [
+        CallChoiceData(person_id=person_id, do_not_call=version % 2 == 1, version=version)
+        for version in versions
+    ]
+    with database.transaction() as session:
+        apply_call_choices(session, choices)

@@ -1,0 +1,37 @@
+"""People who act in a post."""
+
+from contextlib import AbstractContextManager
+from uuid import UUID, uuid4
+
+from infra import clock, context
+from infra.database import Database
+from infra.security.caller import Person
+from infra.security.scopes import INCLUDED_SCOPES
+from services.access.roles import scopes_of
+from services.membership.personal_data.vault import Vault
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import create_member
+
+
+def officer(
+    database: Database, vault: Vault, post: str, unit: str, home: str = "1280", **changes: object
+) -> UUID:
+    """Create a member who holds a post, and return their id."""
+    member_id = create_member(database, vault, unit=home, **changes).id
+    create_assignment(database, assignment_request(member_id, role=post, unit=unit))
+    return member_id
+
+
+def acting(
+    member_id: UUID, unit: str, *posts: str, reach: str | None = None
+) -> AbstractContextManager[None]:
+    """Run a block as a request of a person who has signed in."""
+    person = Person(member_id, uuid4(), posts, reach, clock.now())
+    scopes = set(scopes_of(posts).split())
+    scopes.update(*(INCLUDED_SCOPES.get(scope, ()) for scope in list(scopes)))
+    return context.working_on(context.current().of(str(member_id), unit, person, scopes))
+
+
+def as_system(*scopes: str) -> AbstractContextManager[None]:
+    """Run a block as a request of another system, with a party-wide token."""
+    return context.working_on(context.current().of("a system", "SE", None, scopes))

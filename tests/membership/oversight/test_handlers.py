@@ -1,0 +1,18 @@
+"""Tests that what happens in access reaches the audit."""
+
+from tests.access.people import ok, signed_in
+from tests.conftest import System
+
+
+def test_chair_finds_their_link_passkey_and_appointment(embedded: System) -> None:
+    chair = signed_in(embedded, "chair", "1280", name="Olle Ord")
+    embedded.settle()
+
+    entries = ok(embedded.call("GET", "membership", "/audit?unit=SE"))["items"]
+
+    own = [each for each in entries if each["member_id"] == chair.member_id]
+    assert [(each["kind"], each["actor"] and each["actor"]["name"]) for each in own] == [
+        ("post_started", None),
+        ("passkey_registered", "Olle Ord"),
+        ("setup_link_issued", None),
+    ]

@@ -1,0 +1,73 @@
+"""Tests the doctor's findings on mail. The doctor has none of mail's settings."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import closing, contextmanager
+from pathlib import Path
+from uuid import uuid4
+
+import click
+import pytest
+
+from samtal.doctor.mail import check_waiting
+from tests import fork_server
+from tests.process import Running, eventually
+from tests.servers import free_ports
+from tests.servers.smtp import SmtpServer
+
+
+def mail_lines(running: Running) -> dict[str, str]:
+    """Return the doctor's lines by their word after `mail`."""
+    own = ("SAMTAL_SMTP", "SAMTAL_BOUNCE", "SAMTAL_PUBLIC", "SSL_CERT")
+    shared = {key: value for key, value in running.env.items() if not key.startswith(own)}
+    output = fork_server.samtal(["doctor"], Path(shared["SAMTAL_HOME"]), shared, ok=False).stdout
+    return {line[8:].split()[1]: line for line in output.splitlines() if line[8:13] == "mail "}
+
+
+@contextmanager
+def started(home: Path, env: Mapping[str, str]) -> Iterator[Running]:
+    with closing(fork_server.start(["membership", "mail"], home, dict(env))) as running:
+        yield running
+
+
+def test_local_mailbox_and_held_mail_are_reported(tmp_path: Path) -> None:
+    with started(tmp_path, {"SAMTAL_MAIL_RATE": "0"}) as running:
+        member = {"name": "Åsa Öberg", "email": "asa@example.se", "unit": "1280"}
+        member |= {"joined_on": "2020-01-01", "source": "digital"}
+        running.call("POST", "membership", "/members", member).raise_for_status()
+        mailing = {"id": str(uuid4()), "unit": "1280", "subject": "Hej", "text": "Kom."}
+        eventually(lambda: running.call("POST", "mail", "/mailings", mailing).ok, "it is accepted")
+        eventually(lambda: running.call("GET", "mail", "/status").json()["waiting"], "it waits")
+        lines = mail_lines(running)
+    assert lines["server"].startswith("ok ")
+    assert f"messages stay in {tmp_path / 'mailbox'}" in lines["server"]
+    assert lines["waiting"].endswith("1 deliveries, the oldest for 0 min")
+    assert not list(tmp_path.glob("mailbox/new/*"))
+
+
+def test_unreachable_servers_and_refused_login_are_reported(tmp_path: Path) -> None:
+    smtp_port, imap_port = free_ports(2)
+    server = SmtpServer(tmp_path / "smtp", smtp_port, "starttls")
+    with server:
+        env = server.env | {
+            "SAMTAL_SMTP_URL": f"smtp://samtal:opensesame@127.0.0.1:{smtp_port}",
+            "SAMTAL_BOUNCE_URL": f"imaps://bounces:opensesame@127.0.0.1:{imap_port}",
+            "SAMTAL_BOUNCE_ADDRESS": "bounces@party.example",
+        }
+        with started(tmp_path / "home", env) as running:
+            refused = mail_lines(running)
+            server.stop()
+            unreachable = mail_lines(running)
+    assert refused["server"].startswith("not ok")
+    assert "refused the login with 535. Check it and SAMTAL_SMTP_URL" in refused["server"]
+    assert unreachable["server"].startswith("not ok")
+    assert "login" not in unreachable["server"]
+    assert refused["bounces"].startswith("not ok")
+    assert "SAMTAL_BOUNCE_URL" in refused["bounces"]
+    assert "opensesame" not in str(refused | unreachable)
+
+
+def test_message_may_wait_for_one_hour() -> None:
+    assert check_waiting({"waiting": 0, "wait_seconds": 0}) == "none"
+    assert "for 60 min" in check_waiting({"waiting": 9, "wait_seconds": 3600})
+    with pytest.raises(click.ClickException, match="SAMTAL_MAIL_RATE"):
+        check_waiting({"waiting": 9, "wait_seconds": 3601})

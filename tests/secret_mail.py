@@ -1,0 +1,60 @@
+"""Reads the sign-in codes and invitations that a system has put into its local mailbox."""
+
+import re
+from email import message_from_bytes, policy
+from email.message import EmailMessage
+from functools import cache
+from pathlib import Path
+
+from tests.conftest import System
+from tests.process import eventually
+
+CODE = re.compile(r"din kod för att logga in hos .*:\n\n(.+)")
+INVITATION_KEY = re.compile(r"/start#i=(\S+)")
+
+_returned: set[Path] = set()
+
+
+def code_sent_to(system: System, address: str) -> str:
+    """Wait for a code that has not been returned before. Of several, return the oldest."""
+    return _next_secret(system, address, CODE, "a sign-in code")
+
+
+def invitation_sent_to(system: System, address: str) -> str:
+    """Wait for an invitation's key that has not been returned before, oldest first."""
+    return _next_secret(system, address, INVITATION_KEY, "an invitation")
+
+
+def texts_sent_to(system: System, address: str) -> list[str]:
+    """Return the texts of all messages to an address so far, oldest first."""
+    return [_text(file) for file in _files(system, address)]
+
+
+def _next_secret(system: System, address: str, pattern: re.Pattern[str], what: str) -> str:
+    def find() -> str | None:
+        for file in _files(system, address):
+            if file not in _returned and (match := pattern.search(_text(file))):
+                _returned.add(file)
+                return match[1]
+        return None
+
+    return str(eventually(find, f"{what} in the mailbox"))
+
+
+def _files(system: System, address: str) -> list[Path]:
+    folder = Path(system.running["mail"].env["SAMTAL_HOME"]) / "mailbox/new"
+    files = [file for file in folder.glob("*") if _recipient(file) == address.casefold()]
+    return sorted(files, key=lambda file: [int(n) for n in re.findall("[0-9]+", file.name)[:2]])
+
+
+@cache
+def _recipient(file: Path) -> str:
+    return file.read_text("utf-8").partition("\nTo: ")[2].partition("\n")[0].casefold()
+
+
+@cache
+def _text(file: Path) -> str:
+    message = message_from_bytes(file.read_bytes(), EmailMessage, policy=policy.default)
+    body = message.get_body(("plain",))
+    assert body is not None
+    return str(body.get_content())

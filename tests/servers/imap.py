@@ -1,0 +1,35 @@
+"""pymap as an IMAP server with implicit TLS: imap.py PORT.
+
+It reads its certificate from the current folder. pymap's own command offers only STARTTLS.
+"""
+
+import asyncio
+import ssl
+import sys
+from argparse import Namespace
+
+from proxyprotocol.reader import ProxyProtocolReader
+from pymap.backend.dict import DictBackend
+from pymap.imap import IMAPServer
+from pysasl.hashing import Cleartext
+
+USER, PASSWORD = "studs", 'hem "ligt'
+
+
+async def serve(port: int) -> None:
+    options = Namespace(demo_data=False, demo_user=USER, demo_password=PASSWORD, tls=False)
+    unset = ("host", "port", "debug", "cert", "key", "proxy_protocol")
+    vars(options).update(dict.fromkeys(unset))
+    # The default hash takes half a second for each login.
+    backend, config = await DictBackend.init(options, hash_context=Cleartext())
+    config.apply_context()
+    context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    context.load_cert_chain("certificate.pem", "key.pem")
+    reader = ProxyProtocolReader(config.proxy_protocol)
+    accept = reader.get_callback(IMAPServer(backend.login, config))
+    server = await asyncio.start_server(accept, "127.0.0.1", port, ssl=context)
+    await server.serve_forever()
+
+
+if __name__ == "__main__":
+    asyncio.run(serve(int(sys.argv[1])))

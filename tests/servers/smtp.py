@@ -1,0 +1,188 @@
+"""A real mail server on loopback. It runs in a process of its own, since it uses asyncio.
+
+The start of a recipient's address chooses what the server does:
+
+- `nobody`: refuses it for good, as an unknown user.
+- `blocked`: refuses it for good, by policy.
+- `later`: refuses it for now, the first time.
+- `hang`: stores the message, and never replies.
+"""
+
+import asyncio
+import email
+import email.policy
+import json
+import socket
+import ssl
+import subprocess
+import sys
+from dataclasses import dataclass, field
+from email.message import EmailMessage
+from pathlib import Path
+from typing import Any, NamedTuple
+
+USER, PASSWORD = "samtal", "p@ss word"
+LOGIN = "samtal:p%40ss%20word"
+ACCEPTED = "250 Queued"
+
+
+class Received(NamedTuple):
+    """A message with its envelope."""
+
+    sender: str
+    recipient: str
+    raw: bytes
+
+    @property
+    def email(self) -> EmailMessage:
+        return email.message_from_bytes(self.raw, policy=email.policy.default)
+
+    @property
+    def subject(self) -> str:
+        return str(self.email["Subject"])
+
+    @property
+    def text(self) -> str:
+        return self.email.get_body(("plain",)).get_content().replace("\r\n", "\n")
+
+    @property
+    def calendar(self) -> str | None:
+        """The calendar file, with its lines unfolded."""
+        files = [each.get_content() for each in self.email.iter_attachments()]
+        return files[0].replace("\r\n ", "") if files else None
+
+
+@dataclass
+class SmtpServer:
+    """`tls` is None, `starttls` or `smtps`. With TLS the server needs a login.
+
+    It can be stopped and started again on the same port, and keeps what it has received.
+    """
+
+    folder: Path
+    port: int
+    tls: str | None = None
+    utf8: bool = True
+    process: subprocess.Popen[bytes] | None = None
+    _received: list[Received] = field(default_factory=list)
+    _offset: int = 0
+
+    @property
+    def certificate(self) -> Path:
+        return self.folder / "certificate.pem"
+
+    @property
+    def env(self) -> dict[str, str]:
+        """The settings with which Samtal sends to this server."""
+        scheme = {
+            None: "smtp+plain://",
+            "starttls": f"smtp://{LOGIN}@",
+            "smtps": f"smtps://{LOGIN}@",
+        }
+        return {
+            "SAMTAL_SMTP_URL": f"{scheme[self.tls]}127.0.0.1:{self.port}",
+            "SAMTAL_MAIL_FROM": "Exempelpartiet <hej@party.example>",
+            "SAMTAL_PUBLIC_ADDRESS": "https://samtal.party.example",
+            **({"SSL_CERT_FILE": str(self.certificate)} if self.tls else {}),
+        }
+
+    def start(self) -> "SmtpServer":
+        self.folder.mkdir(parents=True, exist_ok=True)
+        (self.folder / "received").touch()
+        if self.tls and not self.certificate.exists():
+            create_certificate(self.folder)
+        options = json.dumps([str(self.folder), self.port, self.tls, self.utf8])
+        # With -P, the modules beside this file do not hide the standard library's.
+        command = [sys.executable, "-P", __file__, options]
+        self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        assert self.process.stdout.readline() == b"ready\n"
+        return self
+
+    def stop(self) -> None:
+        if self.process is not None:
+            self.process.kill()
+            self.process.communicate()
+            self.process = None
+
+    def received(self, recipient: str | None = None) -> list[Received]:
+        """Return the accepted messages, oldest first."""
+        with (self.folder / "received").open("rb") as lines:
+            lines.seek(self._offset)
+            for line in lines:
+                if line.endswith(b"\n"):
+                    sender, to, content = json.loads(line)
+                    self._received.append(Received(sender, to, content.encode("latin-1")))
+                    self._offset += len(line)
+        return [each for each in self._received if recipient in (None, each.recipient)]
+
+    def __enter__(self) -> "SmtpServer":
+        return self.start()
+
+    def __exit__(self, *_: object) -> None:
+        self.stop()
+
+
+def create_certificate(folder: Path) -> None:
+    key = ("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", "key.pem")
+    names = ("-subj", "/CN=mail", "-addext", "subjectAltName=IP:127.0.0.1")
+    command = ["openssl", "req", "-x509", *key, *names, "-out", "certificate.pem"]
+    subprocess.run(command, cwd=folder, check=True, capture_output=True)
+
+
+class Handler:
+    def __init__(self, folder: Path) -> None:
+        self._file = (folder / "received").open("ab", buffering=0)
+        self._deferred: set[str] = set()
+
+    async def handle_RCPT(self, _server, _session, envelope, address: str, _options) -> str:  # noqa: N802
+        if address.startswith("nobody"):
+            return f"550 5.1.1 <{address}>: User unknown"
+        if address.startswith("blocked"):
+            return f"554 5.7.1 <{address}>: Relay access denied"
+        if address.startswith("later") and address not in self._deferred:
+            self._deferred.add(address)
+            return f"451 4.7.1 <{address}>: Greylisted"
+        envelope.rcpt_tos.append(address)
+        return "250 OK"
+
+    async def handle_DATA(self, _server, _session, envelope) -> str:  # noqa: N802
+        (recipient,) = envelope.rcpt_tos
+        line = [envelope.mail_from, recipient, envelope.content.decode("latin-1")]
+        self._file.write(json.dumps(line).encode() + b"\n")
+        if recipient.startswith("hang"):
+            await asyncio.Event().wait()
+        return ACCEPTED
+
+
+async def _serve(folder: Path, port: int, tls: str | None, utf8: bool) -> None:
+    from aiosmtpd.smtp import SMTP, AuthResult  # noqa: PLC0415
+
+    def authenticate(*arguments: Any) -> AuthResult:
+        is_known = tuple(arguments[-1]) == (USER.encode(), PASSWORD.encode())
+        return AuthResult(success=is_known, handled=False)
+
+    context, options = None, {"enable_SMTPUTF8": utf8, "hostname": "mail"}
+    if tls:
+        context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+        context.load_cert_chain(folder / "certificate.pem", folder / "key.pem")
+        options |= {"authenticator": authenticate, "auth_required": True}
+        options |= {"tls_context": context} if tls == "starttls" else {"auth_require_tls": False}
+    handler, loop = Handler(folder), asyncio.get_running_loop()
+    await loop.create_server(
+        lambda: SMTP(handler, **options),
+        sock=socket.create_server(("127.0.0.1", port)),
+        ssl=context if tls == "smtps" else None,
+    )
+    print("ready", flush=True)
+    # The server ends with the process that started it.
+    await loop.run_in_executor(None, sys.stdin.read)
+
+
+if __name__ == "__main__":
+    import logging
+    import warnings
+
+    logging.disable()
+    warnings.simplefilter("ignore")
+    path, *rest = json.loads(sys.argv[1])
+    asyncio.run(_serve(Path(path), *rest))

@@ -1,0 +1,94 @@
+"""Tests the events that tell participants of their seats, and of a changed session."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.organisation import units
+from infra.organisation.tree import Tree
+from services.training.courses.models import Course
+from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment
+from services.training.sessions.models import CourseSession
+from services.training.sessions.schemas import SessionChange
+from services.training.sessions.use_cases import change_session
+from tests.training import factories as make
+from tests.training.factories import LONG_AGO, NOW, STARTS, deliver, enrol, plan
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
+
+ANNA, BO, CILLA = make.people(3)
+
+
+@pytest.fixture
+def two_seats(session: Session, tree: Tree, basic_course: Course) -> CourseSession:
+    make.join(session, ANNA, BO, CILLA)
+    return plan(session, tree, basic_course, capacity=2)
+
+
+def published(session: Session, name: str, field: str) -> list[Any]:
+    return [data[field] for each, data in make.published(session) if each == name]
+
+
+def change(session: Session, course_session: CourseSession, **changes: Any) -> None:
+    change_session(session, units.load_tree(session), course_session, SessionChange(**changes))
+    fit_capacity(session, course_session)
+
+
+def test_new_enrolments_are_published_but_replays_are_not(
+    session: Session, two_seats: CourseSession
+) -> None:
+    enrol(session, two_seats, ANNA, BO, CILLA)
+    withdraw_enrolment(session, two_seats, ANNA)
+    enrol(session, two_seats, ANNA, BO, CILLA)
+    members = [str(each) for each in (ANNA, BO, CILLA, ANNA)]
+    assert published(session, "enrolment_recorded", "member_id") == members
+    assert published(session, "enrolment_recorded", "waiting") == [False, False, True, True]
+
+
+def test_past_and_always_open_sessions_publish_no_enrolment(session: Session, tree: Tree) -> None:
+    make.join(session, ANNA)
+    course = make.course(session, tree, always_open=True)
+    enrol(session, session.get_one(CourseSession, course.id), ANNA)
+    enrol(session, make.plan_day(session, tree, course, NOW.date() - timedelta(days=1)), ANNA)
+    assert published(session, "enrolment_recorded", "member_id") == []
+
+
+WAYS_TO_FREE_A_SEAT: dict[str, Callable[[Session, CourseSession], object]] = {
+    "withdrawal": lambda session, held: withdraw_enrolment(session, held, ANNA),
+    "capacity": lambda session, held: change(session, held, capacity=3),
+    "leave": lambda session, _: deliver(session, [make.left(NOW.date(), ANNA)]),
+    "erasure": lambda session, _: deliver(session, [make.erased(ANNA)]),
+    "merge": lambda session, _: deliver(session, [make.merged(CILLA, ANNA)]),
+}
+
+
+@pytest.mark.parametrize("way", WAYS_TO_FREE_A_SEAT)
+def test_every_seat_from_the_waiting_list_is_published(
+    session: Session, two_seats: CourseSession, way: str
+) -> None:
+    enrol(session, two_seats, ANNA, CILLA, BO)
+    WAYS_TO_FREE_A_SEAT[way](session, two_seats)
+    assert published(session, "seat_assigned", "member_id") == [str(BO)]
+
+
+def test_restored_enrolment_is_recorded_again(session: Session, two_seats: CourseSession) -> None:
+    enrol(session, two_seats, ANNA)
+    deliver(session, [make.left(NOW.date(), ANNA)])
+    deliver(session, [make.revised(make.joined(LONG_AGO, ANNA))])
+    assert published(session, "enrolment_recorded", "waiting") == [False, False]
+    assert published(session, "seat_assigned", "member_id") == []
+
+
+def test_moves_and_cancellation_are_published_with_their_versions(
+    session: Session, two_seats: CourseSession
+) -> None:
+    change(session, two_seats, capacity=5, open=False)
+    change(session, two_seats, address="Folkets hus")
+    change(session, two_seats, starts_at=STARTS + timedelta(hours=1))
+    for _ in range(2):
+        cancel_session(session, two_seats, "weather")
+    assert published(session, "session_moved", "version") == [3, 4]
+    assert published(session, "session_cancelled", "version") == [5]

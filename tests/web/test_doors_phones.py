@@ -1,0 +1,61 @@
+"""A volunteer's phone is withdrawn. Its reports can be voided, and its areas freed."""
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.web.test_doors import click, row_of, take_area
+
+UNIT = "0763"
+"""Tingsryd, a branch that no other test uses."""
+
+
+def report_and_take_area(system: System, key: str) -> None:
+    area = {"unit": UNIT, "name": "Byn", "households": 9}
+    assert system.call("POST", "campaign", "/areas", area).ok
+    report = {"unit": UNIT, "arena": "door", "held_on": str(today()), "count": 100}
+    token = take_area(system, key)["token"]
+    assert system.call("POST", "campaign", "/conversations", report, token).ok
+
+
+def count_conversations_and_free_areas(system: System) -> tuple[int, int]:
+    system.settle()
+    goal = system.call("GET", "metrics", f"/goals/conversations?unit={UNIT}").json()
+    areas = system.call("GET", "campaign", f"/areas?unit={UNIT}&status=free").json()
+    return goal["value"], len(areas["items"])
+
+
+@pytest.mark.long
+def test_withdrawal_voids_reports_and_frees_areas(
+    page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
+) -> None:
+    key = new_link(unit=UNIT, devices=3)["key"]
+    for _ in range(3):
+        report_and_take_area(embedded, key)
+    sign_in(page, embedded, "union_leader", "kronoberg")
+    page.route(
+        "**/access/sessions?*",
+        lambda route: route.continue_(url=route.request.url.replace("limit=500", "limit=2")),
+    )
+    page.goto("/doors")
+    page.get_by_role("link", name="Telefoner").click()
+    phones = row_of(page, "Volontärernas telefoner", "Tingsryd")
+    expect(phones).to_have_count(3)
+    dialog = page.get_by_role("dialog")
+    click(phones.first, "Stäng av")
+    dialog.get_by_label("Stryk rapporterna").check()
+    check(page)
+    click(dialog, "Bekräfta")
+    expect(page.get_by_text("Strukna rapporter: 1. Frigjorda områden: 1.")).to_be_visible()
+    assert count_conversations_and_free_areas(embedded) == (200, 1)
+    click(phones.first, "Städa upp")
+    dialog.get_by_label("Stryk rapporterna").check()
+    dialog.get_by_label("Alla 3 telefoner").check()
+    click(dialog, "Bekräfta")
+    expect(page.get_by_text("Strukna rapporter: 2. Frigjorda områden: 2.")).to_be_visible()
+    assert count_conversations_and_free_areas(embedded) == (0, 3)

@@ -1,0 +1,95 @@
+"""An officer writes to a unit's members, and the party's chair changes a template."""
+
+from email import message_from_bytes, policy
+from mailbox import Maildir
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+
+BRANCH = "2581"
+"""Piteå, which no other test uses."""
+
+TEXT = "Vi ses på <b>torget</b> {{ på }} lördag."
+
+
+def add_member(system: System, joined_on: str, email: str | None) -> None:
+    member = {"unit": BRANCH, "name": "Åsa Provgren", "source": "import", "joined_on": joined_on}
+    response = system.call("POST", "membership", "/members", {**member, "email": email})
+    assert response.ok, response.text
+
+
+def recipients(system: System, subject: str) -> list[str]:
+    mailbox = Maildir(Path(system.running["mail"].env["SAMTAL_HOME"]) / "mailbox")
+    messages = (message_from_bytes(each.as_bytes(), policy=policy.default) for each in mailbox)
+    return sorted(each["To"] for each in messages if subject in each["Subject"])
+
+
+@pytest.mark.long
+def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: System) -> None:
+    joined_on = f"{today().year - 3}-05-06"
+    for email in ("pitea1@example.org", None):
+        add_member(embedded, joined_on, email)
+    author = sign_in(page, embedded, unit=BRANCH, joined_on=joined_on)
+    page.goto("/mailings")
+    page.get_by_role("link", name="Nytt utskick").click()
+    expect(page.get_by_text("Mejlen stannar i den lokala brevlådan")).to_be_visible()
+    expect(page.locator(".audience")).to_contain_text("2 medlemmar får mejlet")
+    expect(page.locator(".audience")).to_contain_text("Saknar e-postadress: 1")
+    page.get_by_label("Ämne").fill("Torgdag i Piteå")
+    page.get_by_label("Text", exact=True).fill(TEXT)
+    page.get_by_label("Nya medlemmar").check()
+    page.get_by_role("button", name="Skicka …").click()
+    expect(page.get_by_role("alert")).to_contain_text("Ingen på listan kan få mejlet")
+    page.reload()
+    expect(page.get_by_label("Text", exact=True)).to_have_value(TEXT)
+    page.get_by_label("Alla medlemmar").check()
+
+    page.get_by_role("button", name="Skicka ett prov till mig").click()
+    expect(page.get_by_text("Provet ligger i den lokala brevlådan.")).to_be_visible()
+
+    # The first request arrives, but its response is lost.
+    page.route("**/mail/mailings", lambda route: (route.fetch(), route.abort()), times=1)
+    page.get_by_role("button", name="Skicka …").click()
+    page.get_by_role("button", name="Skicka till 2").click()
+    expect(page.get_by_role("alert")).to_contain_text("Inget svar från servern")
+    page.reload()
+    page.get_by_role("button", name="Skicka …").click()
+    page.get_by_role("button", name="Skicka till 2").dblclick()
+    expect(page.get_by_text("Klart", exact=True)).to_be_visible()
+    expect(page.locator(".tally > li > b")).to_have_text(["2", "1"])
+    expect(page.locator(".tally")).to_contain_text("Saknar e-postadress: 1")
+    expect(page.locator(".letter")).to_have_text(TEXT)
+    check(page)
+    expected = ["pitea1@example.org", author.email, author.email]
+    assert recipients(embedded, "Torgdag i Piteå") == sorted(expected)
+
+    page.locator("a.back").click()
+    expect(page.locator("tbody th")).to_have_text(["Torgdag i Piteå"])
+    page.get_by_role("link", name="Nytt utskick").click()
+    expect(page.get_by_label("Ämne")).to_have_value("")
+
+
+@pytest.mark.long
+def test_template_is_previewed_saved_and_reset(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit="SE")
+    page.goto("/settings")
+    page.get_by_label("Mejl", exact=True).select_option("seat")
+    subject = page.get_by_label("Ämne")
+    default = subject.input_value()
+    subject.fill("Plats på {{ title")
+    expect(subject).to_have_attribute("aria-invalid", "true")
+    expect(page.locator("p", has_text="Rad 1 är inte avslutad.")).to_be_visible()
+    subject.fill("Hej {{ förnamn }}")
+    expect(page.locator("p", has_text="Rad 1 har ett namn som inte finns.")).to_be_visible()
+    subject.fill("En plats till {{ first_name }}")
+    expect(page.locator(".letter b")).to_have_text("En plats till Maja")
+    page.get_by_role("button", name="Spara texten").click()
+    expect(page.get_by_text("Texten är sparad.")).to_be_visible()
+    expect(page.locator("option:checked")).to_contain_text("(ändrad)")
+    page.get_by_role("button", name="Återställ standardtexten").click()
+    expect(subject).to_have_value(default)

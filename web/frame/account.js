@@ -1,0 +1,89 @@
+/** The person in the menu: their name and posts, and the way to other posts. */
+
+/** @import { Content, Post, Session } from "./types.js" */
+import { get } from "../api/client.js";
+import { openDialog } from "../parts/dialog.js";
+import { html, nothing } from "../parts/html.js";
+import { icon } from "../parts/icon.js";
+import { button, rows, tag } from "../parts/layout.js";
+import { load } from "../parts/loading.js";
+import { act } from "../parts/notice.js";
+import { language, switchLanguage } from "../texts/language.js";
+import { isTextKey, t } from "../texts/text.js";
+import { openUnits, rememberPost, signOut } from "./session.js";
+
+/** @typedef {() => Promise<unknown>} Close Closes the dialog around a button, which would hide a failure. */
+
+export const languageButton = () => html`
+  <button class="entry" lang=${language === "sv" ? "en" : "sv"} @click=${switchLanguage}>
+    ${icon("languages")}<span>${t("frame.language")}</span>
+  </button>`;
+
+/** @param {Close} close */
+export const signOutButton = (close = async () => {}) => html`
+  <button class="entry" @click=${() => close().then(() => act(signOut))}>${icon("log-out")}${t("frame.sign_out")}</button>`;
+
+/** @param {string} role */
+export function roleName(role) {
+  const key = `role.${role}`;
+  return isTextKey(key) ? t(key) : role;
+}
+
+/** @type {(session: Session, unit: string) => Post[]} */
+const postsIn = ({ posts }, unit) => posts.filter((post) => post.is_open && post.unit === unit);
+
+/** @param {Post[]} posts */
+const roleNames = (posts) => posts.map((post) => roleName(post.role)).join(", ");
+
+/** Opens the first page of the posts in a unit. @param {string} unit */
+export function switchPost(unit) {
+  rememberPost(unit);
+  location.assign("/");
+}
+
+/** @param {Session} session */
+function choosePost(session) {
+  const entries = openUnits(session).map((unit) => {
+    const posts = postsIn(session, unit);
+    const about = posts[0]?.unit_name ?? unit;
+    const choose = button(t("frame.choose_post"), () => switchPost(unit), { about });
+    return { title: roleNames(posts), about, end: unit === session.unit.code ? tag(t("frame.current_post")) : choose };
+  });
+  return openDialog(t("frame.switch_post"), () => rows(entries));
+}
+
+/** Says why some of the person's posts give no access, and what to do. @param {Session} session */
+export function lockedPosts({ posts, method }) {
+  const locked = posts.filter((post) => !post.is_open);
+  if (!locked.length) return nothing;
+  const names = locked.map((post) => `${roleName(post.role)}, ${post.unit_name}`).join("; ");
+  const signIn = `/start?again&next=${encodeURIComponent(location.pathname + location.search)}`;
+  return html`<div class="ds-alert" data-color="info"><div class="stack">
+    <p><b>${t("locked.title", { count: locked.length, posts: names })}</b></p>
+    <p>${t(method === "code" ? "locked.by_code" : "locked.by_reach")}</p>
+    ${method === "code" ? html`<div class="buttons">${button(t("locked.sign_in"), signIn, { variant: "primary" })}</div>` : nothing}
+  </div></div>`;
+}
+
+/**
+ * Returns the function that draws the foot of the menu. Without membership, it has no name.
+ * @param {Session} session
+ * @returns {(close?: Close) => Content}
+ */
+export function accountMenu(session) {
+  const me = session.method && load(() => get("/membership/me", {}));
+  const locked = session.posts.filter((post) => !post.is_open).length;
+  const person = () => html`
+    <a class="entry person" href="/me" aria-current=${location.pathname === "/me" ? "page" : nothing}>
+      ${icon("circle-user")}
+      <span><b>${me?.value?.name ?? t("me.title")}</b><small>${roleNames(postsIn(session, session.unit.code))}</small>
+        ${locked ? html`<small>${t("locked.count", { count: locked })}</small>` : nothing}</span>
+    </a>`;
+  const postSwitch = html`
+    <button class="entry" @click=${() => choosePost(session)}>${icon("chevrons-up-down")}${t("frame.switch_post")}</button>`;
+  return (close) => html`
+    <div class="account">
+      ${openUnits(session).length > 1 ? postSwitch : nothing}${languageButton()}${signOutButton(close)}
+      ${me ? html`<hr>${person()}` : nothing}
+    </div>`;
+}

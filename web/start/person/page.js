@@ -1,0 +1,59 @@
+/** A person's sign-in: finds out where they are in it, and shows that step or leads on. */
+
+import { ApiError, isAboutSession, send } from "../../api/requests.js";
+import { readState } from "../../ute/queue.js";
+import { firstAnswer } from "../link.js";
+import { show, showOffline } from "../shell.js";
+import { showCodeStep } from "./code.js";
+import { showInvitation } from "./invitation.js";
+import { leaveForProvider, readOutcome } from "./party_account.js";
+import { demo, goOn, isOwnDevice, run } from "./steps.js";
+import { t } from "./texts/index.js";
+import { welcome } from "./welcome.js";
+
+// Mail programs escape `=`, and take punctuation after a link as a part of it.
+const invitationKey = location.hash.match(/^#i(?:=|%3D)([\w-]*)/i)?.[1];
+
+const isSignedIn = () =>
+  send("/access/me/token", { is_active: false }).then(
+    () => true,
+    (error) => (isAboutSession(error, 401) ? false : Promise.reject(error)),
+  );
+
+export async function showSignIn() {
+  try {
+    await chooseStep();
+  } catch (error) {
+    if (error instanceof ApiError) reportError(error);
+    if (!location.search && !location.hash && (await readState("session"))) location.replace("/ute");
+    else showOffline(() => location.reload());
+  }
+}
+
+async function chooseStep() {
+  if (invitationKey !== undefined) return showInvitation(invitationKey);
+  const outcome = readOutcome();
+  const query = new URLSearchParams(location.search);
+  if (outcome === "account" && query.has("confirm")) return reportConfirmation();
+  /** @type {[Access["SignInOptions"], Access["TrialPage"], boolean, Awaited<typeof firstAnswer>]} */
+  const [site, { items: trials }, hasSession, [, evening]] = await Promise.all([
+    send("/access/sign-in"),
+    send("/access/trials"),
+    isSignedIn(),
+    firstAnswer,
+  ]);
+  demo.isPlaying = trials.length > 0;
+  const wantsSignIn = query.has("again") || query.has("confirm") || outcome !== null;
+  if (hasSession && (outcome === "account" || !wantsSignIn)) return goOn();
+  const view = () => welcome({ site, trials, evening });
+  if (history.state === "code") return showCodeStep(null, view);
+  show({ view, notice: outcome && outcome !== "account" ? { text: t(`account.${outcome}`) } : null });
+  if (query.has("confirm") && !outcome) run(() => leaveForProvider(isOwnDevice()));
+}
+
+/** Tells the tab that asked for a confirmation, and closes this one. */
+function reportConfirmation() {
+  new BroadcastChannel("confirmation").postMessage(null);
+  window.close();
+  goOn();
+}

@@ -63,6 +63,7 @@ SHARED = {
     "campaign GET /templates": "it has the templates that others share",
     "campaign GET /units/{code}/calendar.ics": "it has the party's conference",
     "training GET /coverage": "it has the sessions that other units opened to all",
+    "membership GET /segments": "a job counts them, at a time of its own",
     "membership GET /audit": "each export adds to it",
     "membership GET /members/{member_id}/access-log": "each read adds to it",
     "membership GET /members/{member_id}/export": "it has the access log",

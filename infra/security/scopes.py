@@ -5,6 +5,8 @@ SCOPES = (
     "membership:write",
     "membership:personal",
     "membership:contacts",
+    "membership:names",
+    "membership:export",
     "membership:welcome",
     "membership:organise",
     "membership:appoint",
@@ -31,13 +33,16 @@ SCOPES = (
     "mail:send",
     "mail:templates",
     "mail:secrets",
+    "history:read",
+    "person:export",
     "me",
     "events:read",
     "ops",
 )
 INCLUDED_SCOPES = {
     "campaign:write": ("campaign:report",),
-    "membership:personal": ("membership:contacts",),
+    "membership:personal": ("membership:contacts", "membership:names"),
+    "membership:contacts": ("membership:names",),
     "membership:welcome": ("membership:prospect", "membership:join"),
     "membership:write": (
         "membership:welcome",

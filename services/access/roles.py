@@ -15,9 +15,9 @@ _OFFICERS = {
     "programme_officer": "campaign:read campaign:write membership:organise access:invite mail:send",
     "study_organiser": "training:read training:write mail:invite",
     "union_leader": "campaign:read campaign:write access:invite",
-    "registrar": "membership:write membership:personal membership:erase",
+    "registrar": "membership:write membership:personal membership:erase membership:export",
 }
-_EVERY_POST = "membership:read metrics:read"
+_EVERY_POST = "membership:read membership:names metrics:read history:read"
 _ONLY_CHAIR = "membership:appoint metrics:targets access:settings mail:templates"
 
 SCOPES_OF_POSTS = {

@@ -1,3 +1,6 @@
 PERSONAL_SCOPE = "membership:personal"
 CONTACTS_SCOPE = "membership:contacts"
 """Grants access to names, phone numbers and e-mail addresses only."""
+NAMES_SCOPE = "membership:names"
+"""Grants access to names only."""
+EXPORT_SCOPE = "membership:export"

@@ -83,6 +83,15 @@ PersonalNumber = Annotated[
 """A Swedish personal or coordination number; stored as YYYYMMDDNNNN."""
 
 
+def normalise_postal_code(text: str) -> str:
+    digits = text.replace(" ", "")
+    return f"{digits[:3]} {digits[3:]}" if len(digits) == 5 and digits.isdigit() else text
+
+
+PostalCode = Annotated[str, Text(high=12, post_load=normalise_postal_code)]
+"""A postal code. Five digits are stored as NNN NN, and foreign codes as they are written."""
+
+
 def current_word(word: str) -> str:
     """Return the replacement for an obsolete vocabulary term, or the term itself."""
     return REPLACED_WORDS.get(word, word)

@@ -185,6 +185,7 @@ def test_member_can_join_transfer_and_leave(membership: Running) -> None:
         "interests": ["skola"],
         "competences": [],
         "merged_into": None,
+        "revision": gone[0][1]["revision"],
     }
 
 

@@ -10,7 +10,6 @@ from infra import clock
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
-from infra.validation.schema import provided_fields
 from services.membership.assignments.corrections import (
     Refusals,
     corrected_assignment,
@@ -25,7 +24,7 @@ from services.membership.journeys.use_cases import erase_owed_training
 from services.membership.lifecycle.memberships import corrected
 from services.membership.lifecycle.use_cases import end_assignments_and_mentorships
 from services.membership.members.models import HOME_KINDS, Member, PastMembership, Transfer
-from services.membership.members.schemas import CorrectionRequest
+from services.membership.members.schemas import CorrectionRequest, changed_fields
 from services.membership.mentorships.use_cases import resume_mentorships
 from services.membership.prospects.models import Prospect
 
@@ -84,7 +83,7 @@ def correct_membership(
     _check_status(member)
     wrong = {
         name
-        for name, value in provided_fields(changes).items()
+        for name, value in changed_fields(changes).items()
         if getattr(member, COLUMNS[name]) != value
     }
     if wrong:

@@ -16,7 +16,8 @@ from services.membership.members.field_rules import hidden_values
 from services.membership.members.identity_indexes import Duplicate
 from services.membership.members.models import Member
 from services.membership.members.queries import decrypt_member
-from services.membership.members.schemas import MemberResponse, ShownMemberResponse
+from services.membership.members.revisions import check_revision, revision_of
+from services.membership.members.schemas import MemberResponse, Revised, ShownMemberResponse
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.contacts import ContactResponse, contact_of
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
@@ -30,7 +31,8 @@ def describe_member(cls: type[Response], member: Member, **others: Any) -> Respo
 
     Sensitive fields are emptied if the member's identity is hidden from the caller.
     """
-    return from_attributes(cls, member, **others, **(hidden_values() if member.is_hidden else {}))
+    hidden = hidden_values() if member.is_hidden else {}
+    return from_attributes(cls, member, revision=revision_of(member), **others, **hidden)
 
 
 @dataclass(frozen=True)
@@ -87,6 +89,12 @@ class MemberView:
 
 
 class PersonalDataRoutesBase(MembershipRoutesBase):
+    def lock_unchanged(self, session: Session, member_id: UUID, request: Revised) -> Member:
+        """Lock a member whom the caller reaches, and check the request's revision."""
+        member = self.get_reachable(session, Member, member_id, lock=True)
+        check_revision(member, request.revision)
+        return member
+
     @contextmanager
     def open_view(self, purpose: str | None, scope: str = PERSONAL_SCOPE) -> Iterator[MemberView]:
         """Yield a MemberView with its own database session.

@@ -6,7 +6,7 @@ from infra.database.paging import Page
 from infra.errors import Conflict, invalid
 from infra.http import Created, route
 from infra.validation.query_strings import UnitQuery
-from infra.validation.schema import from_attributes, provided_fields
+from infra.validation.schema import from_attributes
 from services.membership.lifecycle import corrections
 from services.membership.lifecycle.joins import JOINING, check_recent_join, join
 from services.membership.lifecycle.updates import changes_personal_data, update_member
@@ -23,16 +23,17 @@ from services.membership.members.schemas import (
     CorrectionRequest,
     EndedResponse,
     LeaveRequest,
-    MemberPatch,
     MemberRequest,
     MemberResponse,
     MembersQuery,
     RejoinRequest,
     RestoredMemberResponse,
     RetentionResponse,
+    RevisedMemberPatch,
     ShownMemberResponse,
     TransferRequest,
     VoidLeaveRequest,
+    changed_fields,
 )
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.schemas import OptionalPurpose
@@ -91,7 +92,7 @@ class MemberRoutes(PersonalDataRoutesBase):
     def leave(self, member_id: UUID, body: LeaveRequest) -> MemberResponse:
         """End a membership."""
         with self.database.transaction() as session:
-            self.get_reachable(session, Member, member_id, lock=True)
+            self.lock_unchanged(session, member_id, body)
             member, _ = end_membership(session, member_id, body)
         return describe_member(MemberResponse, member)
 
@@ -100,7 +101,7 @@ class MemberRoutes(PersonalDataRoutesBase):
         """Undo a member's mistaken departure, and reopen their assignments and mentorships."""
         with self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)
-            member = self.get_reachable(session, Member, member_id, lock=True)
+            member = self.lock_unchanged(session, member_id, body)
             must_reach = partial(self.caller.must_reach, tree)
             refusals = corrections.void_leave(session, tree, member, body.left_on, must_reach)
             ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
@@ -111,7 +112,7 @@ class MemberRoutes(PersonalDataRoutesBase):
         """Correct how a membership started or ended. Membership statistics are updated too."""
         with self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)
-            member = self.get_reachable(session, Member, member_id, lock=True)
+            member = self.lock_unchanged(session, member_id, body)
             for unit in (member.joined_unit, body.unit or member.unit):
                 self.authorise_unit(session, unit)
             corrections.correct_membership(session, tree, member, body)
@@ -121,7 +122,7 @@ class MemberRoutes(PersonalDataRoutesBase):
     def transfer_member(self, member_id: UUID, body: TransferRequest) -> MemberResponse:
         """Move a member to another unit. This does not count as joining or leaving the party."""
         with self.transaction_in(body.unit) as (session, tree):
-            self.get_reachable(session, Member, member_id, lock=True)
+            self.lock_unchanged(session, member_id, body)
             member, _ = transfer_member(session, tree, member_id, body)
         return describe_member(MemberResponse, member)
 
@@ -129,20 +130,20 @@ class MemberRoutes(PersonalDataRoutesBase):
     def rejoin(self, member_id: UUID, body: RejoinRequest) -> MemberResponse:
         """Start a new membership for a former member."""
         with self.transaction_in(body.unit) as (session, tree):
-            self.get_reachable(session, Member, member_id, lock=True)
+            self.lock_unchanged(session, member_id, body)
             member, _ = rejoin_member(session, tree, member_id, body)
         return describe_member(MemberResponse, member)
 
     @route("PATCH", "/members/<uuid:member_id>", "membership:welcome")
     def change_member(
-        self, member_id: UUID, body: MemberPatch, headers: OptionalPurpose
+        self, member_id: UUID, body: RevisedMemberPatch, headers: OptionalPurpose
     ) -> MemberResponse:
         """Correct a member's details.
 
         Changing personal data needs the scope `membership:personal` and an `X-Purpose` header. A
         caller with only `membership:welcome` can change interests and competences.
         """
-        for name in provided_fields(body):
+        for name in changed_fields(body):
             self.caller.require(scope_to_update(name))
         purpose = None
         if changes_personal_data(body):
@@ -153,7 +154,7 @@ class MemberRoutes(PersonalDataRoutesBase):
         vault = self.open_vault()
         with self.log_refusal(purpose or ""), self.database.transaction() as session:
             lock_identities(session)
-            self.get_reachable(session, Member, member_id, lock=True)
+            self.lock_unchanged(session, member_id, body)
             member = update_member(session, member_id, body, vault)
             if purpose is not None:
                 who = self.caller.subject

@@ -1,10 +1,11 @@
 from dataclasses import dataclass, field
 from datetime import date, datetime
-from typing import Annotated
+from typing import Annotated, Any
 from uuid import UUID
 
 from marshmallow import ValidationError
 
+from infra.correspondence.languages import LANGUAGES
 from infra.validation.fields import (
     Count,
     Text,
@@ -20,6 +21,7 @@ from services.membership.fields import (
     Email,
     PersonalNumber,
     Phone,
+    PostalCode,
     VocabularyWords,
 )
 from services.membership.members.events import LEAVE_REASONS, SOURCES
@@ -28,9 +30,20 @@ from services.membership.personal_data.unions import UnionQuery
 from services.membership.vocabulary.filters import WordsQuery
 
 
+def changed_fields(changes: object) -> dict[str, Any]:
+    """Return the member's fields that the request sets."""
+    return {name: value for name, value in provided_fields(changes).items() if name != "revision"}
+
+
 def check_any_field(changes: object) -> None:
-    if not provided_fields(changes):
+    if not changed_fields(changes):
         raise ValidationError("Send at least one field.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Revised:
+    # The member's `revision` when the caller read it. If it has changed, the answer is 409.
+    revision: Annotated[str | None, Text(high=16)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -59,6 +72,11 @@ class MemberRequest:
     name: str
     email: Email | None = None
     phone: Phone | None = None
+    street: str | None = None
+    postal_code: PostalCode | None = None
+    city: str | None = None
+    # The language of the member's mail. Null means Swedish.
+    language: Annotated[str | None, Word(*LANGUAGES)] = None
     personal_number: PersonalNumber | None = None
     birth_date: date | None = None
     union: UnionRequest | None = None
@@ -100,16 +118,18 @@ class MemberResponse:
     interests: list[Annotated[str, Text(high=50)]]
     competences: list[Annotated[str, Text(high=50)]]
     merged_into: UUID | None
+    # Changes whenever the member does. Send it with a change, so that nothing is overwritten.
+    revision: str
 
 
 @dataclass(frozen=True, kw_only=True)
-class LeaveRequest:
+class LeaveRequest(Revised):
     left_on: date
     reason: Annotated[str, Word(*LEAVE_REASONS)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class VoidLeaveRequest:
+class VoidLeaveRequest(Revised):
     """A request to undo a member's departure from the party.
 
     `left_on` must match the stored date on which the member left.
@@ -132,7 +152,7 @@ class RestoredMemberResponse(MemberResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CorrectionRequest:
+class CorrectionRequest(Revised):
     """Corrected values for the latest membership. Omitted fields stay unchanged.
 
     `unit` is the unit that the member joined.
@@ -149,7 +169,7 @@ class CorrectionRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class TransferRequest:
+class TransferRequest(Revised):
     unit: UnitCode
     on: date
 
@@ -160,7 +180,7 @@ class MembersQuery(UnitPageQuery, WordsQuery, UnionQuery):
 
 
 @dataclass(frozen=True, kw_only=True)
-class RejoinRequest:
+class RejoinRequest(Revised):
     unit: UnitCode
     joined_on: date
     source: Annotated[str, Word(*SOURCES)]
@@ -173,6 +193,11 @@ class MemberPatch:
     name: str = UNSET
     email: Email | None = UNSET
     phone: Phone | None = UNSET
+    street: str | None = UNSET
+    postal_code: PostalCode | None = UNSET
+    city: str | None = UNSET
+    # The language of the member's mail. Null means Swedish.
+    language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
     personal_number: PersonalNumber | None = UNSET
     birth_date: date | None = UNSET
     union: UnionRequest | None = UNSET
@@ -186,6 +211,11 @@ class MemberPatch:
 
     def __post_init__(self) -> None:
         check_any_field(self)
+
+
+@dataclass(frozen=True, kw_only=True)
+class RevisedMemberPatch(MemberPatch, Revised):
+    """Changes to a member. Null removes a value, and omitted fields stay unchanged."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -223,6 +253,10 @@ class PersonalResponse:
     name: str | None
     email: str | None
     phone: str | None
+    street: str | None
+    postal_code: str | None
+    city: str | None
+    language: Annotated[str | None, Word(*LANGUAGES)]
     personal_number: str | None
     birth_date: date | None
     union: UnionResponse | None

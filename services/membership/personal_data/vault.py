@@ -53,6 +53,10 @@ class PersonalData(TypedDict, total=False):
     name: str
     email: str | None
     phone: str | None
+    street: str | None
+    postal_code: str | None
+    city: str | None
+    language: str | None
     personal_number: str | None
     birth_date: str | None
     union: UnionData | None

@@ -10,7 +10,7 @@ from infra.http import route
 from infra.validation.schema import from_attributes
 from services.membership.audit.use_cases import record
 from services.membership.duplicates.queries import merged_ids_of
-from services.membership.members.member_view import PersonalDataRoutesBase
+from services.membership.members.member_view import PersonalDataRoutesBase, describe_member
 from services.membership.members.models import Member
 from services.membership.members.schemas import MemberResponse
 from services.membership.personal_data.access_log import accesses_to_member
@@ -80,8 +80,8 @@ class PersonalRoutes(PersonalDataRoutesBase):
             record(view.session, "member_exported", member.unit, [member_id])
             return export_member(view.session, vault, member_id)
 
-    @route("POST", "/members/<uuid:member_id>/erase", "membership:erase", response=MemberResponse)
-    def erase_member(self, member_id: UUID, body: EraseRequest) -> Member:
+    @route("POST", "/members/<uuid:member_id>/erase", "membership:erase")
+    def erase_member(self, member_id: UUID, body: EraseRequest) -> MemberResponse:
         """Erase a former member's personal data. Statistics are not affected.
 
         A person must have just used their passkey.
@@ -91,7 +91,7 @@ class PersonalRoutes(PersonalDataRoutesBase):
             self.get_reachable(session, Member, member_id, lock=True)
             reaches = partial(self.caller.reaches, self.tree.get(session))
             member, _ = erase_member(session, member_id, reaches)
-        return member
+        return describe_member(MemberResponse, member)
 
     def _get_me(self, session: Session) -> Member:
         member = session.get(Member, self.caller.require_person().member_id)

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from typing import Any
+from unittest.mock import ANY
 from uuid import uuid4
 
 import pytest
@@ -48,6 +49,58 @@ def member_events(membership: Running, member: Row, after: int) -> list[Row]:
     """Return the payloads of the member's events that follow the given feed position."""
     items = get(membership, f"/events?after={after}&limit=5000")["items"]
     return [item["data"] for item in items if item["data"].get("member_id") == member["id"]]
+
+
+def read_personal(membership: Running, member: Row) -> Row:
+    headers = {"Authorization": f"Bearer {membership.token('membership:personal membership:read')}"}
+    url = f"{membership.url('membership')}/members/{member['id']}"
+    return dict(membership.http.get(url, headers={**headers, "X-Purpose": "prov"}).json())
+
+
+def test_postal_address_and_language_are_stored(membership: Running) -> None:
+    member = post_member(membership, street="Provgatan 1", postal_code="21119", city="Malmö")
+
+    refused = patch(membership, member, {"language": "tlh"})
+    patch(membership, member, {"language": "en", "city": None})
+
+    personal = read_personal(membership, member)["personal"]
+    values = [personal[name] for name in ("street", "postal_code", "city", "language")]
+    assert values == ["Provgatan 1", "211 19", None, "en"]
+    assert (refused.status_code, set(refused.json()["errors"])) == (422, {"language"})
+
+
+def test_second_of_two_concurrent_edits_is_refused(membership: Running) -> None:
+    member = post_member(membership)
+    read = {"revision": member["revision"]}
+
+    first = patch(membership, member, {"city": "Lund", **read})
+    second = patch(membership, member, {"city": "Ystad", **read})
+
+    assert (first.status_code, second.status_code, second.json()["stale"]) == (200, 409, True)
+    stored = read_personal(membership, member)
+    assert (stored["personal"]["city"], stored["revision"]) == ("Lund", first.json()["revision"])
+    assert patch(membership, member, {"revision": stored["revision"]}).status_code == 422
+
+
+def test_membership_changes_need_the_current_revision(membership: Running) -> None:
+    member = post_member(membership)
+    path = f"/members/{member['id']}"
+    leave = ("leave", {"left_on": "2024-09-01", "reason": "unpaid"})
+    stale, current = member["revision"], patch(membership, member, {"city": "Lund"}).json()
+
+    for action, body in (
+        ("correct", {"source": "union"}),
+        ("transfer", {"unit": "0114", "on": "2024-08-01"}),
+        leave,
+        ("leave/void", {"left_on": "2024-09-01"}),
+        leave,
+        ("rejoin", BACK),
+    ):
+        status, refusal = post(membership, f"{path}/{action}", {**body, "revision": stale})
+        assert (status, refusal["stale"]) == (409, True)
+        stale = current["revision"]
+        status, current = post(membership, f"{path}/{action}", {**body, "revision": stale})
+        assert status == 200, action
 
 
 def test_new_vocabulary_word_is_usable_immediately(membership: Running) -> None:
@@ -112,6 +165,7 @@ def test_former_member_can_rejoin(membership: Running) -> None:
     assert first == again == (200, get(membership, f"/members/{member['id']}"))
     assert first[1] == {
         **member,
+        "revision": ANY,
         **BACK,
         "status": "member",
         "left_on": None,

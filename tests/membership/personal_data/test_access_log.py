@@ -82,7 +82,7 @@ def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Runni
     assert shown["unit"] == "1280"
     assert shown["personal"].pop("union")["organisation"] == "Kommunal"
     assert shown["personal"] == {
-        "member_number": None,
+        **dict.fromkeys(("member_number", "street", "postal_code", "city", "language")),
         "name": person["name"],
         "email": person["email"],
         "phone": "+46" + person["phone"][1:].replace("-", ""),

@@ -1,0 +1,4 @@
+"""The languages that mail is written in."""
+
+DEFAULT_LANGUAGE = "sv"
+LANGUAGES = (DEFAULT_LANGUAGE, "en")

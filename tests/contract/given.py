@@ -79,6 +79,8 @@ class Given:
         self.mentor_id = self.member()
         mentor = {"member_id": self.mentor_id, "unit": self.home, "role": "mentor"}
         self._done("POST", "membership", "/assignments", {**mentor, "started_on": str(RECENT)})
+        willing = {"tasks": True, "posts": True, "consent_at": f"{RECENT}T10:00:00Z"}
+        self._done("PUT", "membership", f"/members/{self.mentor_id}/willingness", willing)
         self.assignment()
         contacts = {"members": [self.member_id, self.mentor_id]}
         self._done("PUT", "membership", f"/units/{district}/harassment-contacts", contacts)

@@ -3,11 +3,12 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row
+from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.organisation.posts import CHAIR
+from infra.organisation.posts import CHAIR, POSTS
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.membership.assignments import corrections, queries, schemas, use_cases
@@ -16,6 +17,7 @@ from services.membership.assignments.holders import APPOINT_SCOPE, check_still_h
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.vacancies import list_vacancies
 from services.membership.members.member_view import PersonalDataRoutesBase
+from services.membership.members.queries import check_role_visible
 from services.membership.personal_data.schemas import OptionalPurpose
 from services.membership.personal_data.scopes import CONTACTS_SCOPE
 
@@ -50,8 +52,7 @@ class AssignmentRoutes(PersonalDataRoutesBase):
     def end_assignment(self, assignment_id: UUID, body: schemas.EndRequest) -> Assignment:
         """End an assignment."""
         with self.database.transaction() as session:
-            assignment = self.get_reachable(session, Assignment, assignment_id, lock=True)
-            self._check_role(assignment.role)
+            self._lock_assignment(session, assignment_id)
             assignment, _ = use_cases.end_assignment(session, assignment_id, body.ended_on)
         return assignment
 
@@ -66,8 +67,7 @@ class AssignmentRoutes(PersonalDataRoutesBase):
     ) -> Assignment:
         """Set the evaluation of a role or a task."""
         with self.database.transaction() as session:
-            assignment = self.get_reachable(session, Assignment, assignment_id, lock=True)
-            self._check_role(assignment.role)
+            assignment = self._lock_assignment(session, assignment_id)
             assignment.grade, assignment.experience = body.grade, body.experience
         return assignment
 
@@ -80,8 +80,7 @@ class AssignmentRoutes(PersonalDataRoutesBase):
     def void_assignment(self, assignment_id: UUID, body: schemas.VoidRequest) -> Assignment:
         """Void an assignment that was a mistake, as if it had never started."""
         with self.database.transaction() as session:
-            assignment = self.get_reachable(session, Assignment, assignment_id, lock=True)
-            self._check_role(assignment.role)
+            self._lock_assignment(session, assignment_id)
             assignment, _ = corrections.void_assignment(session, assignment_id)
         return assignment
 
@@ -106,6 +105,14 @@ class AssignmentRoutes(PersonalDataRoutesBase):
     def list_vacancies(self, query: schemas.VacanciesQuery) -> Page[Row[Any]]:
         """List the required roles that are vacant in a unit and its descendants."""
         return self.list_page(list_vacancies, query)
+
+    def _lock_assignment(self, session: Session, assignment_id: UUID) -> Assignment:
+        """Lock and return an assignment that the caller may change."""
+        assignment = self.get_reachable(session, Assignment, assignment_id, lock=True)
+        self._check_role(assignment.role)
+        if assignment.role not in POSTS:
+            check_role_visible(session, assignment.member_id, assignment.unit)
+        return assignment
 
     def _check_role(self, role: str) -> None:
         """Require the scope `membership:appoint` unless the role is a volunteer task.

@@ -77,12 +77,14 @@ class VoidRequest:
 class AssignmentsQuery(UnitPageQuery):
     """Filters for assignments. `own` selects those of the unit itself, not of its descendants.
 
-    `children` selects those of the units directly below. `posts` selects roles that give rights.
+    `children` selects those of the units directly below. `posts` selects roles that give rights,
+    and `tasks` selects volunteer tasks.
     """
 
     own: QueryFlag | None = None
     children: QueryFlag | None = None
     posts: QueryFlag | None = None
+    tasks: QueryFlag | None = None
     role: Annotated[str | None, Word(*ROLES)] = None
     member_id: UUID | None = None
     open: QueryFlag | None = None

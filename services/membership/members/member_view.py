@@ -82,6 +82,11 @@ class MemberView:
             self.log([each for each, contact in contacts.items() if contact], "list")
         return contacts
 
+    def names(self, member_ids: Collection[UUID], reaches: Reaches) -> Mapping[UUID, str | None]:
+        """As `contacts`, but return only the names."""
+        contacts = self.contacts(member_ids, reaches)
+        return {each: contact.name if contact else UNSET for each, contact in contacts.items()}
+
     def log(self, ids: Collection[UUID], what: str) -> None:
         """Log the access to these members if the caller stated a purpose."""
         if self.purpose is not None:

@@ -138,8 +138,8 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
     lock_eligible_member(
         session, tree, request.mentee_id, request.unit, "mentee_id", request.started_on
     )
-    # Former and unknown members fail this check too. All failures get the same error, so that it
-    # reveals nothing about members of other units.
+    # Former, unknown and hidden members fail this check too. All failures get the same error, so
+    # that it reveals nothing about members of other units.
     is_mentor = exists().where(
         Assignment.member_id == request.mentor_id,
         Assignment.role == "mentor",
@@ -147,7 +147,10 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
         Assignment.started_on <= request.started_on,
         Assignment.ended_on.is_(None),
     )
-    if not session.scalar(select(is_mentor)):
+    if (
+        not session.scalar(select(is_mentor))
+        or session.get_one(Member, request.mentor_id).is_hidden
+    ):
         raise invalid("mentor_id", "There is no such mentor in the unit on that day.")
     if _has_mentor(session, request):
         raise Conflict("The mentee has a mentor at that time. End that mentorship first.")

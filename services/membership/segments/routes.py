@@ -19,6 +19,7 @@ class SegmentRoutes(MembershipRoutesBase):
         vault = self.open_vault()
         with self.database.transaction() as session:
             member = self.get_reachable(session, Member, member_id, lock=True)
+            member.check_visible()
             set_gender(member, body.gender, vault)
         return body
 

@@ -2,20 +2,24 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
+from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, Row, delete, or_, select
+from sqlalchemy import ForeignKey, Row, Select, delete, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant, upsert_all
-from infra.database.queries import get_row, is_within
+from infra.database.paging import Page, page_of_rows
+from infra.database.queries import agrees, get_row, is_within, matches
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
+from services.membership.assignments.models import Assignment
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
-from services.membership.tasks.schemas import WillingnessRequest
+from services.membership.tasks.schemas import WillingnessRequest, WillingQuery
+from services.membership.vocabulary.filters import has_word
 
 ConsentingMember = Row[UUID, str, list[str], list[str]]
 """`(id, unit, interests, competences)` of a member."""
@@ -38,6 +42,7 @@ class TaskConsent(Base):
 def set_consent(session: Session, member_id: UUID, request: WillingnessRequest) -> TaskConsent:
     """Store the member's consent, replacing any earlier one."""
     member = get_row(session, Member, member_id, lock=True)
+    member.check_visible()
     if member.status != "member":
         raise Conflict("Only present members can agree to tasks and posts.")
     if request.consent_at > clock.now():
@@ -62,6 +67,38 @@ def consenting_members(
         .order_by(Member.joined_on.desc(), Member.id)
     )
     return session.execute(query).all()
+
+
+def select_willing(tree: Tree, unit: str) -> Select[TaskConsent]:
+    """Select the consents of the members in a unit's subtree who agreed to something."""
+    return (
+        select(TaskConsent)
+        .join(Member, Member.id == TaskConsent.member_id)
+        .where(TaskConsent.tasks | TaskConsent.posts, is_within(Member.unit, tree, unit))
+        .where(Member.status == "member", Member.is_visible())
+    )
+
+
+def list_willing(session: Session, tree: Tree, query: WillingQuery) -> Page[Row[Any]]:
+    """Return the willing members of a unit and its descendants, most recently joined first."""
+    held = select(func.count()).where(
+        Assignment.member_id == Member.id,
+        Assignment.ended_on.is_(None),
+        is_within(Assignment.unit, tree, query.unit),
+    )
+    columns: list[Any] = [
+        *(TaskConsent.member_id, TaskConsent.tasks, TaskConsent.posts, TaskConsent.consent_at),
+        *(Member.unit, Member.joined_on, Member.interests, Member.competences),
+        held.scalar_subquery().label("assignments"),
+    ]
+    statement = select_willing(tree, query.unit).where(
+        agrees(TaskConsent.tasks.is_(True), query.tasks),
+        agrees(TaskConsent.posts.is_(True), query.posts),
+        has_word(session, Member.competences, "competence", query.competence),
+        *matches(TaskConsent, query, "member_id"),
+    )
+    order = (Member.joined_on, TaskConsent.member_id)
+    return page_of_rows(session, statement.with_only_columns(*columns), order, query)
 
 
 def export_consents(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:

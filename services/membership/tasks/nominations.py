@@ -3,14 +3,15 @@
 from collections import defaultdict
 from uuid import UUID
 
-from sqlalchemy import distinct, func, select
+from sqlalchemy import Select, distinct, func
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from services.membership.assignments.models import Assignment
+from services.membership.assignments.queries import select_assignments
+from services.membership.assignments.schemas import AssignmentsQuery
 from services.membership.segments.published_numbers import share_of_holders
 from services.membership.tasks.consents import TaskConsent, consenting_members
 from services.membership.tasks.schemas import Candidates, Holders, NominationsQuery
@@ -18,19 +19,16 @@ from services.membership.tasks.schemas import Candidates, Holders, NominationsQu
 MAX_CANDIDATES = 50
 """The maximum number of member ids listed per competence."""
 
-HOLDS_ELECTED_POST = (Assignment.role == "elected_post", Assignment.ended_on.is_(None))
+
+def select_ending_mandates(tree: Tree, query: NominationsQuery) -> Select[Assignment]:
+    until = clock.add_months(clock.today(), query.months)
+    return _select_elected(tree, query.unit).where(Assignment.mandate_until <= until)
 
 
 def ending_mandates(session: Session, tree: Tree, query: NominationsQuery) -> Page[Assignment]:
     """Return elected posts in the unit's subtree whose mandates end soon, earliest first."""
-    until = clock.add_months(clock.today(), query.months)
-    statement = select(Assignment).where(
-        *HOLDS_ELECTED_POST,
-        Assignment.mandate_until <= until,
-        is_within(Assignment.unit, tree, query.unit),
-    )
     order = (Assignment.mandate_until, Assignment.id)
-    return page(session, statement, order, query, ascending=True)
+    return page(session, select_ending_mandates(tree, query), order, query, ascending=True)
 
 
 def candidates_by_competence(session: Session, tree: Tree, unit: str) -> list[Candidates]:
@@ -52,8 +50,8 @@ def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
     come from the latest published segment counts. They group officials by the unit of their
     membership, not by the unit of their post.
     """
-    query = select(func.count(distinct(Assignment.member_id))).where(
-        *HOLDS_ELECTED_POST, is_within(Assignment.unit, tree, unit)
+    query = _select_elected(tree, unit).with_only_columns(
+        func.count(distinct(Assignment.member_id))
     )
     return Holders(
         members=session.scalar(query) or 0,
@@ -61,3 +59,7 @@ def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
         union=share_of_holders(session, unit, "union_active"),
         women=share_of_holders(session, unit, "women"),
     )
+
+
+def _select_elected(tree: Tree, unit: str) -> Select[Assignment]:
+    return select_assignments(tree, AssignmentsQuery(unit=unit, role="elected_post", open=True))

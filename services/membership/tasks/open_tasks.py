@@ -4,7 +4,7 @@ from collections import defaultdict
 from itertools import islice
 from uuid import UUID
 
-from sqlalchemy import exists, select
+from sqlalchemy import Select, exists, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
@@ -21,6 +21,13 @@ MAX_MEMBERS = 50
 """The maximum number of members listed per task."""
 
 
+def select_open_tasks(tree: Tree, unit: str) -> Select[LocalTask]:
+    is_held = exists().where(Assignment.task_id == LocalTask.id, Assignment.ended_on.is_(None))
+    return select(LocalTask).where(
+        ~is_held, ~LocalTask.withdrawn, is_within(LocalTask.unit, tree, unit)
+    )
+
+
 def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page[OpenTaskResponse]:
     """Return a page of unassigned tasks in a unit and its sub-units.
 
@@ -29,12 +36,8 @@ def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page
     members with that competence are listed instead.
     """
     check_word(session, "competence", query.competence)
-    is_held = exists().where(Assignment.task_id == LocalTask.id, Assignment.ended_on.is_(None))
-    statement = select(LocalTask).where(
-        ~is_held,
-        ~LocalTask.withdrawn,
-        is_within(LocalTask.unit, tree, query.unit),
-        has_word(session, LocalTask.interests, "interest", query.interest),
+    statement = select_open_tasks(tree, query.unit).where(
+        has_word(session, LocalTask.interests, "interest", query.interest)
     )
     tasks = page(session, statement, (LocalTask.id,), query, ascending=True)
     units = {task.unit for task in tasks.items}

@@ -9,6 +9,7 @@ from infra.ids import new_id
 from infra.validation.fields import (
     NewId,
     QueryCount,
+    QueryFlag,
     UnitCode,
     Word,
 )
@@ -87,6 +88,55 @@ class WillingnessResponse(WillingnessRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
+class WillingQuery(UnitPageQuery):
+    """Filters for willing members. `tasks` and `posts` select by what they agreed to."""
+
+    tasks: QueryFlag | None = None
+    posts: QueryFlag | None = None
+    competence: VocabularyText | None = None
+    member_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class WillingMember:
+    """A member who agreed to be considered for tasks, elected posts or both.
+
+    `assignments` counts the roles and tasks that they hold in the listed units. The name requires
+    the `X-Purpose` header and the `membership:names` scope.
+    """
+
+    member_id: UUID
+    unit: UnitCode
+    tasks: bool
+    posts: bool
+    consent_at: datetime
+    interests: list[str]
+    competences: list[str]
+    assignments: int
+    name: str | None = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class TaskCounts:
+    """The length of each list of tasks, mentors and nominations.
+
+    `willing` members agreed to tasks, and `candidates` to elected posts. `ending_mandates` end
+    within twelve months. `committee` counts the seats in nominating committees.
+    """
+
+    open_tasks: int
+    held_tasks: int
+    ended_tasks: int
+    willing: int
+    mentors: int
+    mentorships: int
+    elected_posts: int
+    ending_mandates: int
+    candidates: int
+    committee: int
+
+
+@dataclass(frozen=True, kw_only=True)
 class NominationsQuery(UnitPageQuery):
     """Selects the mandates that end within `months` months."""
 
@@ -95,12 +145,15 @@ class NominationsQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class Mandate:
+    """The name requires the `X-Purpose` header and the `membership:names` scope."""
+
     id: UUID
     unit: UnitCode
     title: str
     sphere: Annotated[str, Word(*SPHERES)]
     member_id: UUID
     mandate_until: date
+    name: str | None = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -77,7 +77,7 @@ def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: 
 @pytest.mark.long
 def test_template_is_previewed_saved_and_reset(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="SE")
-    page.goto("/settings")
+    page.goto("/settings?tab=mail")
     page.get_by_label("Mejl", exact=True).select_option("seat")
     subject = page.get_by_label("Ämne")
     default = subject.input_value()

@@ -1,4 +1,4 @@
-"""The party's chair sets the name, colour and logo."""
+"""The party's chair sets the name, colour, logo, shared words and recipients of reports."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -6,8 +6,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.access.people import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
+from tests.web.test_doors import click, row_of
 
 LOGO = Path(__file__).parents[2] / "web" / "frame" / "icon.png"
 UNSET = {"name": None, "colour": "#0d6b7a", "logo": None}
@@ -46,3 +48,37 @@ def test_settings_brand_public_page_and_can_be_undone(page: Page, embedded: Syst
     assert embedded.call("GET", "access", "/organisation").json() == UNSET
     public.reload()
     expect(public.get_by_role("banner")).to_contain_text("Partiet i Malmö")
+
+
+@pytest.mark.long
+def test_chair_adds_words_and_names_harassment_recipients(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit="SE")
+    dialog = page.get_by_role("dialog").last
+    page.goto("/settings?tab=words")
+    click(page, "Lägg till: Ämnen")
+    for word, error in {"Skola": "finns redan", "väg 73": "bara bokstäver"}.items():
+        dialog.get_by_label("Ord").fill(word)
+        click(dialog, "Lägg till")
+        expect(dialog.get_by_role("alert")).to_contain_text(error)
+    click(dialog, "Avbryt")
+    for kind, word in {"Ämnen": "Färjetrafik", "Intressen": "Körsång"}.items():
+        click(page, f"Lägg till: {kind}")
+        dialog.get_by_label("Ord").fill(word.lower())
+        click(dialog, "Lägg till")
+        expect(page.locator(".card", has_text=kind).first).to_contain_text(word)
+    check(page)
+
+    names = ["Tyra Tillitsson", "Ture Tystlåten"]
+    for name in names:
+        Member(embedded, "0980", name=name)
+    page.get_by_role("link", name="Trakasserier").click()
+    click(page, "Utse: Gotland")
+    for number, name in enumerate(names, 1):
+        click(dialog, "Spara")
+        expect(dialog.get_by_role("alert")).to_contain_text("Välj två olika personer")
+        click(dialog, f"Välj: Mottagare {number}")
+        dialog.get_by_role("searchbox").fill(name)
+        click(dialog, name)
+    click(dialog, "Spara")
+    expect(row_of(page, "Mottagare", "Gotland")).to_contain_text(", ".join(names))
+    check(page)

@@ -1,4 +1,4 @@
-/** The overview: the three main goals, the other goals that are behind, and the coming meetings. */
+/** The overview: the first day's checklist, the three main goals, the other goals that are behind, and the coming meetings. */
 
 /** @import { Context, Screen } from "../frame/types.js" */
 /** @import { Board } from "../goals/goal_card.js" */
@@ -11,6 +11,7 @@ import { button, card, dateBadge, empty, page, rows } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { capitalise, formatLongDay, formatTime, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+import { firstDay } from "./first_day.js";
 
 const MAX_ROWS = 5;
 
@@ -66,10 +67,11 @@ function coming({ session, unit }) {
 export default function overview(context) {
   const board = load(() => get("/metrics/goals", { query: { unit: context.unit.code } }));
   const meetings = coming(context);
+  const checklist = firstDay(context, board);
   return () =>
     page(
       { title: t("overview.title"), subtitle: capitalise(formatLongDay(today())) },
-      html`${part(board, (shown) => html`${lagNotice(shown)}${mainGoals(shown)}`)}
+      html`${checklist()}${part(board, (shown) => html`${lagNotice(shown)}${mainGoals(shown)}`)}
         <div class="columns overview">${meetings()}${board.value && goalsBehind(board.value)}</div>`,
     );
 }

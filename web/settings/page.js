@@ -1,17 +1,22 @@
-/** The organisation's name, colour and logo, with a preview of the public page, and the texts of its mail. */
+/** The party's settings, one tab each. This file also has the first tab: name, colour and logo. */
 
 /** @import { Screen } from "../frame/types.js" */
 /** @import { Fields } from "../parts/fields.js" */
 import { get, put } from "../api/client.js";
+import { addressWith } from "../frame/address.js";
 import { loadStyles, redraw } from "../frame/drawing.js";
 import { applyOrganisation, mark, nameIn, textColourOn } from "../frame/organisation.js";
 import { Invalid } from "../parts/errors.js";
 import { Form } from "../parts/form.js";
 import { html, keyed, nothing } from "../parts/html.js";
-import { button, card, page } from "../parts/layout.js";
+import { button, card, page, tabs } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
+import { thisYear } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+import { recipientsCard } from "./recipients.js";
+import { editTargets, readTargets } from "./targets.js";
 import { templatesCard } from "./templates.js";
+import { wordCards } from "./words.js";
 
 await loadStyles(new URL("settings.css", import.meta.url));
 
@@ -119,9 +124,7 @@ function preview({ name, colour, logo }) {
   );
 }
 
-/** @type {Screen} */
-export default function settings({ session }) {
-  const templates = session.scopes.includes("mail:templates") ? templatesCard() : () => nothing;
+function brandCards() {
   const editor = load(async () => {
     const stored = await get("/access/organisation", { token: null });
     applyOrganisation(stored);
@@ -130,6 +133,28 @@ export default function settings({ session }) {
   /** @param {Editor} current */
   const view = (current) => html`<div class="split settings">
     ${card({ title: t("settings.brand") }, keyed(current, current.form.view()))}${preview(current.draft)}</div>`;
-  return () =>
-    page({ title: t("settings.title"), subtitle: t("settings.about") }, html`${part(editor, view)}${templates()}`);
+  return () => part(editor, view);
+}
+
+const TABS = { brand: brandCards, mail: templatesCard, words: wordCards, recipients: recipientsCard };
+const TAB_NAMES = /** @type {(keyof typeof TABS)[]} */ (Object.keys(TABS));
+
+/** @type {Screen} */
+export default function settings({ query }) {
+  const current = TAB_NAMES.find((name) => name === query.get("tab")) ?? "brand";
+  const content = TABS[current]();
+  const entries = TAB_NAMES.map((name) => ({
+    label: t(`settings.tab.${name}`),
+    address: addressWith({ tab: name }),
+    isCurrent: name === current,
+  }));
+  const targets = load(() => readTargets(thisYear()));
+  return () => {
+    const { value } = targets;
+    const actions = value && button(t("targets.open"), () => editTargets(value), { icon: "target" });
+    return page(
+      { title: t("settings.title"), subtitle: t("settings.about"), actions },
+      html`${tabs(t("settings.title"), entries)}${content()}`,
+    );
+  };
 }

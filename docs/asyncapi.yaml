@@ -752,6 +752,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.member_welcomed.v1:
+    address: member_welcomed
+    title: membership.member_welcomed.v1
+    description: Exchange `membership.events`, routing key `member_welcomed`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.member_welcomed.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.membership_voided.v1:
     address: membership_voided
     title: membership.membership_voided.v1
@@ -1031,6 +1048,23 @@ channels:
     messages:
       event:
         $ref: '#/components/messages/membership.unit_registered.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.welcome_voided.v1:
+    address: welcome_voided
+    title: membership.welcome_voided.v1
+    description: Exchange `membership.events`, routing key `welcome_voided`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.welcome_voided.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1856,6 +1890,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.member_welcomed.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.member_welcomed.v1'
+    messages:
+    - $ref: '#/channels/membership.member_welcomed.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.membership_voided.v1:
     action: send
     channel:
@@ -2070,6 +2117,19 @@ operations:
       $ref: '#/channels/membership.unit_registered.v1'
     messages:
     - $ref: '#/channels/membership.unit_registered.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.welcome_voided.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.welcome_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.welcome_voided.v1/messages/event'
     tags:
     - name: membership
     bindings:
@@ -2824,6 +2884,15 @@ operations:
     tags:
     - name: training
     description: Reads `member_id`, `revision`, `to_unit`, `on`.
+  metrics.count.membership.member_welcomed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.member_welcomed.v1'
+    messages:
+    - $ref: '#/channels/membership.member_welcomed.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `unit`, `joined_on`.
   metrics.count.membership.membership_voided.v1:
     action: receive
     channel:
@@ -3087,6 +3156,15 @@ operations:
     tags:
     - name: training
     description: Reads `code`, `name`, `kind`, `parent`, `population`, `open`, `version`, `valid_from`.
+  metrics.count.membership.welcome_voided.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.welcome_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.welcome_voided.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `unit`, `joined_on`.
   membership.count_targets.metrics.goal_status_changed.v1:
     action: receive
     channel:
@@ -4958,6 +5036,43 @@ components:
             revision: 1
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.member_welcomed.v1:
+      name: membership.member_welcomed.v1
+      title: member_welcomed
+      summary: Somebody called a new member within a week of joining, with or without a reply.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.member_welcomed.v1
+            dataschema:
+              const: urn:samtal:membership.member_welcomed.v1
+            data:
+              $ref: '#/components/schemas/membership.member_welcomed.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.member_welcomed.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.member_welcomed.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            joined_on: '2026-05-01'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.membership_voided.v1:
       name: membership.membership_voided.v1
       title: membership_voided
@@ -5614,6 +5729,43 @@ components:
             open: false
             version: 1
             valid_from: '2026-05-01'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.welcome_voided.v1:
+      name: membership.welcome_voided.v1
+      title: welcome_voided
+      summary: A call was voided, or a join was corrected or merged.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.welcome_voided.v1
+            dataschema:
+              const: urn:samtal:membership.welcome_voided.v1
+            data:
+              $ref: '#/components/schemas/membership.welcome_voided.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.welcome_voided.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.welcome_voided.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            joined_on: '2026-05-01'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     metrics.goal_status_changed.v1:
@@ -8054,6 +8206,35 @@ components:
       - from_unit
       - to_unit
       - 'on'
+    membership.member_welcomed.v1:
+      title: membership.member_welcomed.v1
+      description: Somebody called a new member within a week of joining, with or without a reply. `unit`
+        and `joined_on` are those of the join. Each join is welcomed at most once, and joins with the
+        source `import` never are.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        member_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        joined_on:
+          type: string
+          format: date
+      required:
+      - member_id
+      - unit
+      - joined_on
     membership.membership_voided.v1:
       title: membership.membership_voided.v1
       description: The earlier events about a membership were wrong. One event is published for each of
@@ -8715,6 +8896,34 @@ components:
       - open
       - version
       - valid_from
+    membership.welcome_voided.v1:
+      title: membership.welcome_voided.v1
+      description: A call was voided, or a join was corrected or merged. Subscribers should undo one `member_welcomed`
+        with the same fields.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        member_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        joined_on:
+          type: string
+          format: date
+      required:
+      - member_id
+      - unit
+      - joined_on
     metrics.goal_status_changed.v1:
       title: metrics.goal_status_changed.v1
       description: The status of a goal changed for the party, a district or a branch. Each change is

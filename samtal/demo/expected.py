@@ -16,7 +16,10 @@ STOCKS = (
 )
 """Counters that carry over to the next year. All other counters restart at 0."""
 
-SHARES = {f"{kind}_offered": kind for kind in (*DEADLINE_MONTHS, LEADERS)}
+SHARES = {
+    "members_welcomed": "welcome_call",
+    **{f"{kind}_offered": kind for kind in (*DEADLINE_MONTHS, LEADERS)},
+}
 SHARE_DECIMALS = 6
 GOALS = (
     *("members_recruited", "members_left", "conversations", "local_activities"),

@@ -85,6 +85,7 @@ class Member:
     def counts(self) -> Iterator[Count]:
         if not self.imported:
             yield Count("members_recruited", self.joined_on, self.branch.path)
+            yield Count("welcome_call.due", self.joined_on, self.branch.path)
         yield Count("members_total", self.joined_on, self.branch.path)
         if self.moved_on is not None:
             yield Count("members_total", self.moved_on, self.branch.path, -1)

@@ -22,6 +22,7 @@ from samtal.demo import (
     policy_inputs,
     prospects,
     tasks,
+    welcome_calls,
     wheel,
 )
 from samtal.demo.expected import Expected
@@ -61,6 +62,7 @@ class Story:
             *activities.generate(plan, self.members),
             *meetings.generate(plan, self.members),
             *follow_ups.generate(plan),
+            *welcome_calls.generate(plan, self.members),
             *fees.calls(plan, self.members),
             *policy_inputs.generate(plan),
             *(report.void() for report in self.reports if report.void_reason),

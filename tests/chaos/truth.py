@@ -11,7 +11,12 @@ from typing import Any
 from tests.process import ORGANISATION
 
 YEARS = (2025, 2026)
-SPLIT = {"conversations": "conversations", "members_recruited": "recruited", "members_left": "left"}
+SPLIT = {
+    "conversations": "conversations",
+    "members_recruited": "recruited",
+    "members_left": "left",
+    "members_welcomed": "welcome_call",
+}
 COUNTED_AS_LEFT = ("own_request", "unpaid")
 
 Key = tuple[str, str, int]
@@ -62,7 +67,10 @@ class Truth:
     def joins(self, member: dict[str, Any]) -> None:
         """Record that a member joined."""
         unit, day = member["unit"], member["joined_on"]
-        self._happened((unit, "members", day, 1), (unit, f"recruited.{member['source']}", day, 1))
+        counted = ["members", f"recruited.{member['source']}"]
+        if member["source"] != "import":
+            counted.append("welcome_call.due")
+        self._happened(*((unit, measure, day, 1) for measure in counted))
         with self._lock:
             self.joined += 1
 

@@ -216,6 +216,8 @@ EVENTS: dict[str, Body] = {
         "source": SOURCES,
         "registered_on": "day",
     },
+    "membership.member_welcomed.v1": {"member_id": "id", "unit": "unit", "joined_on": "day"},
+    "membership.welcome_voided.v1": {"member_id": "id", "unit": "unit", "joined_on": "day"},
     "membership.prospect_ask_voided.v1": {"prospect_id": "id", "unit": "unit", "asked_on": "day"},
     "membership.prospect_asked.v1": {"prospect_id": "id", "unit": "unit", "asked_on": "day"},
     "membership.prospect_signed_up.v1": {

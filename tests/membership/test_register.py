@@ -45,6 +45,8 @@ from services.membership.duplicates.void import void_merge
 from services.membership.lifecycle import joins as members_joins
 from services.membership.lifecycle.corrections import correct_membership, void_leave
 from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
+from services.membership.member_calls.schemas import MemberCallRequest
+from services.membership.member_calls.use_cases import record_call, void_call
 from services.membership.members.events import LEAVE_REASONS, SOURCES
 from services.membership.members.models import HOME_KINDS, Member
 from services.membership.members.schemas import (
@@ -116,6 +118,7 @@ class Person:
     memberships: list[Membership]
     status: str = "member"
     tasks: list[Task] = field(default_factory=list)
+    calls: dict[UUID, date] = field(default_factory=dict)
 
     @property
     def last(self) -> Membership:
@@ -159,9 +162,18 @@ class Count:
                 at = one.unit_on(end)
                 for code in self.path(at, end) if at is not None else ():
                     found[code, year, "members"] += 1
+        for person in self.people:
+            self._add_welcomes(found, person)
         for task in (each for person in self.people for each in person.tasks if each.first):
             self._add(found, task.home, task.started_on, f"first_task.{task.days}")
         return found
+
+    def _add_welcomes(self, found: Counter[tuple[str, int, str]], person: Person) -> None:
+        for one in (each for each in person.memberships if each.source != "import"):
+            joined_on, home = one.places[0]
+            self._add(found, home, joined_on, "welcome_call.due")
+            if any(0 <= (day - joined_on).days <= 7 for day in person.calls.values()):
+                self._add(found, home, joined_on, "welcome_call.on_time")
 
     def _add(self, found: Counter[tuple[str, int, str]], home: str, day: date, what: str) -> None:
         for code in self.path(home, day):
@@ -183,6 +195,7 @@ class Register(RuleBasedStateMachine):
         self.metrics = Metrics(self.databases["metrics"])
         self.count = Count()
         self.merges: list[tuple[Person, Person, list[Task]]] = []
+        self.moved_calls: dict[UUID, set[UUID]] = {}
         self.today = clock.today()
 
     def teardown(self) -> None:
@@ -287,6 +300,8 @@ class Register(RuleBasedStateMachine):
         self.count.people.remove(mistake)
         self.merges.append((mistake, into, mistake.tasks))
         into.tasks, mistake.tasks = into.tasks + mistake.tasks, []
+        self.moved_calls[mistake.id] = set(mistake.calls)
+        into.calls, mistake.calls = into.calls | mistake.calls, {}
 
     @precondition(lambda self: self.reversible_merges())
     @rule(data=st.data())
@@ -299,6 +314,8 @@ class Register(RuleBasedStateMachine):
         self.count.people.append(person)
         person.tasks = [each for each in into.tasks if each in tasks]
         into.tasks = [each for each in into.tasks if each not in tasks]
+        for call_id in self.moved_calls.pop(person.id) & into.calls.keys():
+            person.calls[call_id] = into.calls.pop(call_id)
         self.count_days(person)
         for each in (person, into):
             if each.tasks and not any(task.first for task in each.tasks):
@@ -343,6 +360,28 @@ class Register(RuleBasedStateMachine):
         person.tasks.remove(task)
         if person.tasks and not any(each.first for each in person.tasks):
             min(person.tasks, key=lambda each: (each.started_on, each.id)).first = True
+
+    @precondition(lambda self: self.count.of_status("member"))
+    @rule(data=st.data(), days=st.sampled_from((0, 3, 7, 8)))
+    def call(self, data: st.DataObject, days: int) -> None:
+        person = self.someone(data, "member")
+        day = min(self.today, person.last.places[0][0] + timedelta(days=days))
+        request = MemberCallRequest(called_on=day, answer="no_reply")
+        with self.transaction() as session:
+            assert record_call(session, session.get_one(Member, person.id), request)[1]
+        person.calls[request.id] = day
+
+    @precondition(lambda self: self.with_calls())
+    @rule(data=st.data())
+    def void_call(self, data: st.DataObject) -> None:
+        person = data.draw(st.sampled_from(self.with_calls()))
+        call_id = list(person.calls)[data.draw(st.integers(0, len(person.calls) - 1))]
+        with self.transaction() as session:
+            void_call(session, call_id, lambda _: None)
+        del person.calls[call_id]
+
+    def with_calls(self) -> list[Person]:
+        return [person for person in self.count.of_status("member", "left") if person.calls]
 
     def with_tasks(self) -> list[Person]:
         return [person for person in self.count.of_status("member", "left") if person.tasks]

@@ -210,6 +210,7 @@ export default {
   "goals.name.members_total": "Members in all",
   "goals.name.members_left": "Members who left",
   "goals.name.conversations": "Conversations",
+  "goals.name.members_welcomed": "Called within a week",
   "goals.name.member_education_offered": "Member education on time",
   "goals.name.digital_introduction_offered": "Digital introduction on time",
   "goals.name.leader_education_offered": "Leader education offered",
@@ -285,6 +286,8 @@ export default {
   "goals.meaning.members_left":
     "People who left this year at their own request or because the fee was not paid. Deaths and exclusions are shown but not counted.",
   "goals.meaning.conversations": "Conversations held this year, as reported by volunteers. A report can cover several.",
+  "goals.meaning.members_welcomed":
+    "The share of this year's new members whom somebody called within seven days. A call without a reply counts. Imported members do not.",
   "goals.meaning.member_education_offered":
     "The share of members who got an offer within six months. Only offers due this year count.",
   "goals.meaning.digital_introduction_offered":

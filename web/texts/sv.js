@@ -210,6 +210,7 @@ export default {
   "goals.name.members_total": "Medlemmar",
   "goals.name.members_left": "Utträden",
   "goals.name.conversations": "Väljarsamtal",
+  "goals.name.members_welcomed": "Uppringda inom en vecka",
   "goals.name.member_education_offered": "Medlemsutbildning i tid",
   "goals.name.digital_introduction_offered": "Digital introduktion i tid",
   "goals.name.leader_education_offered": "Ledarutbildning erbjuden",
@@ -286,6 +287,8 @@ export default {
     "Personer som i år har lämnat på egen begäran eller för att avgiften inte betalades. Avlidna och uteslutna visas men räknas inte.",
   "goals.meaning.conversations":
     "Samtal som har förts i år, enligt volontärernas rapporter. En rapport kan gälla flera.",
+  "goals.meaning.members_welcomed":
+    "Andelen av årets nya medlemmar som någon ringde inom sju dagar. Ett samtal utan svar räknas. Importerade medlemmar räknas inte.",
   "goals.meaning.member_education_offered":
     "Av de medlemmar som ska erbjudas i år: andelen som fick ett erbjudande inom sex månader.",
   "goals.meaning.digital_introduction_offered":

@@ -34,7 +34,7 @@ from services.membership.contact_marks.queries import refuses_calls
 from services.membership.journeys.models import Journey, OwedTraining
 from services.membership.journeys.new_members import NO_DUE_DAY, OWED_MONTHS, is_new_member
 from services.membership.member_calls.models import DAYS_TO_NEXT_CALL, MemberCall
-from services.membership.member_calls.queries import is_latest_call
+from services.membership.member_calls.queries import has_talked, is_latest_call
 from services.membership.members.models import Member
 from services.membership.mentorships.models import Mentorship
 from services.membership.prospects.models import OPEN_STATUSES, Prospect
@@ -42,6 +42,9 @@ from services.membership.prospects.to_contact import is_to_contact
 
 FEE_NOTICE_DAYS = 30
 DONE_DAYS = 30
+WELCOME_DAYS = 30
+"""How long after joining a member is listed for the welcome call."""
+
 LONG_AGO = datetime(1970, 1, 1, tzinfo=UTC)
 
 Statement = Select[*tuple[Any, ...]]
@@ -81,6 +84,17 @@ def last_fee_day() -> date:
     return clock.today() + timedelta(days=FEE_NOTICE_DAYS)
 
 
+def awaits_welcome() -> ColumnElement[bool]:
+    """SQL condition: the member joined lately, takes calls, and no call has reached them."""
+    since = clock.today() - timedelta(days=WELCOME_DAYS)
+    return and_(
+        Member.joined_on >= since,
+        Member.status == "member",
+        ~has_talked(),
+        ~refuses_calls(Member.id),
+    )
+
+
 def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
     """Select a list's sort key, which ends with the person's id."""
     members = and_(
@@ -96,10 +110,9 @@ def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
             is_due = and_(~_is_paused(), ~refuses_calls(Prospect.id))
             return select(*_urgency(), Prospect.id).where(prospects, is_open, is_due)
         case "newcomers":
-            due_on = func.coalesce(Journey.next_due_on, NO_DUE_DAY).label("due_on")
-            newcomers = select(due_on, Member.id).select_from(Member)
+            newcomers = select(*_newcomer_order(), Member.id).select_from(Member)
             return newcomers.outerjoin(Journey, Journey.member_id == Member.id).where(
-                members, is_new_member(), _awaits_offer(), is_due
+                members, is_new_member(), or_(awaits_welcome(), _awaits_offer()), is_due
             )
         case "fees":
             lapses = Member.paid_until <= last_fee_day()
@@ -148,6 +161,19 @@ def _urgency() -> list[ColumnElement[Any]]:
     return [rank.label("rank"), sent_at.label("sent_at"), wait.label("wait")]
 
 
+def _newcomer_order() -> list[ColumnElement[Any]]:
+    """Return an ascending sort key for new members.
+
+    Those who wait for the welcome call come first, the newest on top. The rest follow by the
+    deadline for offering them training.
+    """
+    newest_first = -cast(extract("epoch", Member.joined_on), BigInteger)
+    return [
+        case((awaits_welcome(), newest_first), else_=0).label("rank"),
+        func.coalesce(Journey.next_due_on, NO_DUE_DAY).label("due_on"),
+    ]
+
+
 def _awaits_offer() -> ColumnElement[bool]:
     """SQL condition: an offer of training is still owed to the member.
 
@@ -163,8 +189,9 @@ def _done(members: ColumnElement[bool], prospects: ColumnElement[bool]) -> State
     since = clock.today() - timedelta(days=DONE_DAYS)
     called = _calls(MemberCall.call_again_on > clock.today(), members)
     since_joining = Member.joined_on >= clock.add_months(clock.today(), -OWED_MONTHS)
+    needs_no_call = ~or_(awaits_welcome(), _awaits_offer())
     is_done = exists().where(
-        Member.id == OwedTraining.member_id, members, since_joining, ~_awaits_offer()
+        Member.id == OwedTraining.member_id, members, since_joining, needs_no_call
     )
     offered = select(OwedTraining.offered_on, OwedTraining.member_id).where(
         OwedTraining.offered_on >= since, is_done

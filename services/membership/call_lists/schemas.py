@@ -41,11 +41,16 @@ class CallCounts:
 
 @dataclass(frozen=True, kw_only=True)
 class LatestCall:
-    """The latest call. For a prospect, `id` is that of an ask."""
+    """The latest call. For a prospect, `id` is that of an ask.
+
+    `caller_name` needs a purpose. It is null if a system recorded the call, or if the officer has
+    been erased or has a protected identity.
+    """
 
     id: UUID
     called_on: date
     answer: Annotated[str, Word(*ANSWERS, "declined", "joined")]
+    caller_name: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,11 +81,16 @@ class ProspectToCall:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberToCall:
-    """`fee_due_on` is the day on which the fee expires, if that is past or within 30 days."""
+    """`fee_due_on` is the day on which the fee expires, if that is past or within 30 days.
+
+    `welcome_due_on` is a week after joining, while a new member still waits for the welcome call.
+    """
 
     joined_on: date
     left: bool
     fee_due_on: date | None
+    welcome_due_on: date | None
+    interests: list[str]
     introduction: Step | None
     education: Step | None
     task: FirstTask | None

@@ -22,6 +22,7 @@ from services.membership.journeys.use_cases import merge_journeys
 from services.membership.lifecycle.memberships import published_memberships
 from services.membership.lifecycle.use_cases import end_assignments_and_mentorships
 from services.membership.member_calls.use_cases import reassign_calls
+from services.membership.member_calls.welcomes import publish_welcomes
 from services.membership.members.events import MemberMerged
 from services.membership.members.field_rules import (
     combine,
@@ -84,8 +85,9 @@ def merge_members(
     outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
     store_details(session, vault, member, target)
     _move_details(session, vault, member, target, add_personal=add_personal)
-    for reassign in REASSIGN_FUNCTIONS:
-        reassign(session, member_id, into_id)
+    with publish_welcomes(session, member, target):
+        for reassign in REASSIGN_FUNCTIONS:
+            reassign(session, member_id, into_id)
     if target.left_on is not None:
         end_assignments_and_mentorships(session, into_id, target.left_on)
     member.status, member.merged_into = "merged", into_id

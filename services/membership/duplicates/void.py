@@ -28,6 +28,7 @@ from services.membership.duplicates.merge_details import REFERENCES, MergeDetail
 from services.membership.duplicates.schemas import DifferentRequest
 from services.membership.lifecycle.corrections import update_days_since_joined
 from services.membership.lifecycle.memberships import publish_memberships, published_memberships
+from services.membership.member_calls.welcomes import publish_welcomes
 from services.membership.members.events import MembershipVoided, MergeVoided
 from services.membership.members.field_rules import combine, merged_values
 from services.membership.members.identity_indexes import (
@@ -74,7 +75,8 @@ def void_merge(
     )
     memberships = published_memberships(session, member, MembershipVoided, was_prospect=None)
     publish_memberships(session, memberships)
-    _return_references(session, member, target, details)
+    with publish_welcomes(session, member, target):
+        _return_references(session, member, target, details)
     _correct_assignments(session, tree, member, target)
     check_holders_address(session, member)
     dismiss_duplicate(session, DifferentRequest(first=member_id, second=into_id), must_reach)

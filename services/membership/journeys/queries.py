@@ -15,7 +15,9 @@ from services.membership.journeys.models import (
     Obligation,
     OwedTraining,
 )
-from services.membership.journeys.schemas import JourneyResponse, Step, Steps
+from services.membership.journeys.schemas import JourneyResponse, Step, Steps, WelcomeCall
+from services.membership.member_calls.models import TALKED_ANSWERS, WELCOME_WITHIN
+from services.membership.member_calls.queries import calls_since_joining
 from services.membership.members.models import Member
 from services.membership.prospects.models import Prospect
 
@@ -29,6 +31,7 @@ def describe_journey(session: Session, member: Member) -> JourneyResponse:
         unit=member.unit,
         asked_on=asked_on,
         joined_on=member.joined_on,
+        welcome_call=_welcome_call(session, member),
         first_task_on=first_assignment_day(session, member.id),
     )
 
@@ -66,6 +69,16 @@ def first_completions(session: Session, members: Collection[UUID], kind: str) ->
         .group_by(CompletedTraining.member_id)
     )
     return dict(session.execute(query).all())
+
+
+def _welcome_call(session: Session, member: Member) -> WelcomeCall:
+    calls = calls_since_joining(session, member)
+    talks = [call for call in calls if call.answer in TALKED_ANSWERS]
+    return WelcomeCall(
+        due_on=member.joined_on + WELCOME_WITHIN,
+        called_on=calls[0].called_on if calls else None,
+        completed_on=talks[0].called_on if talks else None,
+    )
 
 
 def _step(journey: Journey, kind: str, obligation: Obligation | None) -> Step | None:

@@ -52,11 +52,24 @@ class Steps:
 
 
 @dataclass(frozen=True, kw_only=True)
+class WelcomeCall:
+    """The step of calling a new member. `due_on` is a week after joining.
+
+    `called_on` is the day of the first call, and `completed_on` that of the first conversation.
+    """
+
+    due_on: date
+    called_on: date | None
+    completed_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
 class JourneyResponse(Steps):
     member_id: UUID
     unit: UnitCode
     asked_on: date | None
     joined_on: date
+    welcome_call: WelcomeCall
     first_task_on: date | None
 
 

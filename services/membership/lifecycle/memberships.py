@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 from infra.events import outbox
 from infra.events.event import Fact
 from infra.validation.schema import from_attributes
+from services.membership.member_calls.welcomes import publish_welcomes
 from services.membership.members.events import (
     MemberJoined,
     MemberLeft,
@@ -37,9 +38,10 @@ def corrected(session: Session, member: Member) -> Iterator[None]:
     member.revision = (member.revision or 0) + 1
     published = _present_memberships(session, member)
     outbox.append(session, *published)
-    yield
-    session.flush()
-    publish_memberships(session, _present_memberships(session, member))
+    with publish_welcomes(session, member):
+        yield
+        session.flush()
+        publish_memberships(session, _present_memberships(session, member))
 
 
 def publish_memberships(session: Session, memberships: list[MembershipVoided]) -> None:
@@ -66,8 +68,7 @@ def published_memberships(
         undone = []
         while transfers and (left_on is None or transfers[0].on <= left_on):
             undone.append(from_attributes(UndoneTransfer, transfers.pop(0)))
-        unpublished_until = member.unpublished_until
-        if left_on is None or unpublished_until is None or left_on > unpublished_until:
+        if member.is_published(left_on):
             event = from_attributes(
                 event_cls,
                 membership,

@@ -14,6 +14,7 @@ from services.membership.assignments.queries import lock_open_assignments
 from services.membership.assignments.shared_addresses import check_holders_address
 from services.membership.assignments.use_cases import end_assignments
 from services.membership.harassment.use_cases import remove_recipient
+from services.membership.member_calls.welcomes import publish_welcomes
 from services.membership.members import schemas
 from services.membership.members.events import MemberJoined, MemberLeft, MemberTransferred
 from services.membership.members.models import Member, PastMembership, Transfer
@@ -121,13 +122,14 @@ def rejoin_member(
         member.check_visible()
     check_may_change(session, member)
     past = _past_membership(session, member)
-    member.rejoin(tree, request.unit, request.joined_on, request.source)
+    with publish_welcomes(session, member):
+        member.rejoin(tree, request.unit, request.joined_on, request.source)
+        session.add(past)
     # Consents and the harassment contact role ended when the member left. They were kept only in
     # case the departure was voided.
     erase_consents(session, member.id)
     remove_recipient(session, member.id)
     check_holders_address(session, member)
-    session.add(past)
     event = from_attributes(
         MemberJoined,
         member,

@@ -6,6 +6,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Instant
 from infra.database.idempotent_create import Replayable
+from services.membership.personal_data.actors import Acted
 
 DAYS_TO_NEXT_CALL = {
     "reached": 14,
@@ -21,11 +22,16 @@ Payments take a few days to be registered. Members who want to leave the party a
 
 ANSWERS = tuple(DAYS_TO_NEXT_CALL)
 
+TALKED_ANSWERS = ("reached", "will_pay", "wants_to_leave")
+"""The answers that complete a welcome call. After the others, the member is called again."""
 
-class MemberCall(Replayable):
+WELCOME_WITHIN = timedelta(days=7)
+
+
+class MemberCall(Acted, Replayable):
     """A phone call to welcome a member, or to remind them of the fee.
 
-    `paid_until` is the fee's expiry date at the time of the call. The row is ignored once the
+    `paid_until` is the fee's expiry date at the time of the call. The lists ignore the row once the
     member has paid again. `voided` marks a call that was recorded by mistake.
     """
 

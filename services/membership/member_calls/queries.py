@@ -1,4 +1,4 @@
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import timedelta
 from uuid import UUID
 
@@ -9,7 +9,7 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from services.membership.member_calls.models import MemberCall
+from services.membership.member_calls.models import TALKED_ANSWERS, MemberCall
 from services.membership.member_calls.schemas import LapsingQuery
 from services.membership.members.models import Member
 from services.membership.members.queries import member_has_words
@@ -36,6 +36,27 @@ def latest_calls(session: Session, member_ids: Collection[UUID]) -> dict[UUID, M
     query = select(MemberCall).join(Member, Member.id == MemberCall.member_id)
     calls = session.scalars(query.where(MemberCall.member_id.in_(member_ids), is_latest_call()))
     return {call.member_id: call for call in calls}
+
+
+def calls_since_joining(session: Session, member: Member) -> Sequence[MemberCall]:
+    """Return the calls of the member's latest membership, oldest first."""
+    query = select(MemberCall).where(
+        MemberCall.member_id == member.id,
+        MemberCall.called_on >= member.joined_on,
+        ~MemberCall.voided,
+    )
+    return session.scalars(query.order_by(MemberCall.called_on, MemberCall.recorded_at)).all()
+
+
+def has_talked() -> ColumnElement[bool]:
+    """SQL condition: a call has reached the member since they joined."""
+    call = aliased(MemberCall)
+    return exists().where(
+        call.member_id == Member.id,
+        call.called_on >= Member.joined_on,
+        call.answer.in_(TALKED_ANSWERS),
+        ~call.voided,
+    )
 
 
 def is_latest_call() -> ColumnElement[bool]:

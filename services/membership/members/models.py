@@ -84,6 +84,10 @@ class Member(Base):
         if self.is_hidden:
             raise Forbidden("Only the member's own unit can do this to a protected identity.")
 
+    def is_published(self, left_on: date | None) -> bool:
+        """Whether events were published for the membership that ended on `left_on`, or is open."""
+        return left_on is None or self.unpublished_until is None or left_on > self.unpublished_until
+
     @property
     def reason(self) -> str | None:
         """The reason for leaving. Responses use this name for `leave_reason`."""

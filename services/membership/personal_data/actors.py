@@ -25,6 +25,11 @@ class Acted:
         return None if self.who_posts is None else UUID(self.who)
 
 
+def acting_now() -> dict[str, str | None]:
+    """Return the columns of `Acted` for the current request. A command has no subject."""
+    return acting_as(context.current().caller or "")
+
+
 def acting_as(who: str) -> dict[str, str | None]:
     """Return the columns of `Acted` for the current request, whose token has the subject `who`."""
     about = context.current()

@@ -13,13 +13,14 @@ from infra.database.idempotent_create import Replayable, create_one, matches_req
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.validation.schema import from_attributes
+from services.membership.personal_data.actors import Acted, acting_now
 from services.membership.prospects.events import ProspectAsked, ProspectAskVoided
 from services.membership.prospects.models import Prospect
 from services.membership.prospects.queries import get_prospect
 from services.membership.prospects.schemas import AskRequest
 
 
-class RecruitmentContact(Replayable):
+class RecruitmentContact(Acted, Replayable):
     """One occasion on which a prospect was asked to join.
 
     `by` is an opaque reference to the person who asked. `voided` marks a mistake.
@@ -54,6 +55,7 @@ def contact_prospect(
         session,
         RecruitmentContact(
             **vars(request),
+            **acting_now(),
             prospect_id=prospect_id,
             unit=prospect.unit,
             recorded_at=clock.now(),

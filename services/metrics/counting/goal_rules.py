@@ -14,6 +14,7 @@ from services.metrics.counting.schemas import (
     MergedData,
     TransferredData,
     VoidedMembershipData,
+    WelcomeData,
     WholeMembershipData,
 )
 
@@ -50,6 +51,15 @@ def membership_voided(data: VoidedMembershipData) -> Iterator[Increment]:
     yield from reversed_increments([*member_joined(data), *_membership_changed(data)])
 
 
+def member_welcomed(data: WelcomeData) -> Iterator[Increment]:
+    """Count the call with its join, so that both are in the same unit and year."""
+    yield Increment(data.unit, "welcome_call.on_time", data.joined_on, 1)
+
+
+def welcome_voided(data: WelcomeData) -> Iterator[Increment]:
+    yield from reversed_increments(member_welcomed(data))
+
+
 def conversation_logged(data: ConversationData) -> Iterator[Increment]:
     yield Increment(data.unit, f"conversations.{data.arena}", data.held_on, data.count)
 
@@ -67,6 +77,8 @@ RULES: dict[str, Callable[[Any], Iterator[Increment]]] = {
     "membership.member_left.v1": member_left,
     "membership.member_transferred.v1": member_transferred,
     "membership.membership_voided.v1": membership_voided,
+    "membership.member_welcomed.v1": member_welcomed,
+    "membership.welcome_voided.v1": welcome_voided,
     "campaign.conversation_logged.v1": conversation_logged,
     "campaign.conversation_voided.v1": conversation_voided,
     "campaign.conference_attended.v1": conference_attended,
@@ -76,12 +88,15 @@ RULES: dict[str, Callable[[Any], Iterator[Increment]]] = {
 def _membership_began(data: MembershipData) -> Iterator[Increment]:
     """Count a new member.
 
-    The member also counts as recruited, unless they left earlier in the same year.
+    The member also counts as recruited, unless they left earlier in the same year. A welcome call
+    is due unless they were imported: another register does not say who was called.
     """
     unit, day, left_on = data.unit, data.joined_on, data.previous_left_on
     yield Increment(unit, "members", day, 1)
     if left_on is None or left_on.year != day.year:
         yield Increment(unit, f"recruited.{data.source}", day, 1)
+    if data.source != "import":
+        yield Increment(unit, "welcome_call.due", day, 1)
 
 
 def _membership_changed(data: WholeMembershipData) -> Iterator[Increment]:

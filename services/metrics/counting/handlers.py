@@ -40,6 +40,8 @@ class CountingHandlers(Service):
     @subscribe("membership.member_left.v1", schemas.LeftData)
     @subscribe("membership.member_transferred.v1", schemas.TransferredData)
     @subscribe("membership.membership_voided.v1", schemas.VoidedMembershipData)
+    @subscribe("membership.member_welcomed.v1", schemas.WelcomeData)
+    @subscribe("membership.welcome_voided.v1", schemas.WelcomeData)
     @subscribe("campaign.conversation_logged.v1", schemas.ConversationData)
     @subscribe("campaign.conversation_voided.v1", schemas.ConversationData)
     @subscribe("campaign.conference_attended.v1", schemas.ConferenceData)

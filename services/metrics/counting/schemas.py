@@ -28,6 +28,11 @@ class JoinedData(MembershipData):
 
 
 @dataclass(frozen=True, kw_only=True)
+class WelcomeData(UnitFact):
+    joined_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
 class LeftData(UnitFact):
     left_on: date
     reason: Annotated[str, Text(1, 40)]

@@ -143,6 +143,7 @@ GOALS = {
         ),
         Goal("members_left", Kind.CEILING, ("left.own_request", "left.unpaid")),
         Goal("conversations", Kind.FLOW, ("conversations.",), target=200_000),
+        Goal("members_welcomed", Kind.SHARE, ("welcome_call",)),
         _education("member_education"),
         _education("digital_introduction"),
         _education("leader_education"),

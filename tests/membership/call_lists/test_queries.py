@@ -142,7 +142,7 @@ def test_voided_call_lets_the_earlier_answer_apply(any_database: Database, vault
 
 def test_newcomer_is_listed_until_all_training_is_offered(database: Database, vault: Vault) -> None:
     late, half, offered, called = (
-        seed_member(database, vault, joined_on=TODAY - 10 * DAY) for _ in range(4)
+        seed_member(database, vault, joined_on=TODAY - 40 * DAY) for _ in range(4)
     )
     unknown_to_training = seed_member(database, vault, joined_on=TODAY)
     handle_obligations(
@@ -156,9 +156,21 @@ def test_newcomer_is_listed_until_all_training_is_offered(database: Database, va
     call_member(database, called, "no_reply")
 
     assert lists(database) == {
-        "newcomers": [late, half, unknown_to_training],
+        "newcomers": [unknown_to_training, late, half],
         "done": [called, offered],
     }
+
+
+def test_newcomer_is_listed_until_a_call_reaches_them(any_database: Database, vault: Vault) -> None:
+    newest, unanswered, reached, oldest, _ = (
+        seed_member(any_database, vault, unit="2417", joined_on=TODAY - days * DAY)
+        for days in (1, 20, 21, 30, 31)
+    )
+    handle_obligations(any_database, obligation_met(obligation_opened(newest), TODAY))
+    call_member(any_database, unanswered, "no_reply", days_ago=20)
+    call_member(any_database, reached, "reached", days_ago=20)
+
+    assert lists(any_database, "2417") == {"newcomers": [newest, unanswered, oldest]}
 
 
 def test_mentor_without_a_mentee_is_first(any_database: Database, vault: Vault) -> None:

@@ -83,6 +83,7 @@ def test_journey_shows_dates_of_each_step(database: Database, vault: Vault) -> N
         "introduction": {"due_on": date(2024, 6, 6), "offered_on": OFFERED, "completed_on": DONE},
         "education": {"due_on": EDUCATION, "offered_on": None, "completed_on": None},
         "first_activity_on": None,
+        "welcome_call": {"due_on": date(2024, 5, 13), "called_on": None, "completed_on": None},
         "first_task_on": date(2024, 6, 1),
     }
     assert nearest(database, new) == EDUCATION

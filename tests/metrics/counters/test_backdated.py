@@ -65,10 +65,12 @@ class Story:
             known[on] = parent
 
     def happen(self, code: str, day: date) -> None:
-        """Record one new member and one conversation in the unit."""
-        self.facts += [(code, "members", day), (code, "conversations.door", day)]
+        """Record one new member, their welcome call and one conversation in the unit."""
+        measures = ("members", "welcome_call.due", "welcome_call.on_time", "conversations.door")
+        self.facts += [(code, measure, day) for measure in measures]
         joined = {"unit": code, "joined_on": day.isoformat(), "source": "digital"}
         self.metrics.feeds["membership"].publish("member_joined", joined)
+        self.metrics.feeds["membership"].publish("member_welcomed", joined)
         report = {"unit": code, "arena": "door", "held_on": day.isoformat(), "count": 1}
         self.metrics.feeds["campaign"].publish("conversation_logged", report)
         self.metrics.deliver()

@@ -135,6 +135,7 @@ def test_default_party_targets_are_taken_from_programme(system: System) -> None:
         "members_total": (100_000, 95_000),
         "members_left": (None, None),
         "conversations": (200_000, None),
+        "members_welcomed": (None, None),
         "member_education_offered": (1, None),
         "digital_introduction_offered": (1, None),
         "leader_education_offered": (1, None),

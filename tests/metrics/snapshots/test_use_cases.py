@@ -163,6 +163,9 @@ def test_snapshot_checksum_is_stable_across_releases(database: Database) -> None
         set_target(session, GOALS["conversations"], 2023, "1280", 365, local=False, by="anna")
         reader = GoalReader(session, tree, Period(2023, date(2023, 12, 31)))
         content = freeze_goals(reader, "1280")
+        # A snapshot lists every goal. Without those added since, its bytes must be the same.
+        (unit,) = content.units
+        unit.goals[:] = [goal for goal in unit.goals if goal.key != "members_welcomed"]
         snapshot, _ = store_snapshot(session, request, content, "anna")
     assert snapshot.checksum == "83ba0e9a0e6edd9d2d01b04ee48eacfdf3648e51cafc15cbc3d46febfa59d947"
 

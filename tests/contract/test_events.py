@@ -526,8 +526,17 @@ def drive(given: Given) -> None:
     ):
         op = api.operation(name)
         assert api.send(op, path or given.path_values(op), given.body(op)).ok, name
+    drive_welcome(given)
     drive_seats(given)
     drive_bounce(given)
+
+
+def drive_welcome(given: Given) -> None:
+    """Call a member on the day of joining, and void the call."""
+    send, today = given.api.system.call, str(clock.today())
+    path = f"/members/{given.member(joined_on=today)}/calls"
+    call = send("POST", "membership", path, {"called_on": today, "answer": "reached"}).json()
+    assert send("POST", "membership", f"/member-calls/{call['id']}/void", {}).ok
 
 
 def drive_bounce(given: Given) -> None:

@@ -99,6 +99,7 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     press(page, "Registrera")
     page.get_by_role("link", name="Nya medlemmar 1").click()
     expect(row_of(page, name)).to_be_visible()
+    assert figures(embedded, unit)["prospects_asked"] == before["prospects_asked"] + 1
 
 
 def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) -> None:
@@ -193,7 +194,7 @@ def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System
     sign_in(page, embedded, unit=unit)
     page.goto("/calls")
     encoded = "mailto:a%3Fbcc%3Devil%2540x.se%26body%3Dhej@example.org"
-    expect(row_of(page, "Elak").get_by_role("link")).to_have_attribute("href", encoded)
+    expect(row_of(page, "Elak").get_by_role("link", name="@")).to_have_attribute("href", encoded)
     press(page, "Vad hände?: Elak")
     press(page, "Ta bort som skräp")
     expect(page.get_by_text("försvinner för gott")).to_be_visible()

@@ -1,4 +1,4 @@
-/** The form for what came of a call: the answer, and for a new member the offers, a task and a mentor. */
+/** The form for what came of a call: the answer, and for a new member the interests, the offers, a task and a mentor. */
 
 /** @import { Fields, Values } from "../parts/fields.js" */
 /** @import { Person } from "./cells.js" */
@@ -12,7 +12,8 @@ import { html, nothing } from "../parts/html.js";
 import { addDays, formatPhone, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { missingSteps, nameOf } from "./cells.js";
-import { callEntry, mentorEntry, offerEntry, taskEntry } from "./entries.js";
+import { callEntry, interestsEntry, mentorEntry, offerEntry, taskEntry } from "./entries.js";
+import { InterestsField } from "./interests.js";
 import { MentorField } from "./mentors.js";
 
 const NEW_MEMBER_DAYS = 366;
@@ -34,8 +35,9 @@ const isNew = (member) => Boolean(member && member.joined_on >= addDays(today(),
 export class CallForm {
   #answer = "";
   #mentor;
+  #interests;
   /** The ids are made once, so that a second attempt saves nothing twice. */
-  #ids = { member: newId(), call: newId(), task: newId(), mentor: newId(), introduction: newId(), education: newId() };
+  #ids = { member: newId(), call: newId(), joined: newId(), interests: newId(), task: newId(), mentor: newId(), introduction: newId(), education: newId() };
   /** What has been saved so far, by id. @type {Map<string, Entry>} */
   #saved = new Map();
   /** Whether an attempt failed after it had saved something. */
@@ -49,6 +51,8 @@ export class CallForm {
     this.person = person;
     this.caller = caller;
     this.#mentor = new MentorField(person.id);
+    this.#interests = new InterestsField(person.member?.interests ?? []);
+    if (isNew(person.member)) this.#interests.load();
     this.form = new Form({
       fields: (fields) => this.#fields(fields),
       save: (values) => (this.#answer === "joined" ? this.#register(values) : this.#save(values)),
@@ -90,9 +94,20 @@ export class CallForm {
     const steps = missingSteps(this.person).map((value) => ({ value, label: t(`calls.${value}`) }));
     const task = { isOptional: true, maxLength: 80, hint: t("calls.task_hint"), invalid: t("calls.task_invalid") };
     return html`
+      ${this.#interests.view(fields)}
       ${steps.length ? fields.choices("offers", t("calls.offered"), steps, { values: [], isOptional: true }) : nothing}
       ${member?.task ? nothing : fields.input("title", t("calls.task"), task)}
       ${member?.mentorship ? nothing : this.#mentor.view(fields)}`;
+  }
+
+  /**
+   * @param {string} id
+   * @param {Entry} entry
+   */
+  async #add(id, entry) {
+    await entry.add(id);
+    this.#saved.set(id, entry);
+    this.isHalfSaved = true;
   }
 
   /** @param {Values} values */
@@ -101,7 +116,10 @@ export class CallForm {
     if (!prospect) return;
     const contact = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
     const member = { id: this.#ids.member, unit, joined_on: today(), source: prospect.source, prospect_id };
+    // A prospect's calls cannot be changed once they have joined, so the call comes first.
+    await this.#add(this.#ids.joined, callEntry(this.person, { called_on: today(), answer: "joined" }, this.caller));
     await post("/membership/members", { body: { ...member, ...contact } });
+    this.isHalfSaved = false;
     return { done: t("calls.registered", { name: contact.name }) };
   }
 
@@ -117,6 +135,8 @@ export class CallForm {
     if (title) entries.set(ids.task, taskEntry(person, { unit: person.unit, title, started_on: day }));
     if (mentor)
       entries.set(ids.mentor, mentorEntry(person, { unit: mentor.unit, mentor_id: mentor.member_id, started_on: day }));
+    const changes = this.#interests.changes(values);
+    if (changes.added.length || changes.removed.length) entries.set(ids.interests, interestsEntry(person, changes));
     for (const step of missingSteps(person)) {
       if (values.all("offers").includes(step)) entries.set(ids[step], offerEntry(person, step, day));
     }
@@ -129,11 +149,7 @@ export class CallForm {
   async #save(values) {
     const entries = this.#entries(values);
     if (!entries.size) throw new Invalid({ answer: t("calls.choose_something") });
-    for (const [id, entry] of entries) {
-      await entry.add(id);
-      this.#saved.set(id, entry);
-      this.isHalfSaved = true;
-    }
+    for (const [id, entry] of entries) await this.#add(id, entry);
     this.isHalfSaved = false;
     return { done: t("calls.saved", { name: nameOf(this.person) }), undo: this.undo };
   }

@@ -1,8 +1,8 @@
 /** What the lists say about a person. */
 
 /** @import { Column } from "../parts/table.js" */
-/** @import { Step } from "./entries.js" */
 import { get } from "../api/client.js";
+import { addressOf } from "../frame/address.js";
 import { redraw } from "../frame/drawing.js";
 import { html, nothing } from "../parts/html.js";
 import { mailLink, phoneLink, tag } from "../parts/layout.js";
@@ -26,6 +26,10 @@ export const PURPOSES = {
 
 /** @param {Pick<Person, "contact">} person */
 export const nameOf = ({ contact }) => contact?.name ?? t("calls.unnamed");
+
+/** @param {Person} person */
+const nameLink = (person) =>
+  html`<a href=${addressOf(`/${person.member ? "members" : "prospects"}/${person.id}`)}>${nameOf(person)}</a>`;
 
 /** @param {Person} person */
 export const missingSteps = ({ member }) =>
@@ -92,14 +96,18 @@ function wishes({ prospect }) {
   return html`${tags([...kinds].map((wish) => tag(t(`calls.wish.${wish}`), WISH_COLOURS[wish])))}${ids.map(describeMeeting)}`;
 }
 
+/**
+ * @param {string} step
+ * @param {string | null | undefined} dueOn
+ */
+const stepTag = (step, dueOn) =>
+  dueOn && dueOn < today() ? tag(t("calls.late", { step }), "warning") : tag(step, "info");
+
 /** @param {Person} person */
-function offers(person) {
-  const offer = (/** @type {Step} */ step) => {
-    const training = t(`calls.${step}`);
-    const dueOn = person.member?.[step]?.due_on;
-    return dueOn && dueOn < today() ? tag(t("calls.late", { training }), "warning") : tag(training, "info");
-  };
-  return tags(missingSteps(person).map(offer));
+function toDo(person) {
+  const dueOn = person.member?.welcome_due_on;
+  const offers = missingSteps(person).map((step) => stepTag(t(`calls.${step}`), person.member?.[step]?.due_on));
+  return tags(dueOn ? [stepTag(t("calls.welcome_call"), dueOn), ...offers] : offers);
 }
 
 /** @param {Person} person */
@@ -127,11 +135,11 @@ function task({ member }) {
 
 /** @param {Person} person */
 const latest = ({ call }) =>
-  call && html`${t(`calls.answer.${call.answer}`)}<small class="detail">${day(call.called_on)}</small>`;
+  call && html`${t(`calls.answer.${call.answer}`)}<small class="detail">${day(call.called_on)}${call.caller_name ? `, ${call.caller_name}` : nothing}</small>`;
 
 /** @satisfies {Record<string, Column<Person>>} */
 export const COLUMNS = {
-  name: { label: t("calls.name"), cell: nameOf },
+  name: { label: t("calls.name"), cell: nameLink },
   branch: { label: t("unit.branch"), cell: (person) => person.branch_name },
   contact: { label: t("calls.contact"), cell: contactCell },
   wishes: { label: t("calls.wish"), cell: wishes },
@@ -140,7 +148,7 @@ export const COLUMNS = {
     cell: ({ prospect }) => prospect && day(prospect.wishes[0]?.sent_on ?? prospect.registered_on),
   },
   joined: { label: t("calls.joined_on"), cell: ({ member }) => member && day(member.joined_on) },
-  offers: { label: t("calls.to_offer"), cell: offers },
+  toDo: { label: t("calls.to_do"), cell: toDo },
   fee: { label: t("calls.fee"), cell: fee },
   status: { label: t("calls.status"), cell: status },
   task: { label: t("calls.tasks"), cell: task },

@@ -1,7 +1,7 @@
 /** What an officer can record about a person. Each entry can be added, and removed as if it had never been. */
 
 /** @import { Person } from "./cells.js" */
-import { get, post } from "../api/client.js";
+import { get, patch, post } from "../api/client.js";
 
 /** @typedef {{add: (id: string) => Promise<unknown>, remove: (id: string) => Promise<unknown>}} Entry */
 /** @typedef {Membership["LatestCall"]["answer"]} Answer */
@@ -85,6 +85,23 @@ export const taskEntry = (person, { unit, title, started_on }) => ({
     post("/membership/assignments", { body: { id, member_id: person.id, unit, role: "local", title, started_on } }),
   remove: (id) => post("/membership/assignments/{assignment_id}/void", { path: { assignment_id: id }, body: {} }),
 });
+
+/**
+ * Changes only these words, so what others have noted meanwhile stays.
+ * @param {Person} person
+ * @param {{added: string[], removed: string[]}} changes
+ * @returns {Entry}
+ */
+export function interestsEntry({ id: member_id }, { added, removed }) {
+  /** @type {(more: string[], fewer: string[]) => Promise<unknown>} */
+  const change = async (more, fewer) => {
+    const path = { member_id };
+    const { interests: before, revision } = await get("/membership/members/{member_id}", { path });
+    const interests = [...new Set([...before, ...more])].filter((word) => !fewer.includes(word));
+    return patch("/membership/members/{member_id}", { path, body: { interests, revision } });
+  };
+  return { add: () => change(added, removed), remove: () => change(removed, added) };
+}
 
 /**
  * A mentorship that ends on its first day counts on no day.

@@ -22,7 +22,7 @@ const LISTS = /** @type {const} */ (["prospects", "newcomers", "fees", "leaving"
 
 const OWN_COLUMNS = {
   prospects: [COLUMNS.wishes, COLUMNS.since],
-  newcomers: [COLUMNS.joined, COLUMNS.offers, COLUMNS.task],
+  newcomers: [COLUMNS.joined, COLUMNS.toDo, COLUMNS.task],
   fees: [COLUMNS.fee],
   leaving: [COLUMNS.fee],
   done: [COLUMNS.status, COLUMNS.task],

@@ -16,7 +16,7 @@ import { callEntry, mentorEntry, offerEntry, STEPS, taskEntry } from "./entries.
 import { readMentors } from "./mentors.js";
 import { discard } from "./spam.js";
 
-/** @typedef {{id: string, title: string, day: string, entry: Entry}} Recorded */
+/** @typedef {{id: string, title: string, day: string, by?: string | null, entry: Entry}} Recorded */
 
 /**
  * Returns what has been recorded about a person, and can be removed.
@@ -35,6 +35,7 @@ function recordedAbout(person, caller, mentorName) {
       id: call.id,
       title: t(`calls.answer.${call.answer}`),
       day: call.called_on,
+      by: call.caller_name,
       entry: callEntry(person, call, caller),
     });
   for (const step of STEPS) {
@@ -74,7 +75,7 @@ const removeRecorded = (person, { id, title, entry }) =>
 function history(all, remove) {
   const entries = all.map((each) => ({
     title: each.title,
-    about: formatDay(each.day),
+    about: [formatDay(each.day), each.by].filter(Boolean).join(", "),
     end: button(t("calls.remove"), () => remove(each), { variant: "tertiary", about: each.title }),
   }));
   return all.length ? html`<section><h3>${t("calls.so_far")}</h3>${rows(entries)}</section>` : nothing;

@@ -35,13 +35,14 @@ function figures(goal, outlook) {
   const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
   const [low, high] = [format(outlook?.forecast_low), format(outlook?.forecast_high)];
   const { due, on_time = 0 } = goal.split;
+  const onTime = t(goal.key === "members_welcomed" ? "goals.called_on_time" : "goals.offered_on_time");
   return facts([
     [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
     [t("goals.rate_needed"), format(goal.rate_needed)],
     [t("goals.forecast"), outlook?.forecast === outlook?.value ? null : format(outlook?.forecast)],
     [t("goals.forecast_interval"), low && low !== high ? `${low}–${high}` : null],
     [t("goals.local_target"), format(goal.local_target)],
-    [t("goals.offered_on_time"), due && t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) })],
+    [onTime, due && t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) })],
   ]);
 }
 

@@ -151,6 +151,17 @@ def test_interests_of_protected_member_are_hidden_in_write_responses(membership:
     assert send_from(membership, "1280", path).json()["interests"] == ["skola"]
 
 
+def test_only_own_unit_records_calls_to_protected_member(membership: Running) -> None:
+    path = f"/members/{post_member(membership, protected=True)['id']}/calls"
+    body = {"called_on": str(clock.today()), "answer": "reached"}
+
+    for unit in ("skane", "SE"):
+        assert send_from(membership, unit, path, body).status_code == 403
+    void = f"/member-calls/{send_from(membership, '1280', path, body).json()['id']}/void"
+    assert send_from(membership, "skane", void, {}).status_code == 403
+    assert send_from(membership, "1280", void, {}).json()["voided"]
+
+
 def test_other_units_cannot_undo_merge_into_protected_member(membership: Running) -> None:
     duplicate, member = post_member(membership), post_member(membership, protected=True)
     path = f"/members/{duplicate['id']}/merge"

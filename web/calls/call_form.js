@@ -37,7 +37,16 @@ export class CallForm {
   #mentor;
   #interests;
   /** The ids are made once, so that a second attempt saves nothing twice. */
-  #ids = { member: newId(), call: newId(), joined: newId(), interests: newId(), task: newId(), mentor: newId(), introduction: newId(), education: newId() };
+  #ids = {
+    member: newId(),
+    call: newId(),
+    joined: newId(),
+    interests: newId(),
+    task: newId(),
+    mentor: newId(),
+    introduction: newId(),
+    education: newId(),
+  };
   /** What has been saved so far, by id. @type {Map<string, Entry>} */
   #saved = new Map();
   /** Whether an attempt failed after it had saved something. */

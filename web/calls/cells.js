@@ -135,7 +135,8 @@ function task({ member }) {
 
 /** @param {Person} person */
 const latest = ({ call }) =>
-  call && html`${t(`calls.answer.${call.answer}`)}<small class="detail">${day(call.called_on)}${call.caller_name ? `, ${call.caller_name}` : nothing}</small>`;
+  call &&
+  html`${t(`calls.answer.${call.answer}`)}<small class="detail">${day(call.called_on)}${call.caller_name ? `, ${call.caller_name}` : nothing}</small>`;
 
 /** @satisfies {Record<string, Column<Person>>} */
 export const COLUMNS = {

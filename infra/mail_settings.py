@@ -42,7 +42,7 @@ class MailSettings:
 
     @property
     def party(self) -> str:
-        """The name with which messages are signed."""
+        """The name with which messages are signed, unless the party's settings have one."""
         return self.sender.display_name or DEFAULT_NAME
 
 

@@ -1,4 +1,7 @@
 """The languages that mail is written in."""
 
-DEFAULT_LANGUAGE = "sv"
-LANGUAGES = (DEFAULT_LANGUAGE, "en")
+from typing import Literal, get_args
+
+Language = Literal["sv", "en"]
+LANGUAGES: tuple[Language, ...] = get_args(Language)
+DEFAULT_LANGUAGE: Language = "sv"

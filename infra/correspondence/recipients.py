@@ -7,6 +7,7 @@ from uuid import UUID
 
 from marshmallow.validate import Length
 
+from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.validation.fields import Text, UnitCode
 
 MAX_IDS = 1000
@@ -72,6 +73,7 @@ class Recipient:
     first_name: str | None
     email: Annotated[str, Text(high=320)]
     address_id: UUID
+    language: Language = DEFAULT_LANGUAGE
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -16,6 +16,7 @@ import { isTextKey, t } from "../texts/text.js";
 /** @typedef {"unknown" | "broken" | "forbidden" | "missing" | "empty" | "complicated"} FaultCode */
 /** @typedef {{code: FaultCode, line: number | null, name: string | null}} Fault */
 
+const LANGUAGES = /** @type {const} */ (["sv", "en"]);
 const TYPING_PAUSE_MS = 400;
 
 /** @param {Fault} fault */
@@ -33,12 +34,15 @@ function raiseTranslated(error) {
   throw new Invalid(Object.fromEntries(faults.map(([field, fault]) => [field, translateFault(fault)])));
 }
 
-/** @type {(kind: Template["kind"], body: {subject: string, text: string}) => Promise<unknown>} */
-const store = (kind, { subject, text }) =>
-  put("/mail/templates/{kind}", { path: { kind }, body: { subject, text } }).catch(raiseTranslated);
+/** @param {Template} template */
+const placeOf = ({ kind, language }) => ({ path: { kind }, query: { language } });
 
-/** @param {Template["kind"]} kind */
-const reset = (kind) => remove("/mail/templates/{kind}", { path: { kind } });
+/** @type {(template: Template, body: {subject: string, text: string}) => Promise<unknown>} */
+const store = (template, { subject, text }) =>
+  put("/mail/templates/{kind}", { ...placeOf(template), body: { subject, text } }).catch(raiseTranslated);
+
+/** @param {Template} template */
+const reset = (template) => remove("/mail/templates/{kind}", placeOf(template));
 
 /** @param {string} name */
 function variable(name) {
@@ -60,12 +64,12 @@ class Editor {
   constructor(stored) {
     this.stored = stored;
     this.draft = { subject: stored.subject, text: stored.text };
-    const undo = () => (stored.is_replaced ? store(stored.kind, stored) : reset(stored.kind));
-    const useDefault = () => act(() => reset(stored.kind).then(() => ({ done: t("templates.reset_done"), undo })));
+    const undo = () => (stored.is_replaced ? store(stored, stored) : reset(stored));
+    const useDefault = () => act(() => reset(stored).then(() => ({ done: t("templates.reset_done"), undo })));
     this.form = new Form({
       fields: (fields) => this.#fields(fields),
       submit: t("templates.save"),
-      save: () => store(stored.kind, this.draft).then(() => ({ done: t("templates.saved"), undo })),
+      save: () => store(stored, this.draft).then(() => ({ done: t("templates.saved"), undo })),
       secondary: stored.is_replaced ? button(t("templates.reset"), useDefault) : nothing,
     });
     this.#preview = stored.preview;
@@ -74,7 +78,7 @@ class Editor {
   async #render() {
     const { draft: body, stored } = this;
     const [result] = await Promise.allSettled([
-      post("/mail/templates/{kind}/preview", { path: { kind: stored.kind }, body }).catch(raiseTranslated),
+      post("/mail/templates/{kind}/preview", { ...placeOf(stored), body }).catch(raiseTranslated),
     ]);
     if (body !== this.draft) return;
     const error = result.status === "rejected" ? result.reason : null;
@@ -107,7 +111,7 @@ class Editor {
       ${this.form.view()}
       <div class="stack">
         <h3>${t("templates.preview")}</h3>
-        ${preview ? html`<div class="letter"><b>${preview.subject}</b>${"\n\n"}${preview.text.trim()}</div>` : html`<p class="soft">${this.#problem}</p>`}
+        ${preview ? html`<div class="letter" lang=${this.stored.language}><b>${preview.subject}</b>${"\n\n"}${preview.text.trim()}</div>` : html`<p class="soft">${this.#problem}</p>`}
         <h3>${t("templates.variables")}</h3>
         <dl class="variables">${this.stored.variables.map(variable)}</dl>
       </div>
@@ -117,28 +121,40 @@ class Editor {
 
 /** Starts to load the templates, and returns the function that draws their card. */
 export function templatesCard() {
-  const templates = load(async () => (await get("/mail/templates", {})).items);
+  const templates = load(async () => {
+    const lists = await Promise.all(LANGUAGES.map((language) => get("/mail/templates", { query: { language } })));
+    return lists.flatMap((list) => list.items);
+  });
   const chooser = new Fields();
-  let kind = "welcome";
+  const chosen = { kind: "welcome", language: "sv" };
   /** An editor keeps its draft until its stored version changes. @type {Map<string, Editor>} */
   const editors = new Map();
 
-  /** @param {string} chosen */
-  const choose = (chosen) => {
-    kind = chosen;
-    redraw();
-  };
+  /** @param {keyof typeof chosen} name */
+  const choice = (name) => ({
+    value: chosen[name],
+    onChange: (/** @type {string} */ value) => {
+      chosen[name] = value;
+      redraw();
+    },
+  });
   /** @param {Template[]} all */
   const view = (all) => {
-    const stored = all.find((each) => each.kind === kind);
-    if (stored && JSON.stringify(stored) !== JSON.stringify(editors.get(kind)?.stored))
-      editors.set(kind, new Editor(stored));
-    const editor = editors.get(kind);
-    const choices = all.map((each) => ({
+    const inLanguage = all.filter((each) => each.language === chosen.language);
+    const stored = inLanguage.find((each) => each.kind === chosen.kind);
+    const key = `${chosen.kind} ${chosen.language}`;
+    if (stored && JSON.stringify(stored) !== JSON.stringify(editors.get(key)?.stored))
+      editors.set(key, new Editor(stored));
+    const editor = editors.get(key);
+    const kinds = inLanguage.map((each) => ({
       value: each.kind,
       label: `${t(`mail.kind.${each.kind}`)}${each.is_replaced ? ` ${t("templates.changed")}` : ""}`,
     }));
-    return html`<div class="split">${chooser.select("kind", t("templates.choose"), choices, { value: kind, onChange: choose })}</div>
+    const languages = LANGUAGES.map((value) => ({ value, label: t(`templates.language.${value}`) }));
+    return html`<div class="split">
+        ${chooser.select("kind", t("templates.choose"), kinds, choice("kind"))}
+        ${chooser.select("language", t("templates.language"), languages, choice("language"))}
+      </div>
       ${keyed(editor, editor?.view())}`;
   };
   return () => card({ title: t("templates.title") }, part(templates, view));

@@ -1,8 +1,10 @@
 from infra.api.results import as_json
+from infra.correspondence.party import Party, PartyRequest
 from infra.database import upsert_all
 from infra.errors import Forbidden
 from infra.http import Raw, route
 from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
 from infra.service import Service
 from services.access.organisation.models import DEFAULT_COLOUR, Organisation
 from services.access.organisation.schemas import MAX_BODY, OrganisationRequest, OrganisationResponse
@@ -18,6 +20,13 @@ class OrganisationRoutes(Service):
             body = as_json(organisation, OrganisationResponse)
         # The ETag saves every page from loading the logo again.
         return Raw.tagged(body, "application/json")
+
+    @internal("access:mail")
+    def internal_get_party(self, body: PartyRequest) -> Party:
+        """Get the name with which mail is signed."""
+        with self.read_only_in(ROOT) as (session, _):
+            organisation = session.get(Organisation, ROOT)
+            return Party(name=organisation.name if organisation else None)
 
     @route(
         "PUT", "/organisation", "access:settings", response=OrganisationResponse, max_body=MAX_BODY

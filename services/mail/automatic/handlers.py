@@ -11,7 +11,6 @@ from services.mail.automatic.use_cases import (
     warn,
     welcome,
 )
-from services.mail.contents.swedish import format_day
 from services.mail.member_changes.merges import follow_prospects
 
 
@@ -81,7 +80,7 @@ class AutomaticHandlers(Service):
     @subscribe("membership.reading_limit_passed.v1")
     def warn_chairs(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
         for event in new_events(session, events):
-            read, day = event.data, format_day(event.data.day)
+            read, day = event.data, event.data.day.isoformat()
             warn(session, event, "large_read", read.chair_ids, unit=read.unit, subject=day)
 
 

@@ -13,8 +13,10 @@ from jinja2.utils import urlize
 
 from infra import clock
 from infra.config import Config
+from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.formats import ical
 from services.mail.contents.models import Content
+from services.mail.contents.phrases import PHRASES
 from services.mail.messages.kinds import KINDS
 from services.mail.smtp.transports import Envelope
 from services.mail.templates.rendering import Wording, render
@@ -23,23 +25,21 @@ from services.mail.templates.rendering import Wording, render
 POLICY = policy.SMTP.clone(refold_source="none", cte_type="7bit")
 
 HTML = (
-    '<!doctype html>\n<html lang="sv"><body>\n'
+    '<!doctype html>\n<html lang="{language}"><body>\n'
     '<div style="font-family:sans-serif;line-height:1.5;max-width:40em">\n{text}\n'
     "{footer}</div></body></html>\n"
 )
-HTML_FOOTER = (
-    '<hr>\n<p style="font-size:small">{origin} '
-    '<a href="{choices}">Välj vilka mejl du får</a>.</p>\n'
-)
+HTML_FOOTER = '<hr>\n<p style="font-size:small">{origin} <a href="{choices}">{choose}</a>.</p>\n'
 
 
 @dataclass(frozen=True)
 class Composer:
-    """Builds the e-mails of one kind of message."""
+    """Builds the e-mails of one kind of message in one language."""
 
     settings: Config
     kind: str
     template: Wording
+    language: Language = DEFAULT_LANGUAGE
 
     def compose(self, delivery_id: UUID, address: str, key: str, content: Content) -> Envelope:
         """Build one e-mail. `key` opens the recipient's choices.
@@ -60,9 +60,10 @@ class Composer:
             email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?key={key}>")
             email.set_raw("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")
         if KINDS[self.kind].is_security:
-            _set_security_body(email, text)
+            _set_security_body(email, self.language, text)
         else:
-            _set_body(email, text, content.values.get("unit"), f"{site}/avregistrera#k={key}")
+            choices = f"{site}/avregistrera#k={key}"
+            _set_body(email, self.language, text, content.values.get("unit"), choices)
         if content.calendar:
             method, entry = ical.render_for_mail(content.calendar, sender.addr_spec, address)
             parameters = {"method": method, "charset": "utf-8"}
@@ -100,20 +101,24 @@ _as_cached_html = lru_cache(maxsize=256)(_as_html)
 """Most paragraphs of a mailing are the same for all recipients."""
 
 
-def _set_security_body(email: EmailMessage, text: str) -> None:
+def _set_security_body(email: EmailMessage, language: Language, text: str) -> None:
     """The text can hold a secret, which must not stay in a cache."""
     email.set_content(f"{text}\n", cte="quoted-printable")
     paragraphs = "\n".join(f"<p>{_as_html(each)}</p>" for each in text.split("\n\n"))
-    html = HTML.format(text=paragraphs, footer="")
+    html = HTML.format(language=language, text=paragraphs, footer="")
     email.add_alternative(html, subtype="html", cte="quoted-printable")
 
 
-def _set_body(email: EmailMessage, text: str, unit: str | None, choices: str) -> None:
-    origin = f"Skickat av {unit}." if unit else ""
-    footer = f"{origin} Välj vilka mejl du får:\n{choices}".strip()
+def _set_body(
+    email: EmailMessage, language: Language, text: str, unit: str | None, choices: str
+) -> None:
+    choose = PHRASES[language].choose_mail
+    origin = f"{PHRASES[language].sent_by} {unit}." if unit else ""
+    footer = f"{origin} {choose}:\n{choices}".strip()
     email.set_content(f"{text}\n\n-- \n{footer}\n", cte="quoted-printable")
     html = HTML.format(
+        language=language,
         text="\n".join(f"<p>{_as_cached_html(each)}</p>" for each in text.split("\n\n")),
-        footer=HTML_FOOTER.format(origin=_as_cached_html(origin), choices=choices),
+        footer=HTML_FOOTER.format(origin=_as_cached_html(origin), choices=choices, choose=choose),
     )
     email.add_alternative(html, subtype="html", cte="quoted-printable")

@@ -2,25 +2,20 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import cache
 from urllib.parse import quote
 from uuid import UUID
 
 from infra import clock
+from infra.correspondence.languages import DEFAULT_LANGUAGE
 from infra.correspondence.occasions import OccasionDetails
 from infra.correspondence.recipients import Recipient
 from infra.errors import NotFound
 from infra.formats import ical
 from infra.organisation.tree import Tree
 from services.mail.contents.models import Content
-from services.mail.contents.swedish import (
-    POST_NAMES,
-    format_details,
-    format_instant,
-    format_unit,
-    format_when,
-)
+from services.mail.contents.phrases import PHRASES, Phrases
 from services.mail.lookups.queries import Lookups
 from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message
@@ -39,9 +34,18 @@ class ContentReader:
     tree: Tree
     site: str
     party: str
+    phrases: Phrases = PHRASES[DEFAULT_LANGUAGE]
 
     def read(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
-        """Return the content for each recipient, unless the message is outdated for them."""
+        """Return each recipient's content in their language, unless it is outdated for them."""
+        contents: Contents = {}
+        for language, phrases in PHRASES.items():
+            if readers := [each for each in recipients if each.language == language]:
+                contents |= replace(self, phrases=phrases).read_as_phrased(message, readers)
+        return contents
+
+    def read_as_phrased(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
+        """As `read`, but in the language of `phrases` for everybody."""
         ids = [recipient.person_id for recipient in recipients]
         if message.kind == "welcome":
             welcome = cache(self._welcome)
@@ -68,8 +72,10 @@ class ContentReader:
             return Content({"site": self.site, "party": self.party})
         unit, subject = message.unit or recipient.unit, message.subject or ""
         values = {"site": self.site, "unit": self._name(unit), "unit_code": quote(unit)}
-        values |= {"post": POST_NAMES.get(subject, ""), "day": subject}
-        return Content(values | {"when": format_instant(message.created_at)})
+        values["post"] = self.phrases.posts.get(subject, "")
+        if message.kind == "large_read":
+            values["day"] = self.phrases.format_day(date.fromisoformat(subject))
+        return Content(values | {"when": self.phrases.format_instant(message.created_at)})
 
     def _welcome(self, unit: str) -> Content:
         meeting = self.lookups.welcome_occasion("campaign", unit)
@@ -87,7 +93,10 @@ class ContentReader:
         if question.is_over:
             return {}
         values = self.own_words(message)
-        values |= {"title": question.title, "closes": format_instant(question.closes_at)}
+        values |= {
+            "title": question.title,
+            "closes": self.phrases.format_instant(question.closes_at),
+        }
         return {
             member_id: Content(values | {"answer_link": self.site + path})
             for member_id, path in self.lookups.answer_paths(source, about_id, ids).items()
@@ -106,12 +115,13 @@ class ContentReader:
         if kind in FOR_WAITING:
             # The link to an online meeting is for those who have a seat.
             without_link = self._describe(source, replace(occasion, link=None))
-            without_link["details"] += "\n\nDu står på väntelistan. Vi skriver om du får en plats."
+            without_link["details"] += f"\n\n{self.phrases.is_waiting}"
             contents |= dict.fromkeys(participants.waiting, Content(without_link))
         if kind in FOR_SEATED:
-            entry = None if kind == "reminder" else calendar_entry(occasion, values["details"])
-            contents |= dict.fromkeys(participants.seated, Content(values, entry))
-        return contents
+            entry = calendar_entry(occasion, values["details"], self.phrases)
+            seated = Content(values, None if kind == "reminder" else entry)
+            contents |= dict.fromkeys(participants.seated, seated)
+        return {each: contents[each] for each in ids if each in contents}
 
     def _describe(self, source: str, occasion: OccasionDetails) -> dict[str, str]:
         has_page = source == "campaign" and occasion.open
@@ -119,12 +129,12 @@ class ContentReader:
         return {
             "unit": self._name(occasion.unit),
             "title": occasion.title,
-            "when": format_when(occasion),
-            "details": format_details(occasion, page),
+            "when": self.phrases.format_when(occasion),
+            "details": self.phrases.format_details(occasion, page),
         }
 
     def _name(self, unit: str) -> str:
-        return format_unit(self.party, self.tree.get(unit))
+        return self.phrases.format_unit(self.party, self.tree.get(unit))
 
 
 def is_outdated(kind: str, occasion: OccasionDetails) -> bool:
@@ -140,7 +150,9 @@ def is_outdated(kind: str, occasion: OccasionDetails) -> bool:
     return occasion.starts_at <= clock.now()
 
 
-def calendar_entry(occasion: OccasionDetails, details: str) -> ical.Occasion | None:
+def calendar_entry(
+    occasion: OccasionDetails, details: str, phrases: Phrases
+) -> ical.Occasion | None:
     """Return the occasion's calendar entry, or None for a course that is always open."""
     if occasion.starts_on is None:
         return None
@@ -155,5 +167,5 @@ def calendar_entry(occasion: OccasionDetails, details: str) -> ical.Occasion | N
         sequence=occasion.version,
         cancelled=occasion.is_cancelled,
         about=details,
-        place=(occasion.link or "Digitalt") if occasion.mode == "remote" else occasion.place,
+        place=(occasion.link or phrases.online) if occasion.mode == "remote" else occasion.place,
     )

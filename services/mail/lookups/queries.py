@@ -8,6 +8,7 @@ from uuid import UUID
 from nameko.exceptions import RemoteError
 
 from infra.correspondence import occasions
+from infra.correspondence.party import Party, PartyRequest
 from infra.correspondence.recipients import (
     AnswerLinks,
     AnswerLinksRequest,
@@ -58,6 +59,13 @@ class Lookups:
             person_ids=[*person_ids], purpose=purpose, despite_bounce=despite_bounce
         )
         return self._call("membership", "get_recipients", request, RecipientsResponse)
+
+    def party_name(self, default: str) -> str:
+        """Return the name in the party's settings. No mail waits for it while access is down."""
+        try:
+            return self._call("access", "get_party", PartyRequest(), Party).name or default
+        except Unavailable:
+            return default
 
     def former_address(self, change_id: UUID) -> FormerAddress:
         request = FormerAddressRequest(change_id=change_id)

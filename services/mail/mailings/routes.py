@@ -3,13 +3,14 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.correspondence.languages import LANGUAGES
 from infra.correspondence.recipients import AudienceRequest
 from infra.database.idempotent_create import digest_of
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound
 from infra.http import Created, route
-from services.mail.contents.swedish import format_unit
+from services.mail.contents.phrases import PHRASES
 from services.mail.dependencies import MailBase
 from services.mail.mailings import queries, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
@@ -35,13 +36,14 @@ class MailingRoutes(MailBase):
         """Send a mailing at once to the address of the person who has signed in, as a test."""
         with self.read_only_in(body.unit) as (session, tree):
             tree.check_active_on(body.unit, clock.today())
-            template = template_for(session, "mailing")
+            templates = {each: template_for(session, "mailing", each) for each in LANGUAGES}
         ids = [self.caller.require_person().member_id]
         own = self.lookups().recipients(ids, "Sending mail: test", despite_bounce=True).recipients
         if not own:
             raise Conflict(use_cases.UNREACHABLE)
-        unit_name = format_unit(self.settings.mail.party, tree.get(body.unit))
-        use_cases.send_trial(self.settings, template, body, unit_name, own[0])
+        language, party = own[0].language, self.lookups().party_name(self.settings.mail.party)
+        unit_name = PHRASES[language].format_unit(party, tree.get(body.unit))
+        use_cases.send_trial(self.settings, templates[language], body, unit_name, own[0])
         return schemas.TrialResponse(local_mailbox=self._is_local())
 
     @route("POST", "/mailings", "mail:send")

@@ -63,7 +63,8 @@ def send_trial(
     """Send a mailing to its author at once, with "Test:" before its subject."""
     values = {"subject": draft.subject, "text": draft.text, "unit": unit_name}
     content = Content(values | {"first_name": recipient.first_name or ""})
-    composer = Composer(settings, "mailing", template._replace(subject=f"Test: {template.subject}"))
+    template = template._replace(subject=f"Test: {template.subject}")
+    composer = Composer(settings, "mailing", template, recipient.language)
     try:
         envelope = composer.compose(uuid4(), recipient.email, "test", content)
     except UnicodeError:

@@ -79,6 +79,7 @@ class SendingJobs(MailBase):
             if self.pace.is_paused or not deliveries.any_due(session, priorities):
                 return False
             tree = self.units.tree(session)
-        site, party = self.settings.site, self.settings.mail.party
-        reader = ContentReader(self._lookups(), tree, site, party)
+        lookups = self._lookups()
+        party = lookups.party_name(self.settings.mail.party)
+        reader = ContentReader(lookups, tree, self.settings.site, party)
         return Sender(self.settings, self.database, reader, self.pace).send_batch(priorities)

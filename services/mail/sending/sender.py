@@ -7,8 +7,10 @@ from dataclasses import dataclass
 from uuid import UUID
 
 import structlog
+from sqlalchemy.orm import Session
 
 from infra.config import Config
+from infra.correspondence.languages import LANGUAGES, Language
 from infra.correspondence.recipients import Recipient
 from infra.database import Database
 from infra.errors import Unavailable
@@ -91,7 +93,7 @@ class Sender:
             message = session.get_one(Message, message_id)
             outcome = outcome_for_all(message, restored_at(session))
             unwilling = unsubscribed(session, KINDS[message.kind].choice, ids)
-            composer = Composer(self.settings, message.kind, template_for(session, message.kind))
+            composers = {each: self._composer(session, message.kind, each) for each in LANGUAGES}
         if outcome is not None:
             self._drop([each.id for each in batch], outcome)
             return
@@ -108,10 +110,14 @@ class Sender:
         try:
             for delivery_id, (recipient, content) in [*unsent.items()]:
                 if time.monotonic() < deadline:
+                    composer = composers[recipient.language]
                     self._deliver(transport, composer, delivery_id, recipient, content)
                     del unsent[delivery_id]
         finally:
             self._release(unsent)
+
+    def _composer(self, session: Session, kind: str, language: Language) -> Composer:
+        return Composer(self.settings, kind, template_for(session, kind, language), language)
 
     def _deliver(
         self,

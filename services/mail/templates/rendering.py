@@ -14,6 +14,8 @@ import jinja2
 from jinja2 import nodes
 from jinja2.sandbox import ImmutableSandboxedEnvironment
 
+from infra.correspondence.languages import LANGUAGES, Language
+
 ENVIRONMENT = ImmutableSandboxedEnvironment()
 ALLOWED = (nodes.Output, nodes.TemplateData, nodes.Name, nodes.If, nodes.Not, nodes.And, nodes.Or)
 MAX_VARIABLES = 50
@@ -35,12 +37,12 @@ class Fault(NamedTuple):
     name: str | None = None
 
 
-BUILT_IN = {
-    kind: Wording(**wording)
-    for kind, wording in tomllib.loads(
-        (files("services.mail.templates") / "data/templates.toml").read_text("utf-8")
-    ).items()
-}
+def _read_built_in(language: Language) -> dict[str, Wording]:
+    source = (files("services.mail.templates") / f"data/{language}.toml").read_text("utf-8")
+    return {kind: Wording(**wording) for kind, wording in tomllib.loads(source).items()}
+
+
+BUILT_IN = {language: _read_built_in(language) for language in LANGUAGES}
 
 
 @lru_cache(maxsize=128)

@@ -1,8 +1,14 @@
 from dataclasses import dataclass
 from typing import Annotated
 
+from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.validation.fields import Text, Word
 from services.mail.templates.variables import REPLACEABLE
+
+
+@dataclass(frozen=True, kw_only=True)
+class LanguageQuery:
+    language: Language = DEFAULT_LANGUAGE
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -24,6 +30,7 @@ class Preview:
 @dataclass(frozen=True, kw_only=True)
 class TemplateResponse(TemplateRequest):
     kind: Annotated[str, Word(*REPLACEABLE)]
+    language: Language
     variables: list[str]
     is_replaced: bool
     preview: Preview

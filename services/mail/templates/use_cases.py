@@ -2,6 +2,7 @@ import structlog
 from sqlalchemy import delete
 from sqlalchemy.orm import Session
 
+from infra.correspondence.languages import Language
 from infra.database import upsert_all
 from infra.errors import Invalid, NotFound
 from services.mail.templates.models import Template
@@ -18,51 +19,55 @@ REQUIRED = {
 }
 
 
-def template_for(session: Session, kind: str) -> Wording:
+def template_for(session: Session, kind: str, language: Language) -> Wording:
     """Return the party's template, or the built-in one if it has none or a broken one."""
-    stored = session.get(Template, kind) if kind in REPLACEABLE else None
+    stored = session.get(Template, (kind, language)) if kind in REPLACEABLE else None
     if stored is None:
-        return BUILT_IN[kind]
+        return BUILT_IN[language][kind]
     template = Wording(stored.subject, stored.text)
     if any(find_fault(source, VARIABLES[kind]) for source in template):
         log.warning("template_ignored", kind=kind)
-        return BUILT_IN[kind]
+        return BUILT_IN[language][kind]
     return template
 
 
-def describe_template(session: Session, kind: str) -> TemplateResponse:
-    template = template_for(session, kind)
+def describe_template(session: Session, kind: str, language: Language) -> TemplateResponse:
+    template = template_for(session, kind, language)
     return TemplateResponse(
         kind=kind,
+        language=language,
         subject=template.subject,
         text=template.text,
         variables=[*VARIABLES[kind]],
-        is_replaced=template != BUILT_IN[kind],
-        preview=Preview(**render(template, EXAMPLES)._asdict()),
+        is_replaced=template != BUILT_IN[language][kind],
+        preview=Preview(**render(template, EXAMPLES[language])._asdict()),
     )
 
 
-def preview_template(kind: str, request: TemplateRequest) -> Preview:
+def preview_template(kind: str, language: Language, request: TemplateRequest) -> Preview:
     """Render a template with invented values. Raises Invalid if it is broken."""
     _check_replaceable(kind)
     faults = {name: find_fault(source, VARIABLES[kind]) for name, source in vars(request).items()}
     _refuse({name: fault for name, fault in faults.items() if fault})
-    preview = render(Wording(request.subject, request.text), EXAMPLES)
+    preview = render(Wording(request.subject, request.text), EXAMPLES[language])
     _refuse({name: EMPTY for name, rendered in preview._asdict().items() if not rendered})
     for name, remedy in REQUIRED.items():
-        if name in VARIABLES[kind] and EXAMPLES[name] not in preview.text:
+        if name in VARIABLES[kind] and EXAMPLES[language][name] not in preview.text:
             _refuse({"text": Fault("missing", remedy, name=name)})
     return Preview(**preview._asdict())
 
 
-def replace_template(session: Session, kind: str, request: TemplateRequest) -> None:
-    preview_template(kind, request)
-    upsert_all(session, Template, [{"kind": kind, **vars(request)}], "subject", "text")
+def replace_template(
+    session: Session, kind: str, language: Language, request: TemplateRequest
+) -> None:
+    preview_template(kind, language, request)
+    row = {"kind": kind, "language": language, **vars(request)}
+    upsert_all(session, Template, [row], "subject", "text")
 
 
-def reset_template(session: Session, kind: str) -> None:
+def reset_template(session: Session, kind: str, language: Language) -> None:
     _check_replaceable(kind)
-    session.execute(delete(Template).where(Template.kind == kind))
+    session.execute(delete(Template).where(Template.kind == kind, Template.language == language))
 
 
 def _refuse(faults: dict[str, Fault]) -> None:

@@ -1,6 +1,6 @@
 """The variables that each kind of message gives its template. Those about security are left out."""
 
-EXAMPLES = {
+_SWEDISH = {
     "first_name": "Maja",
     "unit": "Partiet i Exempelby",
     "title": "Samtal om skolan",
@@ -12,6 +12,18 @@ EXAMPLES = {
     "answer_link": "https://party.example/svara",
     "closes": "söndag 31 januari 2027 kl. 18.00",
 }
+
+_ENGLISH = _SWEDISH | {
+    "unit": "Partiet in Exempelby",
+    "title": "A conversation about schools",
+    "when": "Tuesday 12 January 2027 at 18:00–20:00",
+    "details": "When: Tuesday 12 January 2027 at 18:00–20:00\nWhere: Folkets hus",
+    "subject": "The autumn's programme",
+    "text": "This is where the sender's own words go.",
+    "closes": "Sunday 31 January 2027 at 18:00",
+}
+
+EXAMPLES = {"sv": _SWEDISH, "en": _ENGLISH}
 
 _COMMON = ("first_name", "unit")
 _OCCASION = (*_COMMON, "title", "when", "details")

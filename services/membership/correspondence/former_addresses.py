@@ -4,6 +4,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.correspondence.languages import DEFAULT_LANGUAGE
 from infra.correspondence.recipients import FormerAddress, Recipient
 from infra.errors import NotFound
 from services.membership.addresses.models import AddressChange
@@ -35,5 +36,6 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
         first_name=first_name(former["name"]),
         email=former["email"],
         address_id=address_id(member.id, mark),
+        language=vault.decrypt(member.personal).get("language") or DEFAULT_LANGUAGE,
     )
     return FormerAddress(recipient=recipient, changed_at=change.at)

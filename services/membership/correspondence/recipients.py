@@ -8,6 +8,7 @@ from uuid import UUID
 from sqlalchemy import false, select
 from sqlalchemy.orm import Session
 
+from infra.correspondence.languages import DEFAULT_LANGUAGE
 from infra.correspondence.recipients import (
     Obstacle,
     Recipient,
@@ -109,6 +110,7 @@ def _reach(
         first_name=first_name(personal["name"]) if person.is_member else None,
         email=personal["email"],
         address_id=address_id(person_id, person.email_mark),
+        language=personal.get("language") or DEFAULT_LANGUAGE,
     )
 
 

@@ -7,16 +7,17 @@ from icalendar import Calendar
 
 from services.mail.contents.composing import Composer
 from services.mail.contents.models import Content
+from services.mail.contents.phrases import PHRASES
 from services.mail.contents.queries import calendar_entry
 from services.mail.templates.rendering import BUILT_IN, Wording
 from tests.mail.office import Office, meeting
-from tests.servers.smtp import Received
+from tests.servers.smtp import Received, SmtpServer
 
 KEY = "k" * 32
 
 
 def compose(office: Office, kind: str, content: Content, template: Wording | None = None):
-    composer = Composer(office.settings, kind, template or BUILT_IN[kind])
+    composer = Composer(office.settings, kind, template or BUILT_IN["sv"][kind])
     return Received(*composer.compose(uuid4(), "asa@example.se", KEY, content))
 
 
@@ -28,6 +29,22 @@ def test_name_in_subject_cannot_add_a_header(office: Office, name: str) -> None:
     message = compose(office, "mailing", Content({"first_name": name}), template)
     assert "Bcc" not in message.email
     assert len(message.subject.splitlines()) == 1
+
+
+def test_each_recipient_is_written_to_in_their_language(office: Office, smtp: SmtpServer) -> None:
+    people = [office.person(), office.person(language="en")]
+    office.write("confirmation")
+    office.send()
+
+    [swedish], [english] = (smtp.received(each.email) for each in people)
+    assert [swedish.subject, english.subject] == [
+        "Du är anmäld: Skolan",
+        "You are signed up: Skolan",
+    ]
+    assert "Var: Folkets hus" in swedish.text
+    assert "Where: Folkets hus" in english.text
+    assert "Sent by Partiet in Malmö. Choose which mail you get" in english.text
+    assert '<html lang="en">' in english.email.get_body(("html",)).get_content()
 
 
 def test_mailing_has_unfolded_one_click_headers(office: Office) -> None:
@@ -49,7 +66,7 @@ def test_html_part_escapes_text_and_keeps_links(office: Office) -> None:
 
 def test_each_delivery_has_its_own_return_address(office: Office) -> None:
     mail = replace(office.settings.mail, bounce_address=Address("", "studs", "party.example"))
-    composer = Composer(replace(office.settings, mail=mail), "mailing", BUILT_IN["mailing"])
+    composer = Composer(replace(office.settings, mail=mail), "mailing", BUILT_IN["sv"]["mailing"])
     delivery_id = uuid4()
     envelope = composer.compose(delivery_id, "asa@example.se", KEY, Content())
     assert envelope.sender == f"studs+{delivery_id.hex}@party.example"
@@ -60,7 +77,8 @@ def test_calendar_file_updates_entry_by_uid(
     office: Office, is_cancelled: bool, method: str
 ) -> None:
     occasion = meeting(version=3, is_cancelled=is_cancelled)
-    message = compose(office, "moved", Content({}, calendar_entry(occasion, "Ta med; fika")))
+    content = Content({}, calendar_entry(occasion, "Ta med; fika", PHRASES["sv"]))
+    message = compose(office, "moved", content)
     calendar = Calendar.from_ical(message.calendar)
     (event,) = calendar.events
     assert (

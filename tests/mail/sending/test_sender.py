@@ -198,7 +198,7 @@ def test_local_mailbox_gets_mail_but_makes_no_offer(office: Office, tmp_path: Pa
 def test_broken_stored_template_gives_way_to_built_in(office: Office, smtp) -> None:
     person = office.person()
     with office.database.transaction() as session:
-        session.add(Template(kind="mailing", subject="{{ oops", text="Hej"))
+        session.add(Template(kind="mailing", language="sv", subject="{{ oops", text="Hej"))
     office.write()
     with capture_logs() as lines:
         office.send()

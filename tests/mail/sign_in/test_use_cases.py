@@ -14,7 +14,7 @@ from infra.correspondence.recipients import Recipient
 from infra.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.organisation.posts import POSTS
 from infra.security.encryption import Cipher
-from services.mail.contents.swedish import POST_NAMES
+from services.mail.contents.phrases import PHRASES
 from services.mail.deliveries.models import Delivery
 from services.mail.deliveries.queries import measure_queue
 from services.mail.deliveries.telemetry import SETTLED
@@ -69,7 +69,7 @@ def test_invitation_names_post_unit_and_link(office: Office, smtp: SmtpServer) -
     [mail] = smtp.received(person.email)
     assert "som ordförande i Partiet i Lund" in mail.text
     assert "https://samtal.party.example/start#i=KEY" in mail.text
-    assert POST_NAMES.keys() == {*POSTS}
+    assert all(each.posts.keys() == {*POSTS} for each in PHRASES.values())
 
 
 def test_secret_does_not_follow_changed_address(office: Office, smtp: SmtpServer) -> None:

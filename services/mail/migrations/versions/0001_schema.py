@@ -28,6 +28,7 @@ def upgrade() -> None:
     op.create_table(
         "mail_template",
         sa.Column("kind", sa.String(20), primary_key=True),
+        sa.Column("language", sa.String(2), primary_key=True),
         sa.Column("subject", sa.String(200), nullable=False),
         sa.Column("text", sa.Text, nullable=False),
     )

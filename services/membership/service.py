@@ -25,6 +25,7 @@ from services.membership.oversight.routes import AuditRoutes
 from services.membership.panel.jobs import WaveJob
 from services.membership.panel.routes import PanelRoutes
 from services.membership.privacy.routes import PersonalRoutes
+from services.membership.profiles.routes import ProfileRoutes
 from services.membership.prospects.jobs import ProspectJob
 from services.membership.prospects.routes import ProspectRoutes
 from services.membership.register.routes import RegisterRoutes
@@ -49,6 +50,7 @@ class MembershipService(
     DuplicateRoutes,
     PersonalRoutes,
     InterestRoutes,
+    ProfileRoutes,
     ProspectJob,
     ProspectRoutes,
     SearchRoutes,

@@ -950,6 +950,12 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "second": given.member(),
     },
     "membership POST /prospects": _prospect,
+    "membership PATCH /prospects/{prospect_id}": lambda _: {
+        "name": "Nora Nyfiken",
+        "email": "nora@example.se",
+        "phone": "+46701740655",
+        "interests": ["skola"],
+    },
     "membership POST /prospects/{prospect_id}/asks": _ask,
     "membership POST /prospects/{prospect_id}/decline": lambda _: {"declined_on": str(TODAY)},
     "membership POST /assignments": _assignment,
@@ -1328,6 +1334,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     "training POST /members/{member_id}/offers/withdraw": {
         "member_id": lambda given: given.member_id
     },
+    "training GET /members/{member_id}/courses": {"member_id": lambda given: given.member_id},
     "training PATCH /sessions/{session_id}": {"session_id": Given.session},
     "training POST /members/{member_id}/calendar": {"member_id": lambda given: given.member_id},
     "training GET /calendars/{calendar_id}/sessions.ics": {

@@ -97,6 +97,7 @@ REPEATABLE = {
     "membership POST /interest",
     "membership POST /interest/withdraw",
     "membership POST /prospects/{prospect_id}/discard",
+    "membership PATCH /prospects/{prospect_id}",
     *(f"{name} POST /dead-letters/{verb}" for name in SERVICES for verb in ("retry", "discard")),
     "membership PATCH /units/{code}",
     "membership PATCH /members/{member_id}",

@@ -13,9 +13,10 @@ from services.membership.interest_form.queries import wishes_of
 from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.contacts import contact_of
-from services.membership.personal_data.schemas import OptionalPurpose
+from services.membership.personal_data.schemas import OptionalPurpose, RequiredPurpose
 from services.membership.personal_data.unions import list_in_union
 from services.membership.prospects import queries, schemas, use_cases
+from services.membership.prospects.changes import change_prospect, prospect_revision
 from services.membership.prospects.contacts import RecruitmentContact, contact_prospect, void_ask
 from services.membership.prospects.funnel import recruitment_funnel
 from services.membership.prospects.models import Prospect
@@ -91,6 +92,24 @@ class ProspectRoutes(PersonalDataRoutesBase):
                 view.log([prospect.id], "read")
                 personal = queries.decrypt_prospect(view.vault, prospect)
             return from_attributes(schemas.ShownProspectResponse, prospect, personal=personal)
+
+    @route("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome")
+    def change_prospect(
+        self, prospect_id: UUID, body: schemas.ProspectPatch, headers: RequiredPurpose
+    ) -> schemas.ChangedProspect:
+        """Correct a prospect's details. The access log records it."""
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            prospect = self._get_prospect(session, prospect_id, lock=True)
+            change_prospect(session, vault, prospect, body)
+            log = partial(log_access, session, who=self.caller.subject, purpose=headers.purpose)
+            log(members=[prospect.id], what="patch")
+            if body.email or body.phone:
+                # The prospect leaves the list if these are a member's, which reveals the member.
+                same = members_like(session, self.unit_tree(session), prospect)
+                log(members=same, what="duplicate")
+        revision = prospect_revision(prospect)
+        return from_attributes(schemas.ChangedProspect, prospect, revision=revision)
 
     @route(
         "POST",

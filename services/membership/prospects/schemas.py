@@ -9,7 +9,12 @@ from infra.validation.query_strings import DaysQuery, UnitPageQuery, UnitQuery
 from infra.validation.schema import UNSET
 from services.membership.fields import CONSENT_PERIOD, Email, Phone, VocabularyWords
 from services.membership.members.events import SOURCES
-from services.membership.members.schemas import UnionRequest, UnionResponse
+from services.membership.members.schemas import (
+    Revised,
+    UnionRequest,
+    UnionResponse,
+    check_any_field,
+)
 from services.membership.personal_data.contacts import ContactResponse
 from services.membership.personal_data.unions import UnionQuery
 from services.membership.prospects.models import ANSWERS, STATUSES, WISHES
@@ -67,6 +72,27 @@ class ProspectResponse:
     declined_on: date | None
     joined_on: date | None
     wish: Annotated[str | None, Word(*WISHES)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectPatch(Revised):
+    """Changes to a prospect. Null removes a value, and omitted fields stay unchanged.
+
+    `revision` is that of the prospect's profile.
+    """
+
+    name: str | None = UNSET
+    email: Email | None = UNSET
+    phone: Phone | None = UNSET
+    interests: VocabularyWords = UNSET
+
+    def __post_init__(self) -> None:
+        check_any_field(self)
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChangedProspect(ProspectResponse):
+    revision: str
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,7 +10,9 @@ from infra.http import Created, route
 from infra.organisation.tree import ROOT
 from infra.service import Service
 from infra.validation.schema import from_attributes
+from services.training.calendars.use_cases import check_member_within
 from services.training.enrolments import queries, schemas, use_cases
+from services.training.enrolments.member_courses import list_member_courses
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.reviews import grade_session
 from services.training.members.locks import lock_known_members
@@ -49,6 +51,13 @@ class EnrolmentRoutes(Service):
         with self.database.read_only() as session:
             course_session = self.get_reachable(session, CourseSession, session_id)
             return queries.list_enrolments(session, course_session, query)
+
+    @route("GET", "/members/<uuid:member_id>/courses", "training:read")
+    def get_member_courses(self, member_id: UUID) -> schemas.MemberCoursesResponse:
+        """List the courses that a member has completed, is enrolled in or waits for."""
+        with self.database.read_only() as session:
+            check_member_within(session, self.unit_tree(session), member_id, self.caller.unit)
+            return schemas.MemberCoursesResponse(courses=list_member_courses(session, member_id))
 
     @route(
         "POST",

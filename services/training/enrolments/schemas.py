@@ -1,5 +1,5 @@
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -36,6 +36,20 @@ class EnrolledResponse:
     """The enrolments, in the same order as the members in the request."""
 
     items: list[EnrolmentResponse]
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberCourse:
+    """`day` is the day of completion, or else the session's first day."""
+
+    title: str
+    day: date
+    state: Annotated[str, Word("completed", "enrolled", "waiting")]
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberCoursesResponse:
+    courses: list[MemberCourse]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,0 +1,37 @@
+from uuid import UUID
+
+from infra.http import route
+from services.membership.members.member_view import PersonalDataRoutesBase
+from services.membership.members.models import Member
+from services.membership.personal_data.schemas import RequiredPurpose
+from services.membership.personal_data.scopes import NAMES_SCOPE
+from services.membership.profiles import queries, schemas
+from services.membership.prospects.queries import get_prospect
+
+
+class ProfileRoutes(PersonalDataRoutesBase):
+    @route("GET", "/members/<uuid:member_id>/profile", NAMES_SCOPE)
+    def get_member_profile(
+        self, member_id: UUID, headers: RequiredPurpose
+    ) -> schemas.MemberProfile:
+        """Read what the caller's scopes allow of a member. The access log records it.
+
+        Only the member's own unit can read a protected identity.
+        """
+        vault = self.open_vault()
+        with self.open_view(headers.purpose, NAMES_SCOPE) as view:
+            member = self.get_reachable(view.session, Member, member_id)
+            tree = self.unit_tree(view.session)
+            return queries.describe_member_profile(view, vault, tree, self.caller, member)
+
+    @route("GET", "/prospects/<uuid:prospect_id>/profile", NAMES_SCOPE)
+    def get_prospect_profile(
+        self, prospect_id: UUID, headers: RequiredPurpose
+    ) -> schemas.ProspectProfile:
+        """Read what the caller's scopes allow of a prospect. The access log records it."""
+        vault = self.open_vault()
+        with self.open_view(headers.purpose, NAMES_SCOPE) as view:
+            prospect = get_prospect(view.session, prospect_id)
+            tree = self.unit_tree(view.session)
+            self.caller.must_reach(tree, prospect.unit)
+            return queries.describe_prospect_profile(view, vault, tree, self.caller, prospect)

@@ -1,0 +1,70 @@
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from infra.validation.fields import UnitCode, Word
+from services.membership.assignments.events import Role
+from services.membership.call_lists.schemas import PersonToCall
+from services.membership.members.events import LEAVE_REASONS, Source
+from services.membership.members.models import STATUSES
+from services.membership.members.schemas import PersonalResponse
+from services.membership.prospects.schemas import ProspectResponse
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProfileAssignment:
+    id: UUID
+    unit: UnitCode
+    role: Role
+    title: str | None
+    started_on: date
+    ended_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProfileMentor:
+    id: UUID
+    name: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberProfile:
+    """A member, as far as the caller's scopes allow. The other fields are null.
+
+    `reason`, `paid_until` and `to_call` need `membership:contacts`, and `personal` needs
+    `membership:personal`. `assignments` and `mentor` are limited to the caller's units.
+    """
+
+    id: UUID
+    revision: str
+    name: str | None
+    unit: UnitCode
+    status: Annotated[str, Word(*STATUSES)]
+    protected: bool
+    merged_into: UUID | None
+    joined_on: date
+    source: Source
+    moved_on: date | None
+    left_on: date | None
+    interests: list[str]
+    competences: list[str]
+    assignments: list[ProfileAssignment]
+    mentor: ProfileMentor | None
+    reason: Annotated[str | None, Word(*LEAVE_REASONS)]
+    paid_until: date | None
+    to_call: PersonToCall | None
+    personal: PersonalResponse | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectProfile(ProspectResponse):
+    """A prospect. `to_call` is null without the scope `membership:contacts`.
+
+    `member_id` is the member whom the prospect became, if the caller may see that member.
+    """
+
+    revision: str
+    name: str | None
+    member_id: UUID | None
+    to_call: PersonToCall | None

@@ -1,0 +1,34 @@
+"""The courses on a member's page."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Tree
+from services.training.completions.use_cases import void_completion
+from services.training.enrolments.member_courses import list_member_courses
+from services.training.enrolments.use_cases import withdraw_enrolment
+from tests.training.factories import course, enrol, join, people, plan, plan_day, record_completion
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
+
+ANNA, BO = people(2)
+HELD_ON = date(2023, 5, 20)
+
+
+def test_member_courses_list_each_seat_or_completion_once(session: Session, tree: Tree) -> None:
+    def states() -> list[tuple[str, str]]:
+        return [(each.title, each.state) for each in list_member_courses(session, ANNA)]
+
+    join(session, ANNA, BO)
+    past = plan_day(session, tree, course(session, tree, title="Förr"), HELD_ON)
+    full = plan(session, tree, course(session, tree, title="Snart"), capacity=1)
+    enrol(session, past, ANNA)
+    enrol(session, full, BO, ANNA)
+    completion, _ = record_completion(session, past, ANNA, HELD_ON)
+    assert states() == [("Snart", "waiting"), ("Förr", "completed")]
+
+    withdraw_enrolment(session, full, ANNA)
+    void_completion(session, lambda _: True, completion.id)
+    assert states() == [("Förr", "enrolled")]

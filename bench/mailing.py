@@ -79,7 +79,7 @@ def call(system: System, service: str, path: str, body: object = None) -> Any:
 
 def time_audience(system: System, members: int) -> int:
     start = time.perf_counter()
-    audience = call(system, "mail", "/audience?unit=SE")
+    audience = call(system, "mail", "/audience", {"unit": "SE"})
     if audience["recipients"] != members:
         raise AssertionError(audience)
     return round((time.perf_counter() - start) * 1000)

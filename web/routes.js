@@ -31,6 +31,13 @@ export const ROUTES = [
     screen: () => import("./calls/page.js"),
   },
   {
+    path: "/members",
+    title: "members.title",
+    scope: "membership:names",
+    menu: { icon: "users", group: "people" },
+    screen: () => import("./members/page.js"),
+  },
+  {
     path: "/mailings",
     title: "mailings.title",
     scope: "mail:send",

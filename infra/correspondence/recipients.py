@@ -13,8 +13,8 @@ from infra.validation.fields import Text, UnitCode
 MAX_IDS = 1000
 AUDIENCE_PAGE_SIZE = 1000
 
-MemberList = Literal["all", "new"]
-"""A named list of members. New members joined in the last six months."""
+MemberList = Literal["all", "new", "never_came", "unpaid", "wants_task", "has_task"]
+"""A named list of current members. Membership's `member_lists/selection.py` defines them."""
 
 Obstacle = Literal["no_address", "bounced_before", "not_member"]
 """Why a person can get no mail."""
@@ -23,7 +23,16 @@ Ids = Annotated[list[UUID], Length(1, MAX_IDS)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class AudienceRequest:
+class Selection:
+    """The members on a named list who have the interest and the competence, if those are set."""
+
+    member_list: MemberList = "all"
+    interest: Annotated[str | None, Text(high=50)] = None
+    competence: Annotated[str | None, Text(high=50)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AudienceRequest(Selection):
     """Selects the current members in `units` and below who match all other fields.
 
     A member with a protected identity is selected only if `sender_unit` is the member's own unit.
@@ -32,7 +41,6 @@ class AudienceRequest:
 
     units: list[UnitCode]
     sender_unit: UnitCode
-    member_list: MemberList = "all"
     member_ids: Ids | None = None
     draw_id: UUID | None = None
     after: UUID | None = None
@@ -46,6 +54,15 @@ class AudiencePage:
     no_address: list[UUID]
     bounced_before: list[UUID]
     next: UUID | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AudienceCounts:
+    """The sizes of the groups of `AudiencePage`, over all pages."""
+
+    reachable: int
+    no_address: int
+    bounced_before: int
 
 
 @dataclass(frozen=True, kw_only=True)

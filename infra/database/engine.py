@@ -48,8 +48,12 @@ SESSION_SETTINGS = {
     "tcp_keepalives_idle": 10,
     "tcp_keepalives_interval": 5,
     "tcp_keepalives_count": 3,
+    "jit": "off",
 }
-"""Timeouts that make PostgreSQL release the locks of a killed or frozen client."""
+"""The timeouts make PostgreSQL release the locks of a killed or frozen client.
+
+Compiling a count over the whole register takes seconds, and running it a fraction of one.
+"""
 
 
 class WriteSession(Session):

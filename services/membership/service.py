@@ -18,6 +18,7 @@ from services.membership.interest_form.routes import InterestRoutes
 from services.membership.journeys.handlers import JourneyHandlers
 from services.membership.journeys.routes import JourneyRoutes
 from services.membership.member_calls.routes import MemberCallRoutes
+from services.membership.member_lists.routes import MemberListRoutes
 from services.membership.members.routes import MemberRoutes
 from services.membership.mentorships.routes import MentorshipRoutes
 from services.membership.oversight.jobs import ReadingJob
@@ -54,6 +55,7 @@ class MembershipService(
     ProspectJob,
     ProspectRoutes,
     SearchRoutes,
+    MemberListRoutes,
     SegmentJobs,
     SegmentRoutes,
     AssignmentRoutes,

@@ -283,7 +283,7 @@ def send_mail(site: Site, person: Person, text: str) -> None:
     assert site.tell("POST", "mail", "/mailings/test", draft, Authorization=f"Bearer {token}").ok
     broken = draft | {"subject": f"{text}\n{person.email}"}
     assert site.tell("POST", "mail", "/mailings", broken).status_code == 422
-    assert site.tell("GET", "mail", f"/audience?unit={site.unit}").ok
+    assert site.tell("POST", "mail", "/audience", {"unit": site.unit}).ok
     assert site.ask("POST", "mail", "/mailings", draft).ok
     question = {"unit": site.unit, "question": "Ses vi?", "options": ["Ja", "Nej"]}
     question |= {"opens_at": clock.rfc3339(now), "closes_at": clock.rfc3339(now + timedelta(1))}

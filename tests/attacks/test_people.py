@@ -69,6 +69,7 @@ ONLY = {
     "membership POST /members/{member_id}/leave": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/merge": {REGISTRAR, CHAIR},
     "membership POST /members/search": {WELCOME, REGISTRAR, CHAIR},
+    "membership GET /member-list.xlsx": {REGISTRAR, CHAIR},
     "mail POST /mailings": {PROGRAMME, CHAIR},
 }
 """Who may use the most dangerous routes, whichever scopes those ask for."""

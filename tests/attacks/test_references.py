@@ -62,6 +62,7 @@ SHARED = {
     "campaign GET /conferences/{year}": "all units attend the party's conference",
     "campaign GET /templates": "it has the templates that others share",
     "campaign GET /units/{code}/calendar.ics": "it has the party's conference",
+    "training GET /upcoming-sessions": "it has the sessions that the party opened to all",
     "training GET /coverage": "it has the sessions that other units opened to all",
     "membership GET /segments": "a job counts them, at a time of its own",
     "membership GET /audit": "each export adds to it",

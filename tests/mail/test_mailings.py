@@ -21,8 +21,8 @@ SENT = ("sent", None)
 
 
 def audience(mail: MailSystem, unit: str, token: str | None = None, names: str = "all") -> dict:
-    path = f"/audience?unit={unit}&member_list={names}"
-    return mail.call("GET", "mail", path, token=token).json()
+    body = {"unit": unit, "member_list": names}
+    return mail.call("POST", "mail", "/audience", body, token=token).json()
 
 
 def plan_meeting(mail: MailSystem, unit: str, **changes: object) -> str:

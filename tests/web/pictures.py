@@ -86,6 +86,7 @@ def take_all(browser: Browser) -> None:
         take(page, "overview", "/")
         for name in ("goals", "calls", "meetings", "doors", "plan", "posts", "mailings"):
             take(page, name, f"/{name}")
+        take(page, "members", "/members?list=new")
         take(page, "meeting", first_row(page, "/meetings"))
         take(page, "posts-log", "/posts/log")
         take(page, "phones", "/doors/phones")

@@ -2,7 +2,8 @@
 
 /** @import { Context, Screen } from "../frame/types.js" */
 /** @import { Fields } from "../parts/fields.js" */
-import { get, post } from "../api/client.js";
+/** @import { Selection } from "./selection.js" */
+import { post } from "../api/client.js";
 import { ApiError } from "../api/requests.js";
 import { addressOf, addressWith } from "../frame/address.js";
 import { redraw } from "../frame/drawing.js";
@@ -16,11 +17,11 @@ import { act, leaveFor, reportFailure } from "../parts/notice.js";
 import { pickUnit } from "../parts/pickers.js";
 import { formatNumber } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+import { describeSelection, draftKey, MAIL_LISTS, readWords } from "./selection.js";
 import "./results.js";
 
-/** @typedef {{id: string, member_list: (typeof LISTS)[number], subject: string, text: string}} Draft */
+/** @typedef {{id: string, selection: Selection, subject: string, text: string}} Draft */
 
-const LISTS = /** @type {const} */ (["all", "new"]);
 const OBSTACLES = /** @type {const} */ (["no_address", "bounced_before", "unsubscribed"]);
 
 /** @param {Mail["AudienceResponse"]} audience */
@@ -36,10 +37,14 @@ class Composer {
   constructor({ session, unit }) {
     this.session = session;
     this.unit = unit;
-    this.key = `mailing:${session.subject}`;
+    this.key = draftKey(session);
     const stored = JSON.parse(sessionStorage.getItem(this.key) ?? "{}");
     /** @type {Draft} */
-    this.draft = { id: crypto.randomUUID(), member_list: "all", subject: "", text: "", ...stored };
+    this.draft = { id: crypto.randomUUID(), selection: {}, subject: "", text: "", ...stored };
+    const { member_ids, interest, competence } = this.draft.selection;
+    /** A selection from `/members` that is more than a named list. */
+    this.brought = member_ids || interest || competence ? this.draft.selection : null;
+    this.words = load(async () => (interest || competence ? readWords() : []));
     this.audience = load(() => this.#count());
     this.form = new Form({
       fields: (fields) => this.#fields(fields),
@@ -50,7 +55,7 @@ class Composer {
   }
 
   #count() {
-    return get("/mail/audience", { query: { unit: this.unit.code, member_list: this.draft.member_list } });
+    return post("/mail/audience", { body: { unit: this.unit.code, ...this.draft.selection } });
   }
 
   /** @param {Partial<Draft>} changes */
@@ -60,7 +65,8 @@ class Composer {
 
   /** @param {string} value */
   #chooseList(value) {
-    this.#change({ member_list: LISTS.find((list) => list === value) ?? "all" });
+    const member_list = MAIL_LISTS.find((list) => list === value);
+    this.#change({ selection: member_list ? { member_list } : (this.brought ?? {}) });
     this.audience.value = undefined;
     this.audience.reload();
     redraw();
@@ -73,14 +79,19 @@ class Composer {
 
   /** @param {Fields} fields */
   #fields(fields) {
-    const { member_list, subject, text } = this.draft;
-    const lists = LISTS.map((value) => ({ value, label: t(`mailings.list.${value}`) }));
+    const { selection, subject, text } = this.draft;
+    const brought = this.brought
+      ? [{ value: "brought", label: describeSelection(this.brought, this.words.value) }]
+      : [];
+    const lists = [...brought, ...MAIL_LISTS.map((value) => ({ value, label: t(`mailings.list.${value}`) }))];
     const other = button(t("mailings.other_unit"), () => this.#chooseUnit());
     return html`
       <div class="columns recipients">
         <div class="stack">
           ${fields.choices("member_list", t("mailings.to", { unit: this.unit.name }), lists, {
-            value: member_list,
+            value: selection === this.brought ? "brought" : (selection.member_list ?? "all"),
+            apiNames: ["member_ids"],
+            invalid: t("invite.not_members"),
             onChange: (value) => this.#chooseList(value),
           })}
           <div>${other}</div>
@@ -119,7 +130,7 @@ class Composer {
   }
 
   async #send() {
-    const { id, member_list } = this.draft;
+    const { id, selection } = this.draft;
     const { recipients: count } = await this.#count();
     if (!count) throw new Invalid({ member_list: t("mailings.nobody") });
     const isConfirmed = await confirm({
@@ -131,7 +142,7 @@ class Composer {
     if (!isConfirmed) return;
     this.#change({});
     try {
-      await post("/mail/mailings", { body: { id, member_list, ...this.#content() } });
+      await post("/mail/mailings", { body: { id, ...selection, ...this.#content() } });
     } catch (error) {
       if (!(error instanceof ApiError && error.status === 409)) throw error;
       this.#change({ id: crypto.randomUUID() });

@@ -11,6 +11,7 @@ import { askAndAct } from "../parts/notice.js";
 import { formatInstant, formatNumber } from "../texts/formats.js";
 import { isTextKey, t } from "../texts/text.js";
 import { countOf, isSending, nameOf, refreshWhile, statusOf, tally, withUnitName } from "./results.js";
+import { describeSelection } from "./selection.js";
 
 /** @type {State[]} */
 const STATES = ["sent", "waiting", "suppressed", "bounced", "failed", "unknown"];
@@ -40,6 +41,7 @@ function explain(mailing, state) {
 
 /** @param {Mailing} mailing */
 function cards(mailing) {
+  const { member_list, interest, competence } = mailing;
   const entries = STATES.filter((state) => state === "sent" || countOf(mailing, state)).map((state) => ({
     count: countOf(mailing, state),
     label: t(`mailings.state.${state}`),
@@ -48,7 +50,7 @@ function cards(mailing) {
   const details = facts([
     [t("mailings.kind"), t(`mail.kind.${mailing.kind}`)],
     [t("mailings.unit"), mailing.unit_name],
-    [t("mailings.list"), mailing.member_list && t(`mailings.list.${mailing.member_list}`)],
+    [t("mailings.list"), member_list && describeSelection({ member_list, interest, competence })],
     [t("mailings.when"), formatInstant(mailing.created_at)],
   ]);
   const live = isSending(mailing) ? html`<p class="soft">${t("mailings.live")}</p>` : nothing;

@@ -1,6 +1,6 @@
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Any, TypeVar
 from uuid import UUID
@@ -12,6 +12,7 @@ from infra.correspondence.party import Party, PartyRequest
 from infra.correspondence.recipients import (
     AnswerLinks,
     AnswerLinksRequest,
+    AudienceCounts,
     AudiencePage,
     AudienceRequest,
     FormerAddress,
@@ -21,7 +22,7 @@ from infra.correspondence.recipients import (
     RecipientsRequest,
     RecipientsResponse,
 )
-from infra.errors import NotFound, Problem, Unavailable
+from infra.errors import Invalid, NotFound, Problem, Unavailable
 from infra.observability import outages
 from infra.validation.schema import dump, schema_of
 
@@ -44,13 +45,9 @@ class Lookups:
     def audience_page(self, request: AudienceRequest) -> AudiencePage:
         return self._call("membership", "list_audience", request, AudiencePage)
 
-    def audience(self, request: AudienceRequest) -> Iterator[AudiencePage]:
-        while True:
-            page = self.audience_page(request)
-            yield page
-            if page.next is None:
-                return
-            request = replace(request, after=page.next)
+    def audience_counts(self, request: AudienceRequest) -> AudienceCounts:
+        """Raises Invalid for an interest or a competence that is not in the vocabulary."""
+        return self._call("membership", "count_audience", request, AudienceCounts, Invalid)
 
     def recipients(
         self, person_ids: Sequence[UUID], purpose: str, *, despite_bounce: bool = False
@@ -99,7 +96,14 @@ class Lookups:
         response = self._call(source, "get_welcome_occasion", request, occasions.WelcomeOccasion)
         return response.occasion
 
-    def _call(self, service: str, method: str, request: object, result: type[Result]) -> Result:
+    def _call(
+        self,
+        service: str,
+        method: str,
+        request: object,
+        result: type[Result],
+        refusal: type[Problem] = NotFound,
+    ) -> Result:
         outage, started = outages.calls("mail", service), time.monotonic()
         unavailable = Unavailable(f"{service} does not answer. Try again in a few seconds.")
         if started < self.silent_until.get(service, 0):
@@ -107,7 +111,7 @@ class Lookups:
         body = dump(type(request), request)
         try:
             reply = self.clients[service](f"internal_{method}", self.token, body=body)
-        except NotFound:
+        except refusal:
             raise
         except (Problem, RemoteError) as error:
             outage.failed(error)

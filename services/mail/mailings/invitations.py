@@ -1,16 +1,16 @@
 """Checks an invitation against the service that knows its occasion or question."""
 
+from dataclasses import replace
 from typing import NamedTuple
-from uuid import UUID
 
 from infra import clock
-from infra.correspondence.recipients import AudienceRequest
 from infra.database.idempotent_create import digest_of
 from infra.errors import Conflict, NotFound, invalid
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import MAX_LINE_LENGTH
 from services.mail.lookups.queries import Lookups
+from services.mail.mailings.audiences import audience_of, check_audience
 from services.mail.mailings.schemas import InvitationRequest
 from services.mail.messages.models import Message
 from services.mail.messages.use_cases import new_message
@@ -40,14 +40,8 @@ def new_invitation(
         raise invalid(
             "about_id", f"It is unknown. Use an id from GET {LISTS[request.kind]}."
         ) from None
-    audience = AudienceRequest(
-        units=topic.units,
-        sender_unit=caller.unit,
-        member_list=request.member_list,
-        member_ids=request.member_ids,
-    )
-    if request.member_ids:
-        _check_members(lookups, audience, request.member_ids)
+    audience = replace(audience_of(request, caller.unit), units=topic.units)
+    check_audience(lookups, audience)
     return new_message(
         audience,
         id=request.id,
@@ -83,15 +77,3 @@ def _consultation(
     if not units:
         raise invalid("unit", "The consultation does not ask this unit. Use one that it asks.")
     return Topic(question.title, units)
-
-
-def _check_members(lookups: Lookups, audience: AudienceRequest, member_ids: list[UUID]) -> None:
-    missing = set(member_ids)
-    for page in lookups.audience(audience):
-        missing -= {*page.reachable, *page.no_address, *page.bounced_before}
-    if missing:
-        # The same answer for all causes, so that it tells nothing about other units' members.
-        raise invalid(
-            "member_ids",
-            f"{len(missing)} of them are not current members of the unit and list. Leave them out.",
-        )

@@ -1,37 +1,18 @@
-from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
-from infra.correspondence.recipients import AudiencePage
-from infra.database import Database
 from infra.database.paging import Page, page
 from infra.database.queries import agrees
 from infra.observability import outages
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
-from services.mail.choices.queries import unsubscribed
 from services.mail.deliveries.models import STATES, Delivery
 from services.mail.deliveries.queries import Counts, count_deliveries
 from services.mail.mailings.schemas import DeliveryCount, MessageResponse, MessagesQuery
-from services.mail.messages.kinds import KINDS, SENT_BY_OFFICERS
+from services.mail.messages.kinds import SENT_BY_OFFICERS
 from services.mail.messages.models import Message
-
-
-def count_audience(database: Database, pages: Iterable[AudiencePage]) -> dict[str, int]:
-    """Count the members who would get a mailing, and the others by their obstacle."""
-    counts = Counter(recipients=0, no_address=0, bounced_before=0, unsubscribed=0)
-    for each in pages:
-        with database.read_only() as session:
-            unwilling = len(unsubscribed(session, KINDS["mailing"].choice, each.reachable))
-        counts.update(
-            recipients=len(each.reachable) - unwilling,
-            no_address=len(each.no_address),
-            bounced_before=len(each.bounced_before),
-            unsubscribed=unwilling,
-        )
-    return dict(counts)
 
 
 def list_messages(session: Session, tree: Tree, query: MessagesQuery) -> Page[MessageResponse]:
@@ -62,6 +43,8 @@ def _with_result(message: Message, counts: Counts) -> MessageResponse:
         MessageResponse,
         message,
         member_list=audience.get("member_list") if is_list else None,
+        interest=audience.get("interest"),
+        competence=audience.get("competence"),
         is_finished=is_finished,
         is_server_down=not is_finished and outages.mail_server().is_down,
         deliveries=sorted(deliveries, key=lambda each: (STATES.index(each.state), -each.count)),

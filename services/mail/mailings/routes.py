@@ -4,7 +4,6 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.correspondence.languages import LANGUAGES
-from infra.correspondence.recipients import AudienceRequest
 from infra.database.idempotent_create import digest_of
 from infra.database.paging import Page
 from infra.database.queries import get_row
@@ -12,7 +11,7 @@ from infra.errors import Conflict, NotFound
 from infra.http import Created, route
 from services.mail.contents.phrases import PHRASES
 from services.mail.dependencies import MailBase
-from services.mail.mailings import queries, schemas, use_cases
+from services.mail.mailings import audiences, queries, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.kinds import SENT_BY_OFFICERS
 from services.mail.messages.models import Message
@@ -21,14 +20,12 @@ from services.mail.templates.use_cases import template_for
 
 
 class MailingRoutes(MailBase):
-    @route("GET", "/audience", "mail:send")
-    def get_audience(self, query: schemas.AudienceQuery) -> schemas.AudienceResponse:
+    @route("POST", "/audience", "mail:send")
+    def count_audience(self, body: schemas.Addressees) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
-        with self.read_only_in(query.unit):
-            request = AudienceRequest(
-                units=[query.unit], sender_unit=self.caller.unit, member_list=query.member_list
-            )
-        counts = queries.count_audience(self.database, self.lookups().audience(request))
+        with self.read_only_in(body.unit):
+            audience = audiences.audience_of(body, self.caller.unit)
+        counts = audiences.count_audience(self.database, self.lookups(), audience)
         return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
 
     @route("POST", "/mailings/test", "mail:send")
@@ -49,7 +46,12 @@ class MailingRoutes(MailBase):
     @route("POST", "/mailings", "mail:send")
     def send_mailing(self, body: schemas.MailingRequest) -> Created[schemas.MessageResponse]:
         """Send a mailing. It leaves in the background: `GET /messages/{id}` has the result."""
-        return self._create(body.unit, use_cases.new_mailing(body, self.caller.unit))
+        with self.read_only_in(body.unit) as (session, _):
+            is_replay = session.get(Message, body.id) is not None
+        if is_replay:
+            return self._create(body.unit, Message(id=body.id, digest=digest_of(vars(body))))
+        message = use_cases.new_mailing(self.lookups(), body, self.caller.unit)
+        return self._create(body.unit, message)
 
     @route("POST", "/invitations", "mail:invite")
     def send_invitation(self, body: schemas.InvitationRequest) -> Created[schemas.MessageResponse]:

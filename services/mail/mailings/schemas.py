@@ -6,10 +6,10 @@ from uuid import UUID
 from marshmallow import ValidationError
 from marshmallow.validate import Length
 
-from infra.correspondence.recipients import MAX_IDS, MemberList
+from infra.correspondence.recipients import MAX_IDS, MemberList, Selection
 from infra.ids import new_id
 from infra.validation.fields import NewId, QueryFlag, Text, UnitCode, Word, check_distinct
-from infra.validation.query_strings import UnitPageQuery, UnitQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.mail.deliveries.models import REASONS, STATES
 from services.mail.messages.kinds import SENT_BY_OFFICERS
 
@@ -17,8 +17,11 @@ MAX_TEXT_LENGTH = 20_000
 
 
 @dataclass(frozen=True, kw_only=True)
-class AudienceQuery(UnitQuery):
-    member_list: MemberList = "all"
+class Addressees(Selection):
+    """The members in `unit` and below who match the list, the words and the ids."""
+
+    unit: UnitCode
+    member_ids: Annotated[list[UUID] | None, Length(1, MAX_IDS), check_distinct] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,11 +48,10 @@ class Draft:
 
 
 @dataclass(frozen=True, kw_only=True)
-class MailingRequest(Draft):
-    """A mailing to a list of the members in `unit` and below."""
+class MailingRequest(Draft, Addressees):
+    """A mailing to the members in `unit` and below who match the list, the words and the ids."""
 
     id: NewId = field(default_factory=new_id)
-    member_list: MemberList = "all"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,11 +60,11 @@ class TrialResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class InvitationRequest:
+class InvitationRequest(Addressees):
     """`about_id` is an activity, a course session or a consultation, as `kind` says.
 
-    The invitation goes to the members in `unit` and below who are on `member_list`, and among
-    `member_ids` if that is set. `text` adds the sender's own words.
+    The invitation goes to the members in `unit` and below who match the list, the words and the
+    ids. `text` adds the sender's own words.
 
     A consultation goes to whole units, since whoever picks the voters can work out a vote.
     """
@@ -70,15 +72,14 @@ class InvitationRequest:
     id: NewId = field(default_factory=new_id)
     kind: Literal["meeting", "course", "consultation"]
     about_id: UUID
-    unit: UnitCode
-    member_list: MemberList = "all"
-    member_ids: Annotated[list[UUID] | None, Length(1, MAX_IDS), check_distinct] = None
     text: Annotated[str | None, Text(high=2000)] = None
 
     def __post_init__(self) -> None:
-        if self.kind == "consultation" and (self.member_ids or self.member_list != "all"):
-            name = "member_ids" if self.member_ids else "member_list"
-            raise ValidationError("A consultation asks everybody. Leave this out.", name)
+        if self.kind != "consultation":
+            return
+        for name, everybody in vars(Addressees(unit=self.unit)).items():
+            if getattr(self, name) != everybody:
+                raise ValidationError("A consultation asks everybody. Leave this out.", name)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -102,6 +103,8 @@ class MessageResponse:
     kind: Annotated[str, Word(*SENT_BY_OFFICERS)]
     unit: UnitCode
     member_list: MemberList | None
+    interest: str | None
+    competence: str | None
     about_id: UUID | None
     subject: str | None
     text: Annotated[str | None, Text(high=MAX_TEXT_LENGTH)]

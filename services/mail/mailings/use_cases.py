@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import Config
-from infra.correspondence.recipients import AudienceRequest, Recipient
+from infra.correspondence.recipients import Recipient
 from infra.database.idempotent_create import ID_IN_USE, create_one, digest_of
 from infra.errors import Conflict, Unavailable
 from infra.organisation.tree import Tree
@@ -13,6 +13,8 @@ from services.mail.contents.composing import Composer
 from services.mail.contents.models import Content
 from services.mail.deliveries.models import Delivery
 from services.mail.deliveries.use_cases import settle_waiting
+from services.mail.lookups.queries import Lookups
+from services.mail.mailings.audiences import audience_of, check_audience
 from services.mail.mailings.schemas import Draft, MailingRequest
 from services.mail.messages.models import Message
 from services.mail.messages.use_cases import is_automatic_id, new_message
@@ -23,10 +25,9 @@ UNREACHABLE = "Mail cannot reach your address in the register. Have the address 
 TRIAL_TIMEOUT_SECONDS = 10.0
 
 
-def new_mailing(request: MailingRequest, sender_unit: str) -> Message:
-    audience = AudienceRequest(
-        units=[request.unit], sender_unit=sender_unit, member_list=request.member_list
-    )
+def new_mailing(lookups: Lookups, request: MailingRequest, sender_unit: str) -> Message:
+    audience = audience_of(request, sender_unit)
+    check_audience(lookups, audience)
     return new_message(
         audience,
         id=request.id,

@@ -17,6 +17,7 @@ AUDIT_KINDS = (
     "passkeys_reset",
     "setup_link_issued",
     "passkey_registered",
+    "list_exported",
     "member_exported",
     "member_erased",
     "reading_limit_passed",

@@ -27,9 +27,13 @@ class Held(Protocol):
 
 
 def record(
-    session: Session, kind: str, unit: str, member_ids: Iterable[UUID], post: str | None = None
+    session: Session,
+    kind: str,
+    unit: str,
+    member_ids: Iterable[UUID | None],
+    post: str | None = None,
 ) -> None:
-    """Record what the current request's caller did to each of these members."""
+    """Record what the current request's caller did to each of these members. None is a list."""
     actor = acting_as(context.current().caller or "service:membership")
     session.add_all(
         AuditEntry(

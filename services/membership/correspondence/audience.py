@@ -1,13 +1,17 @@
 """Lists the members whom a message is for, without decrypting anything."""
 
-from sqlalchemy import ColumnElement, or_, select, true
+from sqlalchemy import ColumnElement, func, or_, select, true
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.correspondence.recipients import AUDIENCE_PAGE_SIZE, AudiencePage, AudienceRequest
+from infra.correspondence.recipients import (
+    AUDIENCE_PAGE_SIZE,
+    AudienceCounts,
+    AudiencePage,
+    AudienceRequest,
+)
 from infra.organisation.tree import ROOT, Tree
 from services.membership.contact_marks.queries import has_bounced
-from services.membership.journeys.new_members import NEW_MEMBER_MONTHS
+from services.membership.member_lists.selection import has_words, lists_of_current_members
 from services.membership.members.models import Member
 from services.membership.panel.models import Drawn
 
@@ -20,7 +24,7 @@ def list_audience(session: Session, tree: Tree, request: AudienceRequest) -> Aud
         Member.id,
         Member.email_mark.is_not(None).label("has_address"),
         has_bounced(Member.id, Member.email_mark).label("bounced"),
-    ).where(*_conditions(tree, request))
+    ).where(*_conditions(session, tree, request))
     rows = session.execute(query.order_by(Member.id).limit(AUDIENCE_PAGE_SIZE)).all()
     return AudiencePage(
         reachable=[each for each, has_address, bounced in rows if has_address and not bounced],
@@ -30,15 +34,29 @@ def list_audience(session: Session, tree: Tree, request: AudienceRequest) -> Aud
     )
 
 
-def _conditions(tree: Tree, request: AudienceRequest) -> list[ColumnElement[bool]]:
+def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> AudienceCounts:
+    query = select(
+        func.count(),
+        func.count().filter(Member.email_mark.is_(None)),
+        func.count().filter(has_bounced(Member.id, Member.email_mark)),
+    ).where(*_conditions(session, tree, request))
+    total, no_address, bounced = session.execute(query.select_from(Member)).one()
+    return AudienceCounts(
+        reachable=total - no_address - bounced, no_address=no_address, bounced_before=bounced
+    )
+
+
+def _conditions(
+    session: Session, tree: Tree, request: AudienceRequest
+) -> list[ColumnElement[bool]]:
     conditions = [
         # With `status == "member"`, SQLite would use that index and sort all members for each page.
         Member.status.not_in(("left", "erased", "merged")),
         _is_in_units(tree, request.units),
         or_(~Member.protected, Member.unit == request.sender_unit),
+        lists_of_current_members()[request.member_list],
+        has_words(session, request.interest, request.competence),
     ]
-    if request.member_list == "new":
-        conditions.append(Member.joined_on >= clock.add_months(clock.today(), -NEW_MEMBER_MONTHS))
     if request.member_ids is not None:
         conditions.append(Member.id.in_(request.member_ids))
     if request.draw_id is not None:

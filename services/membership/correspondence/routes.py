@@ -1,4 +1,5 @@
 from infra.correspondence.recipients import (
+    AudienceCounts,
     AudiencePage,
     AudienceRequest,
     RecipientsRequest,
@@ -12,7 +13,7 @@ from infra.correspondence.sign_in import (
 )
 from infra.organisation.tree import ROOT
 from infra.rpc.internal import internal
-from services.membership.correspondence.audience import list_audience
+from services.membership.correspondence.audience import count_audience, list_audience
 from services.membership.correspondence.identities import find_owners, get_identities
 from services.membership.correspondence.recipients import get_recipients
 from services.membership.dependencies import MembershipRoutesBase
@@ -24,6 +25,12 @@ class CorrespondenceRoutes(MembershipRoutesBase):
         """List the ids of the members whom a message is for. This reads no personal data."""
         with self.read_only_in(ROOT) as (session, tree):
             return list_audience(session, tree, body)
+
+    @internal("membership:mail")
+    def internal_count_audience(self, body: AudienceRequest) -> AudienceCounts:
+        """Count the members whom a message is for. This reads no personal data."""
+        with self.read_only_in(ROOT) as (session, tree):
+            return count_audience(session, tree, body)
 
     @internal("membership:mail")
     def internal_get_recipients(self, body: RecipientsRequest) -> RecipientsResponse:

@@ -4,12 +4,17 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.correspondence.occasions import OccasionDetails, Participants
+from infra.database.paging import Page, page
+from infra.database.queries import is_related, is_within
 from infra.organisation.tree import ROOT, Tree
+from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course
 from services.training.enrolments.models import Enrolment
 from services.training.obligations.deadlines import INTRODUCTION
+from services.training.occasions.schemas import UpcomingSession
 from services.training.sessions.calendar import venue_of
 from services.training.sessions.models import CourseSession
 
@@ -26,6 +31,31 @@ def details_of(session: Session, tree: Tree, course_session: CourseSession) -> O
         starts_on=None if course_session.always_open else course_session.starts_on,
         is_cancelled=course_session.status == "cancelled",
     )
+
+
+def list_upcoming(
+    session: Session, tree: Tree, query: UnitPageQuery, caller_unit: str
+) -> Page[UpcomingSession]:
+    """Return the sessions in, above and below the unit, and the open ones of its district."""
+    district = tree.path(query.unit)[-2:][0]
+    is_open = CourseSession.open & is_related(CourseSession.unit, tree, district)
+    is_own = is_related(CourseSession.unit, tree, query.unit) & is_within(
+        CourseSession.unit, tree, caller_unit
+    )
+    is_always_open = (CourseSession.id == Course.id) & Course.always_open
+    is_coming = (CourseSession.id != Course.id) & (CourseSession.starts_on >= clock.today())
+    statement = select(CourseSession).join(Course, Course.id == CourseSession.course_id)
+    statement = statement.where(
+        CourseSession.status == "planned", is_always_open | is_coming, is_open | is_own
+    )
+    key = (CourseSession.starts_on, CourseSession.id)
+    sessions = page(session, statement, key, query, ascending=True)
+    details = [details_of(session, tree, each) for each in sessions.items if not each.is_over]
+    items = [
+        from_attributes(UpcomingSession, each, unit_name=tree.check_known(each.unit).name)
+        for each in details
+    ]
+    return Page(items, sessions.next)
 
 
 def participants_of(session: Session, course_session: CourseSession) -> Participants:

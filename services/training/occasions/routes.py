@@ -7,15 +7,25 @@ from infra.correspondence.occasions import (
     WelcomeOccasion,
     WelcomeRequest,
 )
+from infra.database.paging import Page
 from infra.database.queries import get_row
+from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.rpc.internal import internal
 from infra.service import Service
+from infra.validation.query_strings import UnitPageQuery
 from services.training.occasions import queries
+from services.training.occasions.schemas import UpcomingSession
 from services.training.sessions.models import CourseSession
 
 
 class OccasionRoutes(Service):
+    @route("GET", "/upcoming-sessions", "training:offer")
+    def list_upcoming_sessions(self, query: UnitPageQuery) -> Page[UpcomingSession]:
+        """List the course sessions that a unit's members can be invited to, earliest first."""
+        with self.read_only_in(query.unit) as (session, tree):
+            return queries.list_upcoming(session, tree, query, self.caller.unit)
+
     @internal("training:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
         """Get a course session as it is now."""

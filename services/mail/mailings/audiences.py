@@ -1,0 +1,64 @@
+"""Checks and counts the members whom an officer writes to."""
+
+from dataclasses import replace
+
+from sqlalchemy import select
+
+from infra.chunks import in_chunks
+from infra.correspondence.recipients import MAX_IDS, AudienceRequest
+from infra.database import Database
+from infra.errors import invalid
+from services.mail.choices.models import Choice
+from services.mail.lookups.queries import Lookups
+from services.mail.mailings.schemas import Addressees
+from services.mail.messages.kinds import KINDS
+
+
+def audience_of(addressees: Addressees, sender_unit: str) -> AudienceRequest:
+    return AudienceRequest(
+        units=[addressees.unit],
+        sender_unit=sender_unit,
+        member_list=addressees.member_list,
+        interest=addressees.interest,
+        competence=addressees.competence,
+        member_ids=addressees.member_ids,
+    )
+
+
+def check_audience(lookups: Lookups, audience: AudienceRequest) -> None:
+    """Raise Invalid for an unknown word, or for a chosen member who is not in the audience."""
+    if not (audience.member_ids or audience.interest or audience.competence):
+        return
+    counts = lookups.audience_counts(audience)
+    missing = len(audience.member_ids or ()) - sum(vars(counts).values())
+    if missing > 0:
+        # The same answer for all causes, so that it tells nothing about other units' members.
+        raise invalid(
+            "member_ids",
+            f"{missing} of them are not current members of the unit and list. Leave them out.",
+        )
+
+
+def count_audience(
+    database: Database, lookups: Lookups, audience: AudienceRequest
+) -> dict[str, int]:
+    """Count the members who would get a mailing, and the others by their obstacle.
+
+    Far fewer people have unsubscribed than are on a large list, so only their ids are sent.
+    """
+    counts = lookups.audience_counts(audience)
+    query = select(Choice.person_id).where(Choice.name == KINDS["mailing"].choice, ~Choice.wanted)
+    if audience.member_ids:
+        query = query.where(Choice.person_id.in_(audience.member_ids))
+    with database.read_only() as session:
+        unwilling = session.scalars(query).all()
+    unsubscribed = sum(
+        lookups.audience_counts(replace(audience, member_ids=ids)).reachable
+        for ids in in_chunks(unwilling, MAX_IDS)
+    )
+    return {
+        "recipients": counts.reachable - unsubscribed,
+        "no_address": counts.no_address,
+        "bounced_before": counts.bounced_before,
+        "unsubscribed": unsubscribed,
+    }

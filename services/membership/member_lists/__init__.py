@@ -1,0 +1,1 @@
+"""The named lists of members: who is on them, their counts, their order and their export."""

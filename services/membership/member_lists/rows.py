@@ -1,0 +1,72 @@
+"""Describes members as the rows of a list."""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+from sqlalchemy import Case, case, exists, null, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.organisation.tree import Tree
+from infra.validation.schema import from_attributes
+from services.membership.assignments.models import Assignment
+from services.membership.contact_marks.queries import has_bounced, refuses_calls
+from services.membership.journeys.models import Journey
+from services.membership.journeys.new_members import OWED_MONTHS
+from services.membership.member_calls.models import MemberCall
+from services.membership.member_lists.schemas import ListedDetails, ListedMember
+from services.membership.member_lists.selection import is_on_list
+from services.membership.members.models import Member
+from services.membership.personal_data.vault import Vault
+
+
+def describe_members(
+    session: Session, tree: Tree, vault: Vault, ids: Sequence[UUID], *, with_details: bool
+) -> list[ListedMember]:
+    """Describe members whom the caller may see, in the order of `ids`. The route logs it."""
+    marks = has_bounced(Member.id, Member.email_mark), refuses_calls(Member.id)
+    query = select(Member, _next_step(), *marks).outerjoin(Journey, Journey.member_id == Member.id)
+    query = query.where(Member.id.in_(ids), Member.is_visible())
+    described = {}
+    for member, next_step, email_bounced, do_not_call in session.execute(query):
+        personal = vault.decrypt(member.personal)
+        details = ListedDetails(
+            phone=personal.get("phone"),
+            email=personal.get("email"),
+            email_bounced=email_bounced,
+            do_not_call=do_not_call,
+            reason=member.leave_reason,
+        )
+        described[member.id] = from_attributes(
+            ListedMember,
+            member,
+            name=personal.get("name") or "",
+            unit_name=tree.check_known(member.unit).name,
+            next_step=next_step,
+            details=details if with_details else None,
+        )
+    return [described[each] for each in ids if each in described]
+
+
+def _next_step() -> Case[str | None]:
+    """A member who has come further is not sent back to a step that they skipped."""
+    was_welcomed = exists().where(
+        MemberCall.member_id == Member.id,
+        MemberCall.called_on >= Member.joined_on,
+        MemberCall.answer != "no_reply",
+        ~MemberCall.voided,
+    )
+    return case(
+        (Member.status != "member", null()),
+        (is_on_list("unpaid"), "fee"),
+        (Member.joined_on < clock.add_months(clock.today(), -OWED_MONTHS), null()),
+        (exists().where(Assignment.member_id == Member.id, ~Assignment.voided), "done"),
+        (Journey.education_completed_on.is_not(None), _after_education()),
+        (Journey.introduction_completed_on.is_not(None), "education"),
+        (was_welcomed, "introduction"),
+        else_="welcome_call",
+    )
+
+
+def _after_education() -> Case[str]:
+    return case((Journey.first_activity_on.is_(None), "first_activity"), else_="first_task")

@@ -261,6 +261,12 @@ class Given:
         """Create a course session that started ten days ago, and return its id."""
         return str(self._done("POST", "training", "/sessions", _session(self))["id"])
 
+    def upcoming_session(self) -> str:
+        """Create a course session that starts tomorrow, and return its id."""
+        times = {"starts_at": f"{TOMORROW}T16:00:00Z", "ends_at": f"{TOMORROW}T19:00:00Z"}
+        body = {**_session(self), **times, "starts_on": str(TOMORROW), "open": False}
+        return str(self._done("POST", "training", "/sessions", body)["id"])
+
     def participant_calendar(self) -> str:
         """Create a calendar feed of course sessions for `self.member_id` and return its id."""
         path = f"/members/{self.member_id}/calendar"

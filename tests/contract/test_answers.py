@@ -321,6 +321,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.device()
     given.follow_up()
     given.invitation()
+    given.upcoming_session()
     for op in lists:
         query = {"limit": "500"} if "limit" in op.query else {}
         response = api.send(op, query=query)

@@ -10,7 +10,7 @@ import orjson
 from infra.config import DEMO_FILE
 from samtal.demo.plan import DEFAULT_SCALE, DEFAULT_SEED
 
-VERSION = 5
+VERSION = 6
 """Increment this when a code change makes the same seed generate different data."""
 
 

@@ -24,6 +24,7 @@ SOON_BACK = ("member_joined", {**SOON, "rejoined": True, "previous_left_on": "20
 LATE = {"unit": "1002", "joined_on": "2025-01-01", "source": "recruiter"}
 LATE_BACK = ("member_joined", {**LATE, "rejoined": True, "previous_left_on": "2024-03-01"})
 LEFT_AGAIN = ("member_left", {"unit": "1002", "left_on": "2025-01-01", "reason": "own_request"})
+TO_CALL = {"welcome_call.due": 1}
 
 
 def yearly_counters(
@@ -50,10 +51,10 @@ def test_rejoining_in_same_year_does_not_count_as_recruitment(
     (year,) = yearly_counters(database, [JOINED, LEFT, SOON_BACK], 2024)
 
     assert year == {
-        "SE": {"members": 1, "left.unpaid": 1},
-        "north": {"members": 1, "left.unpaid": 1},
+        "SE": {"members": 1, "left.unpaid": 1, **TO_CALL},
+        "north": {"members": 1, "left.unpaid": 1, **TO_CALL},
         "1001": {"left.unpaid": 1},
-        "1002": {"members": 1},
+        "1002": {"members": 1, **TO_CALL},
     }
 
 
@@ -61,7 +62,7 @@ def test_member_rejoining_in_later_year_counts_as_recruit(database: Database) ->
     before, after = yearly_counters(database, [JOINED, LEFT, LATE_BACK], 2024, 2025)
 
     assert before["SE"] == before["1001"] == {"left.unpaid": 1}
-    assert after["1002"] == after["SE"] == {"members": 1, "recruited.recruiter": 1}
+    assert after["1002"] == after["SE"] == {"members": 1, "recruited.recruiter": 1, **TO_CALL}
     assert after["1001"] == {}
 
 
@@ -81,6 +82,6 @@ def test_rejoin_counts_do_not_depend_on_event_order(
     of_2023, of_2024, of_2025 = yearly_counters(database, facts, 2023, 2024, 2025)
 
     database.close()
-    assert of_2023["SE"] == {"members": 1, "recruited.digital": 1}
+    assert of_2023["SE"] == {"members": 1, "recruited.digital": 1, **TO_CALL}
     assert of_2024["SE"] == {"left.unpaid": 1}
-    assert of_2025["SE"] == {"recruited.recruiter": 1, "left.own_request": 1}
+    assert of_2025["SE"] == {"recruited.recruiter": 1, "left.own_request": 1, **TO_CALL}

@@ -116,9 +116,27 @@ export const ROUTES = [
   {
     path: "/posts",
     title: "posts.title",
-    scope: "membership:appoint",
+    scope: "membership:welcome",
     menu: { icon: "key-round", group: "organisation" },
     screen: () => import("./posts/page.js"),
+  },
+  {
+    path: "/posts/tasks",
+    title: "posts.title",
+    scope: "membership:welcome",
+    screen: () => import("./posts/tasks.js"),
+  },
+  {
+    path: "/posts/mentors",
+    title: "posts.title",
+    scope: "membership:welcome",
+    screen: () => import("./posts/mentors.js"),
+  },
+  {
+    path: "/posts/nominations",
+    title: "posts.title",
+    scope: "membership:appoint",
+    screen: () => import("./posts/nominations.js"),
   },
   {
     path: "/posts/log",

@@ -88,6 +88,8 @@ def take_all(browser: Browser) -> None:
             take(page, name, f"/{name}")
         take(page, "members", "/members?list=new")
         take(page, "meeting", first_row(page, "/meetings"))
+        for name in ("tasks", "mentors", "nominations"):
+            take(page, f"posts-{name}", f"/posts/{name}")
         take(page, "posts-log", "/posts/log")
         take(page, "phones", "/doors/phones")
         take(page, "mailbox", "/mailbox")

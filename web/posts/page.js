@@ -14,9 +14,12 @@ import { Table } from "../parts/table.js";
 import { formatDay, formatInstant } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { appoint } from "./appoint.js";
+import { personLink } from "./cells.js";
 import { endPost, inviteAgain } from "./changes.js";
 import { nameOf, readChairSeats, readOwnSeats, readStates } from "./holders.js";
 import { abandonedCard } from "./leftovers.js";
+import { sectionTabs } from "./sections.js";
+import tasks from "./tasks.js";
 
 /** @typedef {Resource<Map<string, Access["Holder"]>>} States */
 
@@ -29,8 +32,11 @@ const COLOURS = /** @type {const} */ ({
   uninvited: "warning",
 });
 
+/** Only chairs see the officers, so the others get their first tab. @type {Screen} */
+export default (context) => (context.session.scopes.includes("membership:appoint") ? officers : tasks)(context);
+
 /** @type {Screen} */
-export default function posts({ session, unit }) {
+function officers({ session, unit }) {
   const own = load(() => readOwnSeats(unit));
   const chairs = load(() => readChairSeats(unit.code));
   const states = load(() => readStates(unit.code));
@@ -55,7 +61,8 @@ export default function posts({ session, unit }) {
   return () =>
     page(
       { title: t("posts.title"), subtitle: unit.name, actions },
-      html`${transport.value?.is_local_mailbox ? mailboxNotice() : nothing} ${abandoned()}
+      html`${sectionTabs(session, "officers")}
+        ${transport.value?.is_local_mailbox ? mailboxNotice() : nothing} ${abandoned()}
         ${states.error ? part(states, () => nothing) : nothing}
         ${card(
           { title: t("posts.own") },
@@ -111,7 +118,7 @@ function holderColumns(session, states) {
   /** @param {Seat} seat */
   function nameCell({ holder }) {
     if (!holder) return html`<span class="soft">${t("posts.vacant")}</span>`;
-    return html`${nameOf(holder)} ${holder.member_id === session.subject ? tag(t("posts.you")) : nothing}
+    return html`${personLink(holder.member_id, holder.contact?.name)} ${holder.member_id === session.subject ? tag(t("posts.you")) : nothing}
       <small class="detail">${t("posts.since", { day: formatDay(holder.started_on) })}</small>`;
   }
   /** @param {Seat} seat */

@@ -922,6 +922,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.prospect_erased.v1:
+    address: prospect_erased
+    title: membership.prospect_erased.v1
+    description: Exchange `membership.events`, routing key `prospect_erased`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.prospect_erased.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.prospect_registered.v1:
     address: prospect_registered
     title: membership.prospect_registered.v1
@@ -2020,6 +2037,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.prospect_erased.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.prospect_erased.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_erased.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.prospect_registered.v1:
     action: send
     channel:
@@ -2703,7 +2733,7 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `key`, `reopened_on`.
-  access.withdraw_members.membership.member_erased.v1:
+  access.follow_posts.membership.member_erased.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.member_erased.v1'
@@ -3003,6 +3033,24 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `prospect_id`, `asked_on`.
+  campaign.forget_prospects.membership.prospect_erased.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.prospect_erased.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_erased.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `prospect_id`.
+  mail.forget_prospects.membership.prospect_erased.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.prospect_erased.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_erased.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `prospect_id`.
   metrics.count_others.membership.prospect_registered.v1:
     action: receive
     channel:
@@ -3038,6 +3086,15 @@ operations:
     - $ref: '#/channels/membership.prospect_withdrawn.v1/messages/event'
     tags:
     - name: campaign
+    description: Reads `prospect_id`.
+  mail.forget_prospects.membership.prospect_withdrawn.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.prospect_withdrawn.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_withdrawn.v1/messages/event'
+    tags:
+    - name: mail
     description: Reads `prospect_id`.
   metrics.count_others.membership.prospect_withdrawn.v1:
     action: receive
@@ -5417,6 +5474,41 @@ components:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
             asked_on: '2026-05-01'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.prospect_erased.v1:
+      name: membership.prospect_erased.v1
+      title: prospect_erased
+      summary: A prospect was erased, on request or by retention. Subscribers must forget the id.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.prospect_erased.v1
+            dataschema:
+              const: urn:samtal:membership.prospect_erased.v1
+            data:
+              $ref: '#/components/schemas/membership.prospect_erased.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.prospect_erased.v1
+          subject: prospect/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.prospect_erased.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.prospect_registered.v1:
@@ -8577,6 +8669,18 @@ components:
       - prospect_id
       - unit
       - asked_on
+    membership.prospect_erased.v1:
+      title: membership.prospect_erased.v1
+      description: A prospect was erased, on request or by retention. Subscribers must forget the id.
+        Counts stay as they are.
+      x-subject: prospect/{prospect_id}
+      type: object
+      properties:
+        prospect_id:
+          type: string
+          format: uuid
+      required:
+      - prospect_id
     membership.prospect_registered.v1:
       title: membership.prospect_registered.v1
       description: A person agreed on `registered_on` to be contacted about membership.

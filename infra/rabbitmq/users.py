@@ -25,8 +25,12 @@ from infra.rabbitmq.topology import (
 REPLY_KEY = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 """The pattern of the routing keys of nameko's RPC replies, which are UUIDs."""
 
-CALLING_SERVICES = ("access", "mail")
-"""The services that may call others. The rest do their work alone."""
+CALLING_SERVICES = {
+    "access": ".*",
+    "mail": ".*",
+    "membership": f"{INTERNAL_PREFIX}(export_person|get_history)",
+}
+"""The services that may call others, each with the pattern of the methods. The rest work alone."""
 
 NAME = re.compile(r"[a-z][a-z0-9_]{0,62}")
 RESERVED_NAMES = {*SERVICES, "rpc", "amq", "samtal", "guest", "evt", "nameko", "anonymous"}
@@ -69,11 +73,13 @@ def service(name: str) -> User:
     others = [exchange_of(other) for other in SERVICES if other != name]
     owned = _names(exchange_of(name), *queues)
     read = _names(*queues, *others)
+    no_call = rf"^(?!({_any_of(SERVICES)})\.)"
     if name not in CALLING_SERVICES:
-        topics = Topics(RPC_EXCHANGE, write=rf"^(?!({_any_of(SERVICES)})\.)", read=rf"^{name}\.")
+        topics = Topics(RPC_EXCHANGE, write=no_call, read=rf"^{name}\.")
         return User(name, owned, owned, read, topics)
     replies = rf"|^rpc\.reply-{name}-"
-    topics = Topics(RPC_EXCHANGE, write=".*", read=rf"^{name}\.|^{REPLY_KEY}$")
+    write = rf"{no_call}|^[a-z]+\.{CALLING_SERVICES[name]}$"
+    topics = Topics(RPC_EXCHANGE, write=write, read=rf"^{name}\.|^{REPLY_KEY}$")
     return User(name, owned + replies, owned + replies, read + replies, topics)
 
 

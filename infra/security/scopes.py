@@ -58,5 +58,6 @@ INCLUDED_SCOPES = {
 CALLING_SCOPES = {
     "access": "membership:identify mail:secrets",
     "mail": "membership:mail campaign:mail training:mail access:mail",
+    "membership": "person:export",
 }
 """The scopes that a service's own token has for its calls, beside `events:read`."""

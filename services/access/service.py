@@ -11,6 +11,7 @@ from services.access.pages.routes import PageRoutes
 from services.access.party_accounts.routes import PartyAccountRoutes
 from services.access.passkeys.routes import PasskeyRoutes
 from services.access.phones.routes import PhoneRoutes
+from services.access.privacy.routes import PrivacyRoutes
 from services.access.retention.jobs import RetentionJob
 from services.access.sessions.routes import SessionRoutes
 
@@ -28,6 +29,7 @@ class AccessService(
     TrialRoutes,
     OrganisationRoutes,
     PageRoutes,
+    PrivacyRoutes,
     MemberHandlers,
     RetentionJob,
     UnitHandlers,

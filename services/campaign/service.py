@@ -15,6 +15,7 @@ from services.campaign.hand_outs.routes import HandOutRoutes
 from services.campaign.member_events.handlers import MemberHandlers
 from services.campaign.occasions.routes import OccasionRoutes
 from services.campaign.policy_inputs.routes import PolicyInputRoutes
+from services.campaign.privacy.routes import PrivacyRoutes
 from services.campaign.signups.routes import SignupRoutes
 from services.campaign.templates.routes import TemplateRoutes
 from services.campaign.topics.routes import TopicRoutes
@@ -42,6 +43,7 @@ class CampaignService(
     MemberHandlers,
     OccasionRoutes,
     PolicyInputRoutes,
+    PrivacyRoutes,
     SignupHandlers,
     TemplateRoutes,
     TopicRoutes,

@@ -5,6 +5,7 @@ from services.mail.bounces.jobs import BounceJobs
 from services.mail.mailbox.routes import MailboxRoutes
 from services.mail.mailings.routes import MailingRoutes
 from services.mail.member_changes.handlers import MemberHandlers
+from services.mail.privacy.routes import PrivacyRoutes
 from services.mail.retention.jobs import RetentionJobs
 from services.mail.sending.jobs import SendingJobs
 from services.mail.sending.routes import StatusRoutes
@@ -19,6 +20,7 @@ class MailService(
     MailboxRoutes,
     MailingRoutes,
     MemberHandlers,
+    PrivacyRoutes,
     ReminderJobs,
     RetentionJobs,
     SendingJobs,

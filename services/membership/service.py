@@ -14,6 +14,7 @@ from services.membership.duplicates.jobs import MergeJob
 from services.membership.duplicates.routes import DuplicateRoutes
 from services.membership.follow_ups.routes import FollowUpRoutes
 from services.membership.harassment.routes import HarassmentRoutes
+from services.membership.history.routes import HistoryRoutes
 from services.membership.interest_form.routes import InterestRoutes
 from services.membership.journeys.handlers import JourneyHandlers
 from services.membership.journeys.routes import JourneyRoutes
@@ -50,6 +51,7 @@ class MembershipService(
     MergeJob,
     DuplicateRoutes,
     PersonalRoutes,
+    HistoryRoutes,
     InterestRoutes,
     ProfileRoutes,
     ProspectJob,

@@ -4,6 +4,7 @@ from services.metrics.commitments.routes import CommitmentRoutes
 from services.metrics.counting.handlers import CountingHandlers
 from services.metrics.goals.gauges import GoalGauges
 from services.metrics.goals.routes import GoalRoutes
+from services.metrics.privacy.routes import PrivacyRoutes
 from services.metrics.rebuilds.routes import RebuildRoutes
 from services.metrics.snapshots.routes import SnapshotRoutes
 from services.metrics.statuses.jobs import StatusJob
@@ -16,6 +17,7 @@ class MetricsService(
     CountingHandlers,
     GoalGauges,
     GoalRoutes,
+    PrivacyRoutes,
     RebuildRoutes,
     SnapshotRoutes,
     StatusJob,

@@ -9,6 +9,7 @@ from services.training.obligations.jobs import DeadlineJobs
 from services.training.obligations.routes import ObligationRoutes
 from services.training.occasions.routes import OccasionRoutes
 from services.training.offers.routes import OfferRoutes
+from services.training.privacy.routes import PrivacyRoutes
 from services.training.sessions.routes import SessionRoutes
 from services.training.study_plans.routes import StudyPlanRoutes
 
@@ -24,6 +25,7 @@ class TrainingService(
     StudyPlanRoutes,
     ParticipantCalendarRoutes,
     OccasionRoutes,
+    PrivacyRoutes,
     MailedOfferHandlers,
     MemberHandlers,
     UnitHandlers,

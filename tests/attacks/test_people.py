@@ -66,6 +66,8 @@ ONLY = {
     "membership POST /members/batch": {REGISTRAR, CHAIR},
     "membership GET /members/{member_id}/export": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/erase": {REGISTRAR, CHAIR},
+    "membership GET /prospects/{prospect_id}/export": {REGISTRAR, CHAIR},
+    "membership POST /prospects/{prospect_id}/erase": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/leave": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/merge": {REGISTRAR, CHAIR},
     "membership POST /members/search": {WELCOME, REGISTRAR, CHAIR},

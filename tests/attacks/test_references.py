@@ -68,6 +68,8 @@ SHARED = {
     "membership GET /audit": "each export adds to it",
     "membership GET /members/{member_id}/access-log": "each read adds to it",
     "membership GET /members/{member_id}/export": "it has the access log",
+    "membership GET /prospects/{prospect_id}/export": "it has the access log",
+    "membership GET /members/{member_id}/history": "a job sends the welcome, at a time of its own",
 }
 """Routes whose responses change even without an attack, each with the reason."""
 

@@ -964,6 +964,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "interests": ["skola"],
     },
     "membership POST /prospects/{prospect_id}/asks": _ask,
+    "membership POST /prospects/{prospect_id}/erase": lambda _: {},
     "membership POST /prospects/{prospect_id}/decline": lambda _: {"declined_on": str(TODAY)},
     "membership POST /assignments": _assignment,
     "membership POST /assignments/{assignment_id}/end": lambda _: {"ended_on": str(TODAY)},

@@ -103,6 +103,7 @@ REPEATABLE = {
     "membership PATCH /units/{code}",
     "membership PATCH /members/{member_id}",
     "membership POST /members/{member_id}/erase",
+    "membership POST /prospects/{prospect_id}/erase",
     "membership POST /members/{member_id}/leave/void",
     "membership POST /members/{member_id}/correct",
     "membership POST /members/{member_id}/merge/void",

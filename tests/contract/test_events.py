@@ -220,6 +220,7 @@ EVENTS: dict[str, Body] = {
     "membership.welcome_voided.v1": {"member_id": "id", "unit": "unit", "joined_on": "day"},
     "membership.prospect_ask_voided.v1": {"prospect_id": "id", "unit": "unit", "asked_on": "day"},
     "membership.prospect_asked.v1": {"prospect_id": "id", "unit": "unit", "asked_on": "day"},
+    "membership.prospect_erased.v1": {"prospect_id": "id"},
     "membership.prospect_signed_up.v1": {
         "prospect_id": "id",
         "activity_id": "id",
@@ -468,6 +469,7 @@ def drive(given: Given) -> None:
         ("membership POST /members/{member_id}/transfer", {"member_id": member}),
         ("membership POST /members/{member_id}/leave", {"member_id": member}),
         ("membership POST /members/{member_id}/merge", {"member_id": member}),
+        ("membership POST /prospects/{prospect_id}/erase", {"prospect_id": given.prospect()}),
         ("membership POST /members/{member_id}/erase", {"member_id": given.former_member()}),
         ("membership POST /members/{member_id}/leave/void", {"member_id": given.former_mentee()}),
         ("membership POST /members/{member_id}/merge/void", {"member_id": given.merged_member()}),

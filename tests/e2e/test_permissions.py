@@ -209,7 +209,16 @@ FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {
     "delete another's exchange": ("membership", "exchange_delete", {"exchange": "campaign.events"}),
     "listen to another's calls": ("membership", "queue_bind", listen("metrics.*")),
     "listen to all calls": ("membership", "queue_bind", listen("#")),
-    "call another's methods": ("membership", "basic_publish", publish("nameko-rpc", "metrics.x")),
+    "call another's methods": (
+        "campaign",
+        "basic_publish",
+        publish("nameko-rpc", "metrics.internal_export_person"),
+    ),
+    "call more than export and history": (
+        "membership",
+        "basic_publish",
+        publish("nameko-rpc", "mail.internal_send_secret"),
+    ),
     "declare an exchange of no service": ("membership", "exchange_declare", {"exchange": "new"}),
     "publish as a subscriber": ("bare_pika", "basic_publish", publish("campaign.events")),
     "publish into a queue as a subscriber": (

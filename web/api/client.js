@@ -81,8 +81,16 @@ export async function getAll(template, options) {
  */
 export async function download(template, options, fileName) {
   const response = await fetchResponse("GET", addressOf(template, options), options);
+  saveFile(await response.blob().catch(unreachable), fileName);
+}
+
+/**
+ * @param {Blob} content
+ * @param {string} fileName
+ */
+export function saveFile(content, fileName) {
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(await response.blob().catch(unreachable));
+  link.href = URL.createObjectURL(content);
   link.download = fileName;
   link.click();
 }

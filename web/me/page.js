@@ -3,8 +3,9 @@
 /** @import { Screen, Session } from "../frame/types.js" */
 import { get } from "../api/client.js";
 import { lockedPosts, roleName } from "../frame/account.js";
+import { exportOwnData } from "../members/rights.js";
 import { html, nothing } from "../parts/html.js";
-import { card, facts, page, rows, tag } from "../parts/layout.js";
+import { button, card, facts, page, rows, tag } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { formatDay, formatPhone } from "../texts/formats.js";
 import { t } from "../texts/text.js";
@@ -20,7 +21,8 @@ const details = (me) => html`
     [t("me.unit"), me.unit_name],
     [t("me.joined"), formatDay(me.joined_on)],
   ])}
-  <p class="soft">${t("me.correct")}</p>`;
+  <p class="soft">${t("me.correct")}</p>
+  <div class="buttons">${button(t("rights.own"), exportOwnData, { icon: "download" })}</div>`;
 
 /** @param {Session} session */
 function postsCard({ posts }) {

@@ -49,7 +49,9 @@ def end_links_of(session: Session, creator: str) -> None:
 
 
 def erase_creators(session: Session, creators: Collection[str]) -> None:
-    session.execute(update(Link).where(Link.creator.in_(creators)).values(creator=None))
+    """Also clears the labels, where people write their names."""
+    theirs = update(Link).where(Link.creator.in_(creators))
+    session.execute(theirs.values(creator=None, label=None))
 
 
 def gives_access() -> ColumnElement[bool]:

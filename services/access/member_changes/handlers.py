@@ -1,3 +1,5 @@
+from typing import cast
+
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
@@ -5,7 +7,6 @@ from infra.organisation.assignments import AssignmentData, EndedData, StartedDat
 from infra.service import Service, subscribe
 from services.access.consultation_links.use_cases import withdraw_links
 from services.access.invitations.use_cases import invite_appointed
-from services.access.links.use_cases import erase_creators
 from services.access.member_changes import schemas, use_cases
 from services.access.posts.use_cases import follow_posts
 
@@ -13,10 +14,18 @@ from services.access.posts.use_cases import follow_posts
 class MemberHandlers(Service):
     @subscribe("membership.assignment_started.v1", StartedData)
     @subscribe("membership.assignment_ended.v1", EndedData)
-    @subscribe("membership.assignment_voided.v1")
-    def follow_posts(self, session: Session, events: list[Event[AssignmentData]]) -> None:
-        follow_posts(session, events)
-        invite_appointed(session, self.units.tree(session), events)
+    @subscribe("membership.assignment_voided.v1", AssignmentData)
+    @subscribe("membership.member_erased.v1", schemas.MemberData)
+    def follow_posts(
+        self, session: Session, events: list[Event[AssignmentData | schemas.MemberData]]
+    ) -> None:
+        """Erase last, so that the end of a post in the same batch does not store the id again."""
+        of_posts = [event for event in events if isinstance(event.data, AssignmentData)]
+        if posts := cast("list[Event[AssignmentData]]", of_posts):
+            follow_posts(session, posts)
+            invite_appointed(session, self.units.tree(session), posts)
+        if erased := [event for event in events if not isinstance(event.data, AssignmentData)]:
+            use_cases.erase_members(session, cast("use_cases.Events", erased))
 
     @subscribe("membership.address_changed.v1")
     def follow_addresses(self, session: Session, events: list[Event[schemas.MemberData]]) -> None:
@@ -25,13 +34,6 @@ class MemberHandlers(Service):
     @subscribe("membership.member_left.v1")
     def sign_out_leavers(self, session: Session, events: list[Event[schemas.LeftData]]) -> None:
         use_cases.end_sign_ins(session, [event for event in events if not event.data.rejoined])
-
-    @subscribe("membership.member_erased.v1")
-    def withdraw_members(self, session: Session, events: list[Event[schemas.MemberData]]) -> None:
-        member_ids = {event.data.member_id for event in events}
-        use_cases.end_sign_ins(session, events)
-        withdraw_links(session, member_ids)
-        erase_creators(session, [str(each) for each in member_ids])
 
     @subscribe("membership.member_merged.v1")
     def merge_members(self, session: Session, events: list[Event[schemas.MemberData]]) -> None:

@@ -11,10 +11,13 @@ from sqlalchemy import delete, select, union
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
+from services.access.consultation_links.use_cases import withdraw_links
 from services.access.invitations.models import Invitation
+from services.access.links.use_cases import erase_creators
 from services.access.member_changes.schemas import MemberData
 from services.access.passkeys.models import Passkey
 from services.access.passkeys.use_cases import remove_passkeys
+from services.access.posts.models import Post
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import end_sessions, lock_member
 
@@ -28,6 +31,15 @@ def end_sign_ins(session: Session, events: Events) -> None:
         remove_passkeys(session, Passkey.member_id == member_id, Passkey.created_at <= at)
         invitations = delete(Invitation).filter_by(member_id=member_id)
         session.execute(invitations.where(Invitation.created_at <= at))
+
+
+def erase_members(session: Session, events: Events) -> None:
+    member_ids = {event.data.member_id for event in events}
+    end_sign_ins(session, events)
+    withdraw_links(session, member_ids)
+    erase_creators(session, [str(each) for each in member_ids])
+    session.flush()
+    session.execute(delete(Post).where(Post.member_id.in_(member_ids)))
 
 
 def end_mailed_sign_ins(session: Session, events: Events) -> None:

@@ -37,6 +37,7 @@ class MemberHandlers(Service):
     def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:
         erase_members(session, {event.data.member_id for event in events})
 
+    @subscribe("membership.prospect_erased.v1")
     @subscribe("membership.prospect_withdrawn.v1")
     def forget_prospects(self, session: Session, events: list[Event[WithdrawnData]]) -> None:
         erase_members(session, {event.data.prospect_id for event in events})

@@ -7,7 +7,7 @@ from infra.organisation.merges import MergeData
 from infra.service import Service, subscribe
 from services.mail.member_changes.erasure import erase_people
 from services.mail.member_changes.merges import apply_merges
-from services.mail.member_changes.schemas import ErasedData
+from services.mail.member_changes.schemas import ErasedData, ProspectData
 
 
 class MemberHandlers(Service):
@@ -21,3 +21,8 @@ class MemberHandlers(Service):
             apply_merges(session, cast("list[Event[MergeData]]", merges))
         if erased := {each.data.member_id for each in events if isinstance(each.data, ErasedData)}:
             erase_people(session, erased)
+
+    @subscribe("membership.prospect_erased.v1")
+    @subscribe("membership.prospect_withdrawn.v1")
+    def forget_prospects(self, session: Session, events: list[Event[ProspectData]]) -> None:
+        erase_people(session, {event.data.prospect_id for event in events})

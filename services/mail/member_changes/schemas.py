@@ -5,3 +5,8 @@ from uuid import UUID
 @dataclass(frozen=True, kw_only=True)
 class ErasedData:
     member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectData:
+    prospect_id: UUID

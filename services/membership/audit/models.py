@@ -20,6 +20,8 @@ AUDIT_KINDS = (
     "list_exported",
     "member_exported",
     "member_erased",
+    "prospect_exported",
+    "prospect_erased",
     "reading_limit_passed",
 )
 

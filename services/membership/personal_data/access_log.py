@@ -13,7 +13,17 @@ from infra.database.paging import Page, page
 from infra.validation.query_strings import Paging
 from services.membership.personal_data.actors import Acted, acting_as
 
-ACCESS_KINDS = ("read", "list", "access_log", "export", "patch", "duplicate", "search", "mail")
+ACCESS_KINDS = (
+    "read",
+    "list",
+    "access_log",
+    "export",
+    "patch",
+    "duplicate",
+    "search",
+    "mail",
+    "history",
+)
 """The kinds of access that are logged.
 
 `duplicate` means that a duplicate check revealed to the caller that a person is or was a member.

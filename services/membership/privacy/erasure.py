@@ -27,7 +27,13 @@ from services.membership.members.models import Member
 from services.membership.mentorships.use_cases import erase_mentorships
 from services.membership.panel.use_cases import erase_panel
 from services.membership.personal_data.name_index import erase_name
-from services.membership.prospects.retention import delete_same_person, erase_prospects
+from services.membership.privacy.references import erase_references
+from services.membership.prospects.models import DELETED, WITHDRAWN, Prospect
+from services.membership.prospects.retention import (
+    delete_prospect,
+    delete_same_person,
+    erase_prospects,
+)
 from services.membership.tasks.consents import erase_consents
 
 ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
@@ -44,6 +50,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_marks,
     erase_details,
     erase_address_changes,
+    erase_references,
 )
 """Each function erases one feature's data about a member. The access log and the audit are kept."""
 
@@ -78,6 +85,14 @@ def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[M
     if not_erased:
         record(session, "member_erased", member.unit, [member.id])
     return member, bool(not_erased)
+
+
+def erase_prospect(session: Session, prospect: Prospect) -> None:
+    """Erase a prospect who has not joined. The caller must hold the row lock."""
+    prospect.check_not_joined()
+    if prospect.status not in (DELETED, WITHDRAWN):
+        delete_prospect(session, prospect.id)
+        record(session, "prospect_erased", prospect.unit, [None])
 
 
 def _erase(session: Session, member: Member) -> None:

@@ -1,6 +1,6 @@
-"""Exports everything stored about one person."""
+"""Exports everything that membership stores about one person."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from uuid import UUID
 
 from sqlalchemy import select
@@ -8,6 +8,9 @@ from sqlalchemy.orm import Session
 
 from infra.database import Base
 from infra.database.queries import get_row
+from infra.organisation.tree import Tree
+from infra.privacy.schemas import PersonRequest, Rows
+from infra.privacy.sections import Section, read_sections
 from services.membership.addresses.use_cases import export_address_changes
 from services.membership.assignments.use_cases import export_assignments
 from services.membership.audit.queries import export_audit
@@ -22,6 +25,11 @@ from services.membership.mentorships.use_cases import export_mentorships
 from services.membership.panel.use_cases import export_panel
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.readers import export_accesses
+from services.membership.privacy.references import SECTIONS
+from services.membership.prospects.contacts import RecruitmentContact
+from services.membership.prospects.models import InterestKey, Prospect
+from services.membership.prospects.person_ids import prospect_ids_of, without_members
+from services.membership.prospects.queries import decrypt_prospect
 from services.membership.prospects.retention import export_prospects
 from services.membership.tasks.consents import export_consents
 
@@ -59,15 +67,74 @@ EXPORTS: Mapping[str, ExportRows] = {
 """Each function returns one feature's rows about a member."""
 
 
-def export_member(session: Session, vault: Vault, member_id: UUID) -> Mapping[str, object]:
-    """Return all data on a member and their merged duplicates, in ExportResponse format."""
+PROSPECT_SECTIONS = {
+    "asks": Section(
+        select(RecruitmentContact.asked_on, RecruitmentContact.answer, RecruitmentContact.voided),
+        RecruitmentContact.prospect_id,
+    ),
+    "form_requests": Section(
+        select(InterestKey.sent_at, InterestKey.wish, InterestKey.activity_id),
+        InterestKey.prospect_id,
+    ),
+}
+
+
+def all_ids_of(session: Session, member_id: UUID) -> list[UUID]:
+    """Return the ids under which the other services may know the member."""
+    ids = merged_ids_of(session, member_id)
+    return [*ids, *without_members(session, prospect_ids_of(session, ids))]
+
+
+def export_member(
+    session: Session, vault: Vault, member_id: UUID, *, is_own: bool = False
+) -> Mapping[str, object]:
+    """Return membership's part of an ExportResponse, for a member and their merged duplicates."""
     ids = merged_ids_of(session, member_id)
     members = [_member_fields(vault, get_row(session, Member, each)) for each in ids]
     rows = {
         name: [row for each in ids for row in export_rows(session, vault, each)]
         for name, export_rows in EXPORTS.items()
     }
-    return {"member": members[0], "merged": members[1:], **rows}
+    as_prospect = without_members(session, prospect_ids_of(session, ids))
+    for name, earlier in _marks_and_log(session, vault, as_prospect).items():
+        rows[name] = [*earlier, *rows[name]]
+    references = read_sections(session, SECTIONS, PersonRequest(ids=ids, is_own=is_own))
+    return {"member": members[0], "merged": members[1:], **rows, "mentions": references}
+
+
+def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mapping[str, object]:
+    """Return membership's part of a ProspectExportResponse."""
+    columns = _columns(prospect).items()
+    fields = {name: value for name, value in columns if not isinstance(value, bytes | None)}
+    return {
+        "prospect": {**fields, "personal": decrypt_prospect(vault, prospect)},
+        **read_sections(session, PROSPECT_SECTIONS, PersonRequest(ids=[prospect.id])),
+        **_marks_and_log(session, vault, without_members(session, [prospect.id])),
+    }
+
+
+def _marks_and_log(session: Session, vault: Vault, ids: Collection[UUID]) -> dict[str, Rows]:
+    return {
+        name: [row for each in ids for row in EXPORTS[name](session, vault, each)]
+        for name in ("contact_marks", "access_log")
+    }
+
+
+def unit_names(tree: Tree, export: object) -> dict[str, str]:
+    """Return the name of each unit that the export mentions, by its code."""
+    units = map(tree.get, sorted(set(_unit_codes(export))))
+    return {unit.code: unit.name for unit in units if unit}
+
+
+def _unit_codes(value: object, name: str = "") -> Iterator[str]:
+    if isinstance(value, Mapping):
+        for key, each in value.items():
+            yield from _unit_codes(each, key)
+    elif isinstance(value, list):
+        for each in value:
+            yield from _unit_codes(each)
+    elif isinstance(value, str) and name.endswith("unit"):
+        yield value
 
 
 def _member_fields(vault: Vault, member: Member) -> Mapping[str, object]:

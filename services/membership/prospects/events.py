@@ -33,3 +33,13 @@ class ProspectAskVoided(MembershipFact, subject="prospect/{prospect_id}"):
     prospect_id: UUID
     unit: UnitCode
     asked_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectErased(MembershipFact, subject="prospect/{prospect_id}"):
+    """A prospect was erased, on request or by retention. Subscribers must forget the id.
+
+    Counts stay as they are.
+    """
+
+    prospect_id: UUID

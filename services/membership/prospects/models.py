@@ -87,6 +87,10 @@ class Prospect(Base):
             if answer == "declined":
                 self.decline(asked_on)
 
+    def check_not_joined(self) -> None:
+        if self.status == "joined":
+            raise Conflict("The prospect has joined. Export or erase the member instead.")
+
     def decline(self, declined_on: date) -> bool:
         """Mark the prospect as declined.
 

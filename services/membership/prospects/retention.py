@@ -9,13 +9,16 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.events import outbox
 from services.membership.checks import Reaches
 from services.membership.contact_marks.use_cases import delete_marks
 from services.membership.members.models import Member
 from services.membership.personal_data.name_index import erase_prospect_names
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.contacts import ASK_ORDER, RecruitmentContact
+from services.membership.prospects.events import ProspectErased
 from services.membership.prospects.models import DELETED, WITHDRAWN, InterestKey, Prospect
+from services.membership.prospects.person_ids import without_members
 from services.membership.prospects.to_contact import shares_contact_details
 
 DELETABLE_STATUSES = ("registered", "asked", "declined")
@@ -57,6 +60,11 @@ def withdraw_prospect(session: Session, prospect_id: UUID) -> None:
     The caller must hold the row lock.
     """
     _erase(session, [prospect_id], status=WITHDRAWN)
+
+
+def delete_prospect(session: Session, prospect_id: UUID) -> None:
+    """Erase a prospect, who still counts in the funnel. The caller must hold the row lock."""
+    _erase(session, [prospect_id], status=DELETED)
 
 
 def erase_prospects(session: Session, member_id: UUID) -> None:
@@ -104,9 +112,11 @@ def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mappin
 
 def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None:
     erase_prospect_names(session, prospects)
-    # Callers choose ids, so a prospect can have a member's id. The marks are then the member's.
-    members = session.scalars(select(Member.id).where(Member.id.in_(prospects)))
-    delete_marks(session, set(prospects) - set(members))
+    own_ids = without_members(session, prospects)
+    delete_marks(session, own_ids)
+    # A withdrawal has an event of its own.
+    if others.get("status") != WITHDRAWN:
+        outbox.append(session, *(ProspectErased(prospect_id=each) for each in own_ids))
     session.execute(delete(InterestKey).where(InterestKey.prospect_id.in_(prospects)))
     session.execute(
         update(Prospect)

@@ -1,0 +1,45 @@
+"""The requests and responses of the calls that membership makes to the other services."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+Rows = list[Mapping[str, object]]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonRequest:
+    """All ids of one person: as a member, as merged duplicates and as a prospect.
+
+    `is_own` is true if the person asks. Only they get what they did in secret.
+    """
+
+    ids: list[UUID]
+    is_own: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonExport:
+    sections: Mapping[str, Rows]
+
+
+@dataclass(frozen=True, kw_only=True)
+class HistoryEntry:
+    """Something that happened to a person. `kind` says what, and `word` is its role or variant.
+
+    `title` names the meeting, course, post or mailing. `about_id` is the id of a meeting or a
+    course session. An entry with a `unit` is shown only to callers who reach that unit.
+    """
+
+    on: date
+    kind: str
+    word: str | None = None
+    title: str | None = None
+    about_id: UUID | None = None
+    unit: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class History:
+    entries: list[HistoryEntry]

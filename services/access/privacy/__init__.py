@@ -1,0 +1,1 @@
+"""Gives membership everything that is stored about a person."""

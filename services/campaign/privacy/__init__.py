@@ -1,0 +1,1 @@
+"""Gives membership a person's history, and everything that is stored about them."""

@@ -1,0 +1,28 @@
+from collections.abc import Collection
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.privacy.schemas import HistoryEntry
+from services.mail.deliveries.models import Delivery
+from services.mail.messages.models import Message
+
+VISIBLE_KINDS = ("welcome", "meeting", "course", "mailing")
+"""The others repeat a sign-up, concern signing in, or would reveal who is in the panel."""
+
+
+def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
+    """Return the messages that were sent to the person. An entry never reveals a bounce."""
+    query = (
+        select(Delivery.sent_at, Message.kind, Message.subject, Message.unit)
+        .join_from(Delivery, Message)
+        .where(Delivery.person_id.in_(ids), Message.kind.in_(VISIBLE_KINDS))
+        .order_by(Delivery.sent_at, Delivery.id)
+    )
+    return [
+        HistoryEntry(on=clock.day_of(at), kind="mailed", word=kind, title=subject, unit=unit)
+        for at, kind, subject, unit in session.execute(query)
+        if at is not None
+    ]

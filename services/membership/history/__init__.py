@@ -1,0 +1,1 @@
+"""One history of a member or prospect, from all services."""

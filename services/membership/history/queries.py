@@ -1,0 +1,58 @@
+"""The register's own part of a history. It has no reasons for leaving."""
+
+from collections.abc import Collection, Iterator
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Tree
+from infra.privacy.schemas import HistoryEntry
+from services.membership.assignments.models import Assignment
+from services.membership.member_calls.models import MemberCall
+from services.membership.members.models import Member, PastMembership, Transfer
+from services.membership.mentorships.models import Mentorship
+from services.membership.prospects.contacts import ASK_ORDER, RecruitmentContact
+from services.membership.prospects.models import Prospect
+
+
+def prospect_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
+    for each in session.scalars(select(Prospect).where(Prospect.id.in_(ids)).order_by(Prospect.id)):
+        yield HistoryEntry(on=each.registered_on, kind="registered", unit=each.unit)
+        asks = select(RecruitmentContact).filter_by(prospect_id=each.id, voided=False)
+        for ask in session.scalars(asks.order_by(*ASK_ORDER)):
+            yield HistoryEntry(on=ask.asked_on, kind="asked", word=ask.answer, unit=ask.unit)
+        if each.declined_on and each.answer != "declined":
+            yield HistoryEntry(on=each.declined_on, kind="declined", unit=each.unit)
+
+
+def membership_history(session: Session, tree: Tree, member: Member) -> Iterator[HistoryEntry]:
+    earlier = select(PastMembership).filter_by(member_id=member.id).order_by(PastMembership.number)
+    for past in session.scalars(earlier):
+        yield HistoryEntry(on=past.joined_on, kind="joined", word=past.source)
+        yield HistoryEntry(on=past.left_on, kind="left")
+    yield HistoryEntry(on=member.joined_on, kind="joined", word=member.source)
+    moves = select(Transfer).filter_by(member_id=member.id).order_by(Transfer.id)
+    for move in session.scalars(moves):
+        yield HistoryEntry(on=move.on, kind="moved", title=tree.check_known(move.to_unit).name)
+    if member.left_on:
+        yield HistoryEntry(on=member.left_on, kind="left")
+
+
+def task_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
+    posts = select(Assignment).where(Assignment.member_id.in_(ids), ~Assignment.voided)
+    for post in session.scalars(posts.order_by(Assignment.id)):
+        for kind, on in (("post_started", post.started_on), ("post_ended", post.ended_on)):
+            if on:
+                yield HistoryEntry(
+                    on=on, kind=kind, word=post.role, title=post.title, unit=post.unit
+                )
+    mentors = select(Mentorship).where(Mentorship.mentee_id.in_(ids)).order_by(Mentorship.id)
+    for each in session.scalars(mentors):
+        yield HistoryEntry(on=each.started_on, kind="got_mentor", unit=each.unit)
+
+
+def call_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
+    calls = select(MemberCall).where(MemberCall.member_id.in_(ids), ~MemberCall.voided)
+    for call in session.scalars(calls.order_by(MemberCall.recorded_at)):
+        yield HistoryEntry(on=call.called_on, kind="called", word=call.answer)

@@ -1,0 +1,59 @@
+"""Exports and erases the mentions of a member in rows that are about somebody else."""
+
+from uuid import UUID
+
+from sqlalchemy import delete, func, or_, select, update
+from sqlalchemy.orm import Session
+
+from infra.privacy.sections import Section
+from services.membership.addresses.models import AddressChange
+from services.membership.duplicates.models import DifferentMembers
+from services.membership.harassment.models import HarassmentContacts, HarassmentReport
+from services.membership.members.models import Member
+from services.membership.personal_data.access_log import Access
+from services.membership.prospects.contacts import RecruitmentContact
+
+ERASED_CALLER = "forgotten"
+
+_COUNT = func.count().label("count")
+
+SECTIONS = {
+    "recruited": Section(
+        select(Member.joined_on, _COUNT).group_by(Member.joined_on), Member.recruited_by
+    ),
+    "registered": Section(
+        select(Member.joined_on, _COUNT).group_by(Member.joined_on), Member.registered_by
+    ),
+    "asked": Section(
+        select(RecruitmentContact.asked_on, RecruitmentContact.unit), RecruitmentContact.by
+    ),
+    "changed_addresses": Section(select(AddressChange.at, AddressChange.way), AddressChange.who),
+    "readings": Section(
+        select(Access.what, Access.purpose, _COUNT).group_by(Access.what, Access.purpose),
+        Access.who,
+    ),
+    "not_duplicates": Section(
+        select(_COUNT).select_from(DifferentMembers).having(_COUNT > 0),
+        DifferentMembers.first,
+        DifferentMembers.second,
+    ),
+    "harassment_contacts": Section(
+        select(HarassmentContacts.unit), HarassmentContacts.first, HarassmentContacts.second
+    ),
+    # Only the recipients may know that there are reports.
+    "harassment_reports": Section(
+        select(_COUNT).select_from(HarassmentReport).having(_COUNT > 0),
+        HarassmentReport.first,
+        HarassmentReport.second,
+        is_secret=True,
+    ),
+}
+
+
+def erase_references(session: Session, member_id: UUID) -> None:
+    """Who registered a member or changed an address stays, like the audit."""
+    reference = str(member_id)
+    session.execute(update(Member).filter_by(recruited_by=reference).values(recruited_by=None))
+    session.execute(update(RecruitmentContact).filter_by(by=reference).values(by=ERASED_CALLER))
+    is_theirs = or_(DifferentMembers.first == member_id, DifferentMembers.second == member_id)
+    session.execute(delete(DifferentMembers).where(is_theirs))

@@ -1,0 +1,128 @@
+/** Turns an export into one HTML file that a person can read and print. It needs no network and no script. */
+
+import { formatDate, today } from "../../texts/formats.js";
+import { language as pageLanguage } from "../../texts/language.js";
+import { labelFor, titleFor, wordFor } from "./words.js";
+
+/** @typedef {Record<string, unknown>} Row */
+/** @typedef {{language: "sv" | "en", units: Record<string, string>}} Reader */
+
+const STYLE = `body{font:16px/1.5 system-ui,sans-serif;color:#1e2b3c;max-width:60rem;margin:2rem auto;padding:0 1rem}
+h2{margin-top:2.5rem;border-bottom:2px solid}h3{margin-bottom:.25rem}table{border-collapse:collapse;width:100%}
+th,td{text-align:left;vertical-align:top;padding:.3rem .8rem .3rem 0;border-bottom:1px solid #ccd}
+th{font-size:.85rem;color:#4b5563}th[scope=row]{width:35%}`;
+const ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+const DAY = /^\d{4}-\d\d-\d\d$/;
+const INSTANT = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|\+00:00)$/;
+/** The fields whose values are words from fixed lists. What people wrote is never translated. */
+const WITH_WORDS =
+  /^(answer|arena|as|choice|gender|kind|language|leave_reason|method|posts|post|reason|role|source|sphere|state|status|tasks|way|what|wish)$/;
+
+/** @param {unknown} value @returns {value is Row} */
+const isRow = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+
+/** @param {string} text */
+const escaped = (text) => text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
+
+/** @type {(name: string, content: string | string[], attributes?: string) => string} */
+const tag = (name, content, attributes = "") => `<${name}${attributes}>${[content].flat().join("")}</${name}>`;
+
+/**
+ * Returns a value as plain text. Ids and revisions say nothing to a reader, so only the JSON has them.
+ * @type {(reader: Reader, field: string, value: unknown) => string}
+ */
+function describe(reader, field, value) {
+  const { language, units } = reader;
+  if (value === null || value === undefined || field === "revision") return "";
+  if (Array.isArray(value))
+    return value
+      .map((each) => describe(reader, field, each))
+      .filter(Boolean)
+      .join(", ");
+  if (isRow(value)) {
+    return pairs(reader, value)
+      .map(([label, text]) => `${label}: ${text}`)
+      .join("; ");
+  }
+  if (typeof value === "boolean") return wordFor(String(value), language) ?? "";
+  const text = String(value);
+  const region = language === "sv" ? "sv-SE" : "en-GB";
+  if (ID.test(text)) return "";
+  if (DAY.test(text)) return formatDate(text, { dateStyle: "medium" }, region);
+  if (INSTANT.test(text)) return formatDate(text, { dateStyle: "medium", timeStyle: "short" }, region);
+  if (field.endsWith("unit")) return units[text] ?? text;
+  return (WITH_WORDS.test(field) && wordFor(text, language)) || text;
+}
+
+/** @type {(reader: Reader, row: Row) => [string, string][]} */
+const pairs = (reader, row) =>
+  Object.entries(row).flatMap(([field, value]) => {
+    const text = field === "unit_name" ? "" : describe(reader, field, value);
+    return text ? [[labelFor(field, reader.language), text]] : [];
+  });
+
+/** Puts a person's details first, and an answer's text in place of its number. @param {Row} row @returns {Row} */
+function simplified({ personal, options, option, ...others }) {
+  const answer = Array.isArray(options) ? { option: options[Number(option)] } : {};
+  return { ...(isRow(personal) ? personal : {}), ...others, ...answer };
+}
+
+/** @type {(reader: Reader, row: Row) => string} */
+const factTable = (reader, row) =>
+  tag(
+    "table",
+    pairs(reader, row).map(([label, text]) =>
+      tag("tr", [tag("th", escaped(label), ' scope="row"'), tag("td", escaped(text))]),
+    ),
+  );
+
+/** @type {(reader: Reader, rows: Row[]) => string} */
+function listTable(reader, rows) {
+  const fields = [...new Set(rows.flatMap(Object.keys))].filter((field) =>
+    rows.some((row) => describe(reader, field, row[field])),
+  );
+  if (fields.length > 7) return rows.map((row) => factTable(reader, row)).join("<br>");
+  const head = fields.map((field) => tag("th", escaped(labelFor(field, reader.language)), ' scope="col"'));
+  const body = rows.map((row) => fields.map((field) => tag("td", escaped(describe(reader, field, row[field])))));
+  return tag(
+    "table",
+    [head, ...body].map((cells) => tag("tr", cells)),
+  );
+}
+
+/** @type {(reader: Reader, name: string, sections: Row) => string} */
+function chapter(reader, name, sections) {
+  const parts = Object.entries(sections).flatMap(([section, rows]) =>
+    Array.isArray(rows) && rows.length
+      ? [tag("h3", escaped(titleFor(section, reader.language))), listTable(reader, rows.map(simplified))]
+      : [],
+  );
+  const content = parts.length ? parts : [tag("p", titleFor("nothing", reader.language))];
+  return [tag("h2", escaped(titleFor(name, reader.language))), ...content].join("\n");
+}
+
+/**
+ * Returns the document, in the person's own language if the register has one.
+ * @param {{member?: Row, prospect?: Row, unit_names: Record<string, string>}} data
+ */
+export function readableExport({ member, prospect, unit_names, ...sections }) {
+  const person = simplified(member ?? prospect ?? {});
+  const language = person.language === "sv" || person.language === "en" ? person.language : pageLanguage;
+  /** @type {Reader} */
+  const reader = { language, units: unit_names };
+  const title = titleFor("document", language);
+  const head = [
+    '<meta charset="utf-8"><meta name="viewport" content="width=device-width">',
+    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
+    tag("title", title),
+    tag("style", STYLE),
+  ];
+  const body = [
+    tag("h1", title),
+    tag("p", `${describe(reader, "on", today())}. ${titleFor("introduction", language)}`),
+    factTable(reader, person),
+    chapter(reader, "membership", sections),
+    ...Object.entries(sections).map(([name, rows]) => (isRow(rows) ? chapter(reader, name, rows) : "")),
+  ];
+  return `<!doctype html>${tag("html", [tag("head", head), tag("body", tag("main", body))], ` lang="${language}"`)}`;
+}

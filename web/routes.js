@@ -38,6 +38,12 @@ export const ROUTES = [
     screen: () => import("./members/page.js"),
   },
   {
+    path: "/members/duplicates",
+    title: "duplicates.title",
+    scope: "membership:personal",
+    screen: () => import("./members/duplicates/page.js"),
+  },
+  {
     path: "/mailings",
     title: "mailings.title",
     scope: "mail:send",

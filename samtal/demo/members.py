@@ -23,6 +23,8 @@ CORE_MEMBERS = 30
 MIN_CORE_MEMBERS = 9
 """Enough for one holder of each post that visitors can try."""
 
+DUPLICATES = 3
+
 FEE_DAYS = timedelta(days=45)
 PAID_EARLY_SHARE = 0.8
 UNPAID_SHARE = 0.12
@@ -124,6 +126,15 @@ def generate(plan: Plan) -> list[Member]:
             active.extend(joined)
             members.extend(joined)
     return members
+
+
+def add_duplicates(members: list[Member]) -> None:
+    """Give a few old members of the tried branch the name and birth date of an earlier one."""
+    old = [each for each in members if each.imported and each.branch.is_tried and not each.core]
+    old.sort(key=lambda each: each.joined_on)
+    count = min(DUPLICATES, len(old) // 2)
+    for earlier, later in zip(old[:count], reversed(old), strict=False):
+        later.person |= {name: earlier.person[name] for name in ("name", "birth_date")}
 
 
 def _imported(plan: Plan) -> Iterator[Member]:

@@ -46,6 +46,7 @@ class Story:
         self.plan = plan
         self.members = members.generate(plan)
         self.prospects = prospects.generate(plan, self.members)
+        members.add_duplicates(self.members)
         self._give_contacts()
         self.reports = list(conversations.generate(plan))
         self.assignments = assignments.generate(plan, self.members)

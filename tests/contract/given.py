@@ -956,6 +956,10 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "first": given.member(),
         "second": given.member(),
     },
+    "membership POST /duplicates/dismiss/void": lambda given: {
+        "first": given.member(),
+        "second": given.member(),
+    },
     "membership POST /prospects": _prospect,
     "membership PATCH /prospects/{prospect_id}": lambda _: {
         "name": "Nora Nyfiken",

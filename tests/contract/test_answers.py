@@ -115,6 +115,7 @@ REPEATABLE = {
     "membership POST /panel/waves/{wave_id}/close",
     "membership POST /members/batch",
     "membership POST /duplicates/dismiss",
+    "membership POST /duplicates/dismiss/void",
     "membership POST /member-calls/{call_id}/void",
     "membership POST /asks/{ask_id}/void",
     "training POST /members/{member_id}/offers/withdraw",

@@ -90,6 +90,7 @@ def take_all(browser: Browser) -> None:
         take(page, "meeting", first_row(page, "/meetings"))
         for name in ("tasks", "mentors", "nominations"):
             take(page, f"posts-{name}", f"/posts/{name}")
+        take(page, "duplicates", "/members/duplicates")
         take(page, "posts-log", "/posts/log")
         take(page, "phones", "/doors/phones")
         take(page, "mailbox", "/mailbox")

@@ -74,3 +74,37 @@ def test_breakdown_needs_members_and_names_its_consequence(page: Page, embedded:
     page.get_by_role("button", name="Bryt ner", exact=True).click()
     expect(page.get_by_text("målet är fördelat")).to_be_visible()
     assert target_of_karlskrona() == 40
+
+
+def test_branch_chair_creates_renames_and_closes_association(page: Page, embedded: System) -> None:
+    def name_it(opener: str, name: str) -> None:
+        page.get_by_role("button", name=opener).click()
+        page.get_by_label("Föreningens namn").fill(name)
+        page.get_by_role("button", name="Spara").click()
+
+    sign_in(page, embedded, unit="2085")
+    page.goto("/units")
+    expect(page.get_by_text("Det finns inga föreningar här än")).to_be_visible()
+    name_it("Ny förening", "Centrum")
+    name_it("Byt namn: Centrum", "Östra")
+    expect(page.get_by_role("link", name="Östra")).to_be_visible()
+    name_it("Ny förening", "östra")
+    expect(page.get_by_role("alert")).to_contain_text("Namnet används redan")
+    page.get_by_role("button", name="Avbryt").click()
+    check(page)
+
+    [association] = embedded.call("GET", "membership", "/units?parent=2085").json()["items"]
+    member = join(embedded, association["code"])
+    page.get_by_role("button", name="Lägg ner: Östra").click()
+    page.get_by_role("dialog").get_by_role("button", name="Lägg ner").click()
+    expect(page.locator(".notice")).to_contain_text("Föreningen har 1 medlem.")
+    expect(page.get_by_role("cell", name="+1")).to_be_visible()
+    page.get_by_role("button", name="Lägg ner: Östra").click()
+    expect(page.get_by_role("link", name="Visa medlemmarna")).to_be_visible()
+
+    move = {"unit": "2085", "on": str(today())}
+    assert embedded.call("POST", "membership", f"/members/{member}/transfer", move).ok
+    page.goto("/units/2085")
+    page.get_by_role("button", name="Lägg ner: Östra").click()
+    page.get_by_role("dialog").get_by_role("button", name="Lägg ner").click()
+    expect(page.get_by_text("Det finns inga föreningar här än")).to_be_visible()

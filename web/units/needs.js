@@ -8,6 +8,7 @@ import { load } from "../parts/loading.js";
 import { Table } from "../parts/table.js";
 import { formatDay, formatNumber, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+import { associationButtons } from "./associations.js";
 
 /** @typedef {Membership["NeedResponse"]} Need */
 
@@ -47,9 +48,10 @@ export const followUpTag = (day, text = formatDay(day)) =>
 
 /**
  * @param {string} emptyText
+ * @param {{code: string, kind: string}} parent The units below a branch are associations, which can be changed here.
  * @returns {Table<Need>}
  */
-export const needTable = (emptyText) =>
+export const needTable = (emptyText, parent) =>
   new Table({
     label: t("units.title"),
     key: (need) => need.unit,
@@ -78,5 +80,8 @@ export const needTable = (emptyText) =>
         cell: (need) => need.follow_up_on && followUpTag(need.follow_up_on),
         sortBy: (need) => need.follow_up_on,
       },
+      ...(parent.kind === "branch"
+        ? [{ cell: (/** @type {Need} */ need) => associationButtons(parent.code, need) }]
+        : []),
     ],
   });

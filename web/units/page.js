@@ -2,11 +2,12 @@
 
 /** @import { Screen } from "../frame/types.js" */
 import { addressWith } from "../frame/address.js";
-import { html } from "../parts/html.js";
+import { html, nothing } from "../parts/html.js";
 import { card, page, tabs } from "../parts/layout.js";
 import { part } from "../parts/loading.js";
 import { t } from "../texts/text.js";
 import { agreementList } from "./agreements.js";
+import { createButton } from "./associations.js";
 import { breakDownButton } from "./break_down.js";
 import { loadNeeds, needTable } from "./needs.js";
 
@@ -17,8 +18,10 @@ export default function units({ session, unit, query }) {
   const list = LISTS.find((each) => each === query.get("list")) ?? "all";
   const needs = loadNeeds(unit.code);
   const inNeed = () => needs.value?.filter((each) => each.need > 0);
-  const table = needTable(t(list === "all" ? "units.none" : "units.all_well"));
-  const breakDown = breakDownButton(unit.code, "primary");
+  const isBranch = unit.kind === "branch";
+  const none = isBranch ? "associations.none" : "units.none";
+  const table = needTable(t(list === "all" ? none : "units.all_well"), unit);
+  const breakDown = breakDownButton(unit.code, isBranch ? "secondary" : "primary");
   const content =
     list === "agreements"
       ? agreementList(unit.code, session)
@@ -37,7 +40,7 @@ export default function units({ session, unit, query }) {
       {
         title: t("units.title"),
         subtitle: list === "agreements" ? unit.name : t("units.about", { unit: unit.name }),
-        actions: needs.value?.length ? breakDown() : null,
+        actions: html`${needs.value?.length ? breakDown() : nothing}${isBranch ? createButton(unit.code, "primary") : nothing}`,
       },
       card({}, html`${tabs(t("units.title"), entries())}${content()}`),
     );

@@ -12,6 +12,7 @@ import { load, part } from "../parts/loading.js";
 import { formatNumber } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { addAgreement, agreementList } from "./agreements.js";
+import { createButton } from "./associations.js";
 import { breakDownButton } from "./break_down.js";
 import { formatChange, lastActive, loadNeeds, needTable, reasons, unitAddress } from "./needs.js";
 
@@ -63,6 +64,24 @@ const wayBack = ({ ancestors: [parent, ...higher], parent_name }, chosen) =>
     ? { label: parent_name, address: unitAddress(parent) }
     : { label: t("units.title"), address: addressOf("/units") };
 
+/** Loads the units below, and returns the function that draws them. A branch can get its first here. @param {string} code */
+function belowCard(code) {
+  const below = loadNeeds(code);
+  const breakDown = breakDownButton(code, "secondary");
+  /** @type {ReturnType<typeof needTable> | undefined} */
+  let table;
+  return (/** @type {Access["PlacedUnit"]} */ shown) => {
+    const isBranch = shown.kind === "branch";
+    if (!isBranch && below.value?.length === 0) return nothing;
+    table ??= needTable(t("associations.none"), shown);
+    const actions = html`${below.value?.length ? breakDown() : nothing}${isBranch ? createButton(code, "secondary") : nothing}`;
+    return card(
+      { title: t("units.below"), actions },
+      part(below, (all) => table?.view(all)),
+    );
+  };
+}
+
 /**
  * Loads what the page shows below its heading, and returns the function that draws it.
  * @param {string} code
@@ -73,10 +92,8 @@ function details(code, session) {
   const need = load(() => get("/membership/units/{code}/support-need", { path: { code } }));
   const officers = load(() => getOfficers(code));
   const agreements = agreementList(code, session);
-  const below = loadNeeds(code);
-  const table = needTable(t("units.none"));
-  const breakDown = breakDownButton(code, "secondary");
-  return () => html`
+  const unitsBelow = belowCard(code);
+  return (/** @type {Access["PlacedUnit"]} */ shown) => html`
     ${part(board, mainGoals)}
     <div class="columns">
       ${card({ title: t("units.state") }, part(need, state))}
@@ -86,14 +103,7 @@ function details(code, session) {
       )}
     </div>
     ${card({ title: t("units.list.agreements") }, agreements())}
-    ${
-      below.value?.length === 0
-        ? nothing
-        : card(
-            { title: t("units.below"), actions: breakDown() },
-            part(below, (all) => table.view(all)),
-          )
-    }`;
+    ${unitsBelow(shown)}`;
 }
 
 /** @type {Screen} */
@@ -110,7 +120,7 @@ export default function unit({ session, unit: chosen, path }) {
       ${button(t("units.all_goals"), addressOf("/goals", { unit: code }))}
       ${button(t("units.agree"), () => addAgreement(shown), { variant: "primary", icon: "plus" })}`;
     const subtitle = shown.parent_name ? t("units.within", { kind, parent: shown.parent_name }) : kind;
-    return page({ title: shown.name, subtitle, back: wayBack(shown, chosen.code), actions }, content());
+    return page({ title: shown.name, subtitle, back: wayBack(shown, chosen.code), actions }, content(shown));
   }
 
   return () =>

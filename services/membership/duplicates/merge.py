@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
@@ -37,6 +37,7 @@ from services.membership.members.identity_indexes import (
     update_identity_indexes,
 )
 from services.membership.members.models import Member
+from services.membership.members.revisions import check_revision
 from services.membership.mentorships.use_cases import reassign_mentorships
 from services.membership.personal_data.name_index import erase_name
 from services.membership.personal_data.vault import Vault
@@ -65,13 +66,15 @@ def merge_members(
     must_reach: CheckReach,
     *,
     add_personal: bool = True,
+    revisions: tuple[str | None, str | None] = (None, None),
 ) -> tuple[Member, bool]:
     """Merge a duplicate member into the target member `into_id`.
 
     Returns (duplicate member, changed). `changed` is False if the merge was already done.
 
     If `add_personal` is true, personal data that the target lacks is copied from the duplicate.
-    Raises Duplicate if the target would then match a third member.
+    Raises Duplicate if the target would then match a third member. `revisions` are those that the
+    caller read, of the duplicate and of the target.
     """
     lock_identities(session)
     members = lock_members(session, member_id, into_id)
@@ -82,6 +85,8 @@ def merge_members(
     if member.status == "merged" and member.merged_into == into_id:
         return member, False
     target = _check_mergeable(session, member, members.get(into_id), must_reach)
+    for each, revision in zip((member, target), revisions, strict=True):
+        check_revision(each, revision)
     outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
     store_details(session, vault, member, target)
     _move_details(session, vault, member, target, add_personal=add_personal)
@@ -121,17 +126,31 @@ def _check_mergeable(
 
 def dismiss_duplicate(session: Session, request: DifferentRequest, must_reach: CheckReach) -> None:
     """Record that two members are different people."""
+    _check_pair(session, request, must_reach)
+    mark_different(session, request.first, request.second)
+
+
+def mark_different(session: Session, *ids: UUID) -> None:
+    insert_ignore(
+        session, DifferentMembers, [DifferentMembers(first=min(ids), second=max(ids))], "first"
+    )
+
+
+def void_dismissal(session: Session, request: DifferentRequest, must_reach: CheckReach) -> None:
+    _check_pair(session, request, must_reach)
     first, second = sorted((request.first, request.second))
-    if first == second:
+    session.execute(delete(DifferentMembers).filter_by(first=first, second=second))
+
+
+def _check_pair(session: Session, request: DifferentRequest, must_reach: CheckReach) -> None:
+    if request.first == request.second:
         raise invalid("second", "Use the id of another member than `first`.")
-    query = select(Member.id, Member.unit).where(Member.id.in_((first, second)))
-    units = {row.id: row.unit for row in session.execute(query)}
     for field, member_id in vars(request).items():
-        if member_id not in units:
+        member = session.get(Member, member_id)
+        if member is None:
             raise invalid(field, "There is no such member.")
-        must_reach(units[member_id])
-    pair = DifferentMembers(first=first, second=second)
-    insert_ignore(session, DifferentMembers, [pair], "first")
+        must_reach(member.unit)
+        member.check_visible()
 
 
 def _move_details(

@@ -1,3 +1,4 @@
+from collections.abc import Collection
 from typing import Any
 from uuid import UUID
 
@@ -11,6 +12,7 @@ from infra.validation.query_strings import UnitPageQuery
 from services.membership.duplicates.models import REASONS, DifferentMembers
 from services.membership.members.identity_indexes import LIKELY_INDEXES, NUMBER_INDEXES
 from services.membership.members.models import Member
+from services.membership.personal_data.vault import Vault
 
 INDEX_OF_REASON = dict(zip(REASONS, NUMBER_INDEXES + LIKELY_INDEXES, strict=True))
 
@@ -27,14 +29,28 @@ def list_duplicates(session: Session, tree: Tree, query: UnitPageQuery) -> Page[
     Former members are included. The columns `first` and `second` hold the two member ids. Each row
     also has one column per item in REASONS, which is nonzero if the members share that detail.
     """
-    pairs = union_all(*(_pairs(reason, tree, query.unit) for reason in REASONS)).subquery()
+    statement = _open_pairs(tree, query.unit)
+    key = (statement.selected_columns.first, statement.selected_columns.second)
+    return page_of_rows(session, statement, key, query, ascending=True)
+
+
+def count_duplicates(session: Session, tree: Tree, unit: str) -> int:
+    return session.scalar(select(func.count()).select_from(_open_pairs(tree, unit).subquery())) or 0
+
+
+def names_of(session: Session, vault: Vault, ids: Collection[UUID]) -> dict[UUID, str]:
+    rows = session.execute(select(Member.id, Member.personal).where(Member.id.in_(ids)))
+    return {row.id: vault.decrypt(row.personal).get("name", "") for row in rows}
+
+
+def _open_pairs(tree: Tree, unit: str) -> Select[Any]:
+    pairs = union_all(*(_pairs(reason, tree, unit) for reason in REASONS)).subquery()
     key = (pairs.c.first, pairs.c.second)
     reasons = [func.count().filter(pairs.c.reason == reason).label(reason) for reason in REASONS]
     are_different = exists().where(
         DifferentMembers.first == pairs.c.first, DifferentMembers.second == pairs.c.second
     )
-    statement = select(*key, *reasons).where(~are_different).group_by(*key)
-    return page_of_rows(session, statement, key, query, ascending=True)
+    return select(*key, *reasons).where(~are_different).group_by(*key)
 
 
 def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:

@@ -23,9 +23,8 @@ from services.membership.assignments.models import Assignment
 from services.membership.assignments.shared_addresses import check_holders_address
 from services.membership.audit.use_cases import record_posts
 from services.membership.checks import CheckReach
-from services.membership.duplicates.merge import MERGEABLE_STATUSES, dismiss_duplicate, lock_members
+from services.membership.duplicates.merge import MERGEABLE_STATUSES, lock_members, mark_different
 from services.membership.duplicates.merge_details import REFERENCES, MergeDetails
-from services.membership.duplicates.schemas import DifferentRequest
 from services.membership.lifecycle.corrections import update_days_since_joined
 from services.membership.lifecycle.memberships import publish_memberships, published_memberships
 from services.membership.member_calls.welcomes import publish_welcomes
@@ -79,7 +78,7 @@ def void_merge(
         _return_references(session, member, target, details)
     _correct_assignments(session, tree, member, target)
     check_holders_address(session, member)
-    dismiss_duplicate(session, DifferentRequest(first=member_id, second=into_id), must_reach)
+    mark_different(session, member_id, into_id)
     return member, True
 
 

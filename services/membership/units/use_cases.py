@@ -200,7 +200,12 @@ def _check_empty(
     query = select(func.count()).where(Member.unit.in_(codes), Member.status == "member")
     members = session.scalar(query) or 0
     if members or units:
-        raise Conflict(f"Only an empty unit can close: {members} members, {units} open units.")
+        conflict = Conflict(
+            f"Only an empty unit can close: {members} members, {units} open units. "
+            "Transfer the members, and move or close the units below."
+        )
+        conflict.more["members"] = members
+        raise conflict
 
 
 def _close_missing(

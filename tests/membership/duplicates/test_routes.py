@@ -124,6 +124,47 @@ def test_pair_is_listed_until_dismissed(membership: Running) -> None:
 
     assert dismissed == [(200, pair)] * 2
     assert get_duplicates(membership, "blekinge") == []
+    reversed_pair = {"first": ids[1], "second": ids[0]}
+    assert post(membership, "/duplicates/dismiss/void", reversed_pair)[0] == 200
+    assert get_duplicates(membership, "1060") == [{**pair, "reasons": ["email"]}]
+
+
+def test_first_page_counts_all_pairs_and_purpose_adds_names(membership: Running) -> None:
+    bodies = [post_person(membership, unit="0860", email="tre@example.se") for _ in range(3)]
+    names = {body["id"]: body["name"] for body in bodies}
+    headers = {"Authorization": f"Bearer {membership.token()}", "X-Purpose": "Städning"}
+    url = f"{membership.url('membership')}/duplicates?unit=0860&limit=2"
+
+    page = membership.http.get(url, headers=headers, timeout=TIMEOUT_SECONDS).json()
+
+    pair, _ = page["items"]
+    assert (page["total"], pair["names"]) == (3, [names[pair["first"]], names[pair["second"]]])
+    assert accesses(membership, pair["first"])[0]["purpose"] == "Städning"
+
+
+def test_protected_pair_is_hidden_from_other_units(membership: Running) -> None:
+    first, second = (
+        post_person(membership, unit="0861", email="dold@example.se", protected=is_protected)["id"]
+        for is_protected in (False, True)
+    )
+    pair = {"first": first, "second": second}
+
+    assert membership.call("GET", "membership", "/duplicates?unit=0861").json()["total"] == 0
+    for path in ("/duplicates/dismiss", "/duplicates/dismiss/void"):
+        assert post(membership, path, pair)[0] == 403
+        assert post(membership, path, pair, token=membership.token(EVERYTHING, "0861"))[0] == 200
+
+
+@pytest.mark.parametrize("stale", ["revision", "into_revision"])
+def test_merge_of_member_who_changed_is_refused(membership: Running, stale: str) -> None:
+    member, into = (post(membership, "/members", person_body())[1] for _ in range(2))
+    body = {"into": into["id"], "revision": member["revision"], "into_revision": into["revision"]}
+    path = f"/members/{member['id']}/merge"
+
+    status, problem = post(membership, path, {**body, stale: "0" * 16})
+
+    assert (status, problem["stale"]) == (409, True)
+    assert post(membership, path, body)[0] == 200
 
 
 def test_merge_route_is_idempotent(membership: Running) -> None:

@@ -1,0 +1,51 @@
+"""A registrar compares possible duplicates."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+
+BRANCH = "2084"
+"""Avesta, which no other test uses."""
+
+
+def join(system: System, **details: str) -> str:
+    member = {"unit": BRANCH, "source": "import", "email": "siv@avesta.example", **details}
+    response = system.call("POST", "membership", "/members", member)
+    assert response.ok, response.text
+    return f"/members/{response.json()['id']}"
+
+
+@pytest.mark.long
+def test_pair_is_dismissed_merged_and_both_are_undone(page: Page, embedded: System) -> None:
+    old = join(embedded, name="Siv Ek", joined_on="2001-03-04", street="Provgatan 1", city="Avesta")
+    new = join(embedded, name="Siv <b>Ek</b> Ås", joined_on="2024-05-06", phone="070-174 06 31")
+    sign_in(page, embedded, "registrar", BRANCH)
+    page.goto("/members/duplicates")
+    none, dialog = page.get_by_text("Inga möjliga dubbletter"), page.get_by_role("dialog")
+    expect(page.get_by_role("row", name="Siv <b>Ek</b> Ås")).to_contain_text("E-post")
+    check(page)
+    page.get_by_role("button", name="Inte samma person").click()
+    expect(none).to_be_visible()
+    page.get_by_role("button", name="Ångra").click()
+
+    page.get_by_role("button", name="Jämför").click()
+    expect(dialog.locator("del").first).to_have_text("Siv <b>Ek</b> Ås")
+    check(page)
+    dialog.get_by_role("radio", checked=False).click()
+    expect(dialog.locator("del").first).to_have_text("Siv Ek")
+    assert embedded.call("PATCH", "membership", old, {"paid_until": "2031-12-31"}).ok
+    dialog.get_by_role("button", name="Slå ihop").click()
+    expect(dialog.get_by_role("alert")).to_contain_text("Någon ändrade uppgifterna")
+    expect(dialog).to_contain_text("2031")
+    dialog.get_by_role("button", name="Slå ihop").click()
+    expect(none).to_be_visible()
+
+    def statuses() -> list[str]:
+        return [embedded.call("GET", "membership", each).json()["status"] for each in (old, new)]
+
+    assert statuses() == ["merged", "member"]
+    page.get_by_role("button", name="Ångra").click()
+    expect(page.get_by_text("1 i listan")).to_be_visible()
+    assert statuses() == ["member", "member"]

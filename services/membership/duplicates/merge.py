@@ -45,6 +45,7 @@ from services.membership.prospects.joins import reassign_prospect
 from services.membership.tasks.consents import reassign_consents
 
 MERGEABLE_STATUSES = ("member", "left")
+POSTAL_ADDRESS = ("street", "postal_code", "city")
 
 REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_prospect,
@@ -160,8 +161,10 @@ def _move_details(
     before, own = vault.decrypt(target.personal), vault.decrypt(member.personal)
     personal = before.copy()
     if add_personal:
-        for name, value in own.items():
-            personal[name] = combine(personal.get(name), value)
+        # Parts of two postal addresses would make a third.
+        skipped = POSTAL_ADDRESS if any(before.get(name) for name in POSTAL_ADDRESS) else ()
+        for name in own.keys() - skipped:
+            personal[name] = combine(personal.get(name), own[name])
     # The identifying blind indexes stay, so that importing an old file does not recreate the
     # duplicate.
     erase_identity_indexes(session, member.id, LIKELY_INDEXES)

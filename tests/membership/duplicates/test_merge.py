@@ -214,6 +214,21 @@ def test_merge_requires_access_to_both_members(session: Session, vault: Vault) -
     assert (here.status, there.status) == ("member", "member")
 
 
+@pytest.mark.parametrize(
+    ("city", "expected"), [(None, ["Provgatan 1", "Lund"]), ("Ystad", [None, "Ystad"])]
+)
+def test_merge_never_mixes_two_postal_addresses(
+    session: Session, vault: Vault, city: str | None, expected: list[str | None]
+) -> None:
+    mistake = join_in(session, vault, street="Provgatan 1", city="Lund")
+    into = join_in(session, vault, city=city)
+
+    merge_in(session, vault, mistake.id, into.id)
+
+    personal = personal_data_of(session, vault, into)
+    assert [personal["street"], personal["city"]] == expected
+
+
 def test_merge_copies_missing_details_from_duplicate(session: Session, vault: Vault) -> None:
     prospect = uuid4()
     mistake = join_in(

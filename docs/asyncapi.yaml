@@ -2667,7 +2667,7 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: access
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `imported`.
   metrics.count_assignments.membership.assignment_started.v1:
     action: receive
     channel:
@@ -2676,8 +2676,8 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `first`,
-      `days_since_joined`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `imported`,
+      `first`, `days_since_joined`.
   training.follow_posts.membership.assignment_started.v1:
     action: receive
     channel:
@@ -2686,7 +2686,7 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: training
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `imported`.
   access.follow_posts.membership.assignment_voided.v1:
     action: receive
     channel:
@@ -2704,8 +2704,8 @@ operations:
     - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `first`,
-      `days_since_joined`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `imported`,
+      `first`, `days_since_joined`.
   training.follow_posts.membership.assignment_voided.v1:
     action: receive
     channel:
@@ -2786,7 +2786,7 @@ operations:
     - $ref: '#/channels/membership.member_joined.v1/messages/event'
     tags:
     - name: mail
-    description: Reads `member_id`, `joined_on`, `previous_left_on`, `revision`, `prospect_id`.
+    description: Reads `member_id`, `joined_on`, `previous_left_on`, `revision`, `prospect_id`, `imported`.
   metrics.count.membership.member_joined.v1:
     action: receive
     channel:
@@ -4768,6 +4768,7 @@ components:
             first: false
             days_since_joined: 0
             revision: 1
+            imported: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.assignment_voided.v1:
@@ -4964,6 +4965,7 @@ components:
             was_prospect: false
             revision: 1
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            imported: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.member_left.v1:
@@ -7834,7 +7836,8 @@ components:
     membership.assignment_started.v1:
       title: membership.assignment_started.v1
       description: A member started an assignment (a role or a task) in a unit. `first` is true for the
-        member's first assignment. `days_since_joined` counts from the member's latest join date.
+        member's first assignment. `days_since_joined` counts from the member's latest join date. `imported`
+        is true if it came from a file, and its holder is then not invited.
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -7893,6 +7896,8 @@ components:
           type: integer
           minimum: 1
           maximum: 9007199254740991
+        imported:
+          type: boolean
       required:
       - assignment_id
       - member_id
@@ -8053,7 +8058,8 @@ components:
       title: membership.member_joined.v1
       description: A person joined or rejoined the party. `rejoined` is true for a former member. `was_prospect`
         is true if the person was a prospect before joining. `prospect_id` is omitted when a correction
-        republishes this event.
+        republishes this event. `imported` is true if the membership came from a file. Such a member gets
+        no welcome by mail.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8098,6 +8104,8 @@ components:
         prospect_id:
           type: string
           format: uuid
+        imported:
+          type: boolean
       required:
       - member_id
       - unit

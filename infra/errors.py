@@ -1,5 +1,7 @@
 """Errors. The type of a Problem decides the HTTP status."""
 
+from collections.abc import Mapping, Sequence
+
 
 class Problem(Exception):
     """An error that the caller receives as an RFC 9457 problem document.
@@ -73,6 +75,13 @@ class Invalid(Problem):
 def invalid(field: str, message: str) -> Invalid:
     """Build an Invalid error for a single field."""
     return Invalid(message, {field: [message]})
+
+
+def describe_errors(detail: str, errors: Mapping[str, Sequence[str]]) -> str:
+    """Join the field errors into one line. Return `detail` if there are none."""
+    if not errors:
+        return detail
+    return "; ".join(f"{field}: {' '.join(messages)}" for field, messages in errors.items())
 
 
 class TooManyRequests(Problem):

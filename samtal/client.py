@@ -11,6 +11,7 @@ import orjson
 import requests
 
 from infra.config import Config
+from infra.errors import describe_errors
 from infra.organisation.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
@@ -211,13 +212,6 @@ class Client:
 def sign_token(settings: Config, scopes: str, caller: str = CALLER) -> str:
     """Return a new party-wide token that is valid for one hour."""
     return Tokens(settings.secrets).sign(caller, scopes, ROOT, TOKEN_LIFE_SECONDS)
-
-
-def describe_errors(detail: str, errors: Mapping[str, Sequence[str]]) -> str:
-    """Join the field errors into one line. Return `detail` if there are none."""
-    if not errors:
-        return detail
-    return "; ".join(f"{field}: {' '.join(messages)}" for field, messages in errors.items())
 
 
 def _retry_after_seconds(response: requests.Response) -> int:

@@ -9,12 +9,12 @@ from infra import clock, config
 from infra.ids import new_id
 from infra.organisation.posts import CHAIR
 from infra.organisation.tree import ROOT
+from infra.tables.cells import restore_unit_code
 from samtal.client import Client, Json
 from samtal.data_key import exposure
 from samtal.demo.separation import check_not_demo
 from samtal.doctor.sign_in import check_address
-from samtal.importing.cells import restore_unit_code
-from samtal.importing.unit_names import UnitNames
+from services.membership.import_files.unit_names import UnitNames
 from services.membership.members.models import HOME_KINDS
 from services.membership.personal_data.normalisation import normalise_email
 from services.membership.register.first_chair import SETUP, is_same_name

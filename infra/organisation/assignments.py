@@ -28,6 +28,7 @@ class AssignmentData:
 @dataclass(frozen=True, kw_only=True)
 class StartedData(AssignmentData):
     started_on: date
+    imported: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

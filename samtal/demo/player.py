@@ -8,7 +8,8 @@ from itertools import chain
 import click
 from rich.progress import Progress
 
-from samtal.client import BATCH_SIZE, Client, describe_errors
+from infra.errors import describe_errors
+from samtal.client import BATCH_SIZE, Client
 from samtal.demo import (
     campaigns,
     consultations,

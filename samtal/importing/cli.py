@@ -9,19 +9,16 @@ import click
 
 from infra import clock, config
 from infra.organisation.tree import ROOT
+from infra.tables.cells import UNCLEAR_ORDER
+from infra.tables.columns import Columns, header_test
+from infra.tables.errors import TableError
+from infra.tables.tables import Layout, Table, read
 from samtal.client import Client
 from samtal.data_key import exposure
 from samtal.demo.separation import check_not_demo
 from samtal.importing import organisation, wheel
-from samtal.importing.columns import (
-    Columns,
-    choose_columns,
-    chosen_columns,
-    column_notes,
-    header_test,
-)
+from samtal.importing.columns import choose_columns, chosen_columns, column_notes
 from samtal.importing.importer import Importer, Reject
-from samtal.importing.items import RowRules
 from samtal.importing.options import (
     EXISTING_FILE,
     TableOptions,
@@ -31,12 +28,25 @@ from samtal.importing.options import (
 )
 from samtal.importing.rejects import rejects_file
 from samtal.importing.summary import Summary
-from samtal.importing.tables import Layout, Table, read
 from samtal.terminal import progress
+from services.membership.import_files.items import MEMBER_KEYS, RowRules
 from services.membership.members.models import HOME_KINDS
+from services.membership.register.schemas import FIELD_TYPES
+
+OPTIONS = {"sheet": "--sheet", "header": "--header-row", "encoding": "--encoding"}
+"""The option that solves each kind of problem with a file."""
 
 
-@click.group("import")
+class ImportCommands(click.Group):
+    def invoke(self, ctx: click.Context) -> Any:
+        try:
+            return super().invoke(ctx)
+        except TableError as error:
+            hint = f"\nThe option is {OPTIONS[error.kind]}." if error.kind in OPTIONS else ""
+            raise click.ClickException(error.message + hint) from error
+
+
+@click.group("import", cls=ImportCommands)
 def command() -> None:
     """Import tables from CSV, .xlsx and .ods files.
 
@@ -86,16 +96,15 @@ def national_wheel(file: Path, first: bool) -> None:
 @unit_option
 @click.option("--update", is_flag=True, help="Apply the rows that differ, after a summary.")
 def members(unit: str | None, update: bool, **values: Any) -> None:
-    """Import members, including former members with `left_on` and `reason`.
+    """Import members, with their posts, and former members with `left_on` and `reason`.
 
     Each row needs an id, a personal_number, a member_number, an email or a phone. A row that
     differs from the stored member is rejected, unless you pass --update.
     """
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
     options = TableOptions(**values)
-    keys = ("personal_number", "member_number", "email", "phone", "id")
-    rules = RowRules(keys, {}, unit, HOME_KINDS, options.date_order)
-    importer = Importer(_client(scopes), "membership", "/members", rules)
+    rules = RowRules(MEMBER_KEYS, {}, unit, HOME_KINDS, options.date_order)
+    importer = Importer(_client(scopes), "membership", "/members", rules, more_fields=FIELD_TYPES)
     if warning := exposure(config.load()):
         click.echo(f"Warning: {warning}", err=True)
     table, columns = _open(importer, "members", options)
@@ -137,7 +146,7 @@ def completions(session: UUID | None, on: str | None, **values: Any) -> None:
         "/completions",
         RowRules(("member_number", "member_id"), defaults, date_order=options.date_order),
         "/sessions/{session_id}/completions",
-        ("session_id", "member_number"),
+        {"session_id": "string", "member_number": "string"},
     )
     _import(importer, *_open(importer, "completions", options), options.rejects)
 
@@ -167,6 +176,8 @@ def _import(
     with rejects_file(rejects, table) as reject:
         summary = _run(importer, table, columns, {mode: True} if mode else {}, reject)
     _print(summary.rejections(), err=True)
+    if any(UNCLEAR_ORDER in problem for problem in summary.rejected):
+        click.echo("--date-order chooses the order of day and month.", err=True)
     if summary.rejected and rejects is None:
         click.echo("--rejects FILE writes every rejected row to a file, to correct.", err=True)
     click.echo(f"{table.path.name}: {_counts(summary, mode)}")

@@ -1,18 +1,22 @@
 """Sends a table's rows to a service in batches and reports the rejected rows."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from http import HTTPStatus
 from typing import Any
 
 import click
 import orjson
 
+from infra.errors import describe_errors, invalid
+from infra.organisation.tree import ROOT
+from infra.tables.columns import Columns
+from infra.tables.fields import BodyFields
+from infra.tables.tables import Row, Table
 from infra.validation.batch_results import DIFFERS
-from samtal.client import BATCH_SIZE, Client, Unreachable, describe_errors
-from samtal.importing.columns import Columns
-from samtal.importing.items import PURPOSE, Item, Items, RowRules
-from samtal.importing.openapi_fields import BodyFields
+from samtal.client import BATCH_SIZE, Client, Refused, Unreachable
+from samtal.importing.openapi_fields import OpenApiFields
 from samtal.importing.summary import Summary
-from samtal.importing.tables import Row, Table
+from services.membership.import_files.items import PURPOSE, Item, Items, RowRules
 
 MAX_BATCH_BYTES = 4_000_000
 """The batch size limit, kept below the services' request limit of 5 MB."""
@@ -38,17 +42,25 @@ class Importer:
         path: str,
         rules: RowRules,
         fields_path: str | None = None,
-        more_fields: tuple[str, ...] = (),
+        more_fields: Mapping[str, str] | None = None,
     ) -> None:
         """Read the importable fields from the service's OpenAPI document.
 
         By default, the fields come from the request body of the route at `path`. Pass `fields_path`
-        to use another route's fields. `more_fields` names additional string fields.
+        to use another route's fields. `more_fields` has the types of additional fields.
         """
         self._client, self._service, self._path, self._rules = client, service, path, rules
-        self._body_fields = BodyFields(client.get(service, "/openapi.json"), fields_path or path)
-        self._body_fields.types |= dict.fromkeys(more_fields, "string")
-        self._items = Items(client, self._body_fields, rules)
+        documented = OpenApiFields(client.get(service, "/openapi.json"), fields_path or path)
+        self._body_fields = BodyFields({**documented.types, **(more_fields or {})})
+        try:
+            self._items = Items(
+                self._body_fields,
+                rules,
+                lambda: client.pages("membership", "/units"),
+                self._id_of_member,
+            )
+        except ValueError as error:
+            raise click.ClickException(f"--unit: {error}") from error
         self._unchanged: set[int] = set()
         """Row numbers to skip, because the service already has the same data."""
         self._first_rows: dict[str, int] = {}
@@ -87,6 +99,20 @@ class Importer:
                 f"{error.message}. {imported_rows} are imported. Import the file again to continue."
             ) from error
         return summary
+
+    def _id_of_member(self, number: str) -> str:
+        search = {"member_number": number, "unit": ROOT}
+        try:
+            response = self._client.post(
+                "membership", "/members/search", search, {"X-Purpose": PURPOSE}
+            )
+        except Refused as error:
+            if error.status != HTTPStatus.UNPROCESSABLE_ENTITY:
+                raise
+            raise invalid("member_number", "Not a member number.") from error
+        if not response["members"]:
+            raise invalid("member_number", "No member has this number.")
+        return str(response["members"][0]["id"])
 
     def _check_columns(self, table: Table, columns: Columns) -> None:
         if not set(columns.values()) & {*self._rules.keys}:

@@ -1,45 +1,18 @@
-"""Converts CSV rows to request bodies, using a service's OpenAPI field types."""
+"""Reads the field types of a request body from a service's OpenAPI document."""
 
-import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from infra.errors import Invalid
-from samtal.importing.cells import DateOrder, iso_day, plain_number, restore
-
-INTEGER = re.compile(r"-?[0-9]{1,18}")
-BOOLEANS = {
-    **dict.fromkeys(("true", "yes", "ja", "sant", "1"), True),
-    **dict.fromkeys(("false", "no", "nej", "falskt", "0"), False),
-}
+from infra.tables.fields import BodyFields
 
 
-class BodyFields:
-    """The field types of a request body. Nested fields have dotted names: `union.official`."""
+class OpenApiFields(BodyFields):
+    """The fields of the body that is posted to `path`."""
 
     def __init__(self, document: Mapping[str, Any], path: str) -> None:
         self._schemas = document["components"]["schemas"]
         content = document["paths"][path]["post"]["requestBody"]["content"]
-        self.types = dict(self._collect(content["application/json"]["schema"], ""))
-
-    def body(self, cells: Mapping[str, str], date_order: DateOrder | None = None) -> dict[str, Any]:
-        """Build a request body from a row's non-empty cells. Raises Invalid for bad values."""
-        body: dict[str, Any] = {}
-        errors: dict[str, list[str]] = {}
-        for name, text in cells.items():
-            if text == "":
-                continue
-            *parents, key = name.split(".")
-            target = body
-            for parent in parents:
-                target = target.setdefault(parent, {})
-            try:
-                target[key] = convert(restore(name, text), self.types[name], date_order)
-            except ValueError as error:
-                errors[name] = [str(error)]
-        if errors:
-            raise Invalid("Some fields are wrong.", errors)
-        return body
+        super().__init__(dict(self._collect(content["application/json"]["schema"], "")))
 
     def _collect(self, schema: Mapping[str, Any], prefix: str) -> Iterator[tuple[str, str]]:
         for name, field in self._resolve(schema).get("properties", {}).items():
@@ -64,21 +37,3 @@ class BodyFields:
         if "$ref" in schema:
             return self._resolve(self._schemas[schema["$ref"].rsplit("/", 1)[-1]])
         return schema
-
-
-def convert(text: str, field_type: str, date_order: DateOrder | None) -> Any:
-    """Convert cell text to a JSON value of `field_type`. Raises ValueError if it cannot."""
-    if field_type == "integer":
-        text = plain_number(text)
-        if not INTEGER.fullmatch(text):
-            raise ValueError("Not a whole number.")
-        return int(text)
-    if field_type == "boolean":
-        if text.lower() not in BOOLEANS:
-            raise ValueError("Not true or false.")
-        return BOOLEANS[text.lower()]
-    if field_type == "date":
-        return iso_day(text, date_order)
-    if field_type == "array":
-        return [part.strip() for part in text.split("|") if part.strip()]
-    return text

@@ -5,12 +5,12 @@ from typing import Any
 
 import click
 
-from infra.errors import Invalid
-from samtal.client import Client, describe_errors
-from samtal.importing import tables
-from samtal.importing.cells import plain_number, restore, restore_unit_code
-from samtal.importing.columns import Columns
-from samtal.importing.tables import Layout, Row, Table
+from infra.errors import Invalid, describe_errors
+from infra.tables import tables
+from infra.tables.cells import plain_number, restore, restore_unit_code
+from infra.tables.columns import Columns
+from infra.tables.tables import Layout, Row, Table
+from samtal.client import Client
 from services.membership.units.organisation_file import COLUMNS, read_units
 
 

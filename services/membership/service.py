@@ -15,6 +15,8 @@ from services.membership.duplicates.routes import DuplicateRoutes
 from services.membership.follow_ups.routes import FollowUpRoutes
 from services.membership.harassment.routes import HarassmentRoutes
 from services.membership.history.routes import HistoryRoutes
+from services.membership.imports.jobs import ImportJobs
+from services.membership.imports.routes import ImportRoutes
 from services.membership.interest_form.routes import InterestRoutes
 from services.membership.journeys.handlers import JourneyHandlers
 from services.membership.journeys.routes import JourneyRoutes
@@ -44,6 +46,8 @@ class MembershipService(
     UnitRoutes,
     MemberRoutes,
     RegisterRoutes,
+    ImportJobs,
+    ImportRoutes,
     VocabularyHandlers,
     VocabularyRoutes,
     AddressJob,

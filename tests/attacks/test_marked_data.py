@@ -39,6 +39,7 @@ from tests.panel import GRADED
 from tests.process import eventually
 from tests.rpc import PlainCaller
 from tests.secret_mail import code_sent_to, invitation_sent_to
+from tests.uploads import Uploader
 
 WHY = {"X-Purpose": "Granskning"}
 LEAVING = {"left_on": "2024-09-01", "reason": "own_request"}
@@ -351,7 +352,7 @@ def use_secrets(site: Site) -> list[str]:
 
 
 def import_and_rotate(site: Site, person: Person, folder: Path) -> None:
-    """Import a CSV file with personal data on the command line, then rotate the keys."""
+    """Import a CSV file with personal data on the command line, upload it, then rotate keys."""
     columns = ("unit", "joined_on", "source", "name", "email", "phone", "personal_number")
     body = person.joining(site.unit)
     rows = [";".join(columns), ";".join(body[name] for name in columns)]
@@ -359,6 +360,9 @@ def import_and_rotate(site: Site, person: Person, folder: Path) -> None:
     file = folder / "members.csv"
     file.write_text("\n".join(rows), encoding="utf-8")
     site.run("import", "members", str(file), ok=False)
+    uploader = Uploader(site.system.running["membership"])
+    import_id = uploader.upload(file.read_bytes(), site.unit, name=f"{person.name}.csv")
+    assert uploader.preview(import_id)["counts"]["rejected"] == 3
     site.run("rotate-keys")
 
 

@@ -64,6 +64,8 @@ ONLY = {
     "membership PATCH /units/{code}": {CHAIR},
     "membership PUT /units/{code}/harassment-contacts": {CHAIR},
     "membership POST /members/batch": {REGISTRAR, CHAIR},
+    "membership POST /imports": {REGISTRAR, CHAIR},
+    "membership GET /imports/{import_id}/rows": {REGISTRAR, CHAIR},
     "membership GET /members/{member_id}/export": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/erase": {REGISTRAR, CHAIR},
     "membership GET /prospects/{prospect_id}/export": {REGISTRAR, CHAIR},

@@ -200,6 +200,7 @@ def is_overdue(given: Given) -> bool:
 def read_all(given: Given, reads: list[tuple[Operation, dict[str, str]]]) -> dict[str, str]:
     """Return the GET responses for the unit's own data, with timestamps removed."""
     given.api.system.settle_mail()
+    given.settle_imports()
     token, answers = given.api.token(unit=given.home), {}
     for op, path in reads:
         if str(op) not in SHARED:

@@ -58,6 +58,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
 """Routes that use an invitation, link, code, passkey or cookie instead of a bearer token."""
 
 FROM_ANY_UNIT = {
+    "GET /imports/sample.csv",
     "GET /units",
     "GET /units/{code}",
     "GET /unit-tree",
@@ -232,6 +233,7 @@ def test_unit_parameter_defaults_to_the_unit_in_the_token(given: Given, api: Api
     lists = [op for op in api.operations if "unit" in op.query and "{" not in op.path]
     assert lists
     api.system.settle_mail()
+    given.settle_imports()
     for op in lists:
         if place(op) not in FROM_ANY_UNIT:
             query = {name: value for name, value in given.query(op).items() if name != "unit"}

@@ -4,6 +4,7 @@ When you add a route, add its body to `BODIES` and any new path parameter to `IN
 contract tests then cover the route automatically, and they fail if an entry is missing.
 """
 
+from base64 import b64encode
 from collections.abc import Callable
 from dataclasses import asdict
 from datetime import timedelta
@@ -31,6 +32,7 @@ from tests.contract.api import HEADERS, Api, Operation
 from tests.mail.stored import key_sent_to
 from tests.process import TOKEN_KEY, eventually
 from tests.secret_mail import code_sent_to
+from tests.uploads import BUSY, WAIT_SECONDS, Uploader
 
 TODAY = clock.today()
 TOMORROW = TODAY + timedelta(days=1)
@@ -38,6 +40,9 @@ RECENT = TODAY - timedelta(days=10)
 EARLIER = TODAY - timedelta(days=20)
 LONG_AGO = TODAY - timedelta(days=400)
 SOON = clock.rfc3339(clock.now() + timedelta(hours=12))
+
+UNKNOWN_MEMBER = b"Medlemsnr;Betald till\nfinns-inte;2030-12-31\n"
+"""A file whose only row is rejected, so that importing it changes nothing in the background."""
 
 Body = dict[str, Any]
 
@@ -207,6 +212,39 @@ class Given:
         assert self.api.system.call("POST", "membership", "/interest", form).ok
         person = {name: form[name] for name in ("unit", "name", "phone", "email")}
         return str(self._done("POST", "membership", "/prospects", _prospect(self) | person)["id"])
+
+    def new_import(self) -> str:
+        """Announce a file, with a token for `self.home`, and return the import's id."""
+        return self._uploader.announce(UNKNOWN_MEMBER, self.home)
+
+    @cached_property
+    def reread_import(self) -> str:
+        """An import for requests that read its file again."""
+        return self._uploader.upload(UNKNOWN_MEMBER, self.home)
+
+    @cached_property
+    def read_import(self) -> str:
+        """An import for requests that preview it."""
+        return self._uploader.upload(UNKNOWN_MEMBER, self.home)
+
+    @cached_property
+    def previewed_import(self) -> str:
+        import_id = self._uploader.upload(UNKNOWN_MEMBER, self.home)
+        self._uploader.preview(import_id)
+        return import_id
+
+    def settle_imports(self) -> None:
+        """Wait until no job works on an import."""
+        op = self.api.operation("membership GET /imports")
+        eventually(
+            lambda: all(each["status"] not in BUSY for each in self.api.listed(op)),
+            "imports rest",
+            WAIT_SECONDS,
+        )
+
+    @property
+    def _uploader(self) -> Uploader:
+        return Uploader(self.api.system.running["membership"], self.api.token(unit=self.home))
 
     def task(self) -> str:
         """Create an unassigned task and return its id."""
@@ -916,6 +954,26 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     },
     "membership POST /units/editions": _edition,
     "membership POST /vocabulary": _word,
+    "membership POST /imports": lambda given: {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "name": "medlemmar.csv",
+        "size": len(UNKNOWN_MEMBER),
+    },
+    "membership POST /imports/{import_id}/parts": lambda _: {
+        "offset": 0,
+        "content": b64encode(UNKNOWN_MEMBER).decode(),
+    },
+    "membership POST /imports/{import_id}/read": lambda _: {
+        "sheet": None,
+        "header_row": 1,
+        "encoding": "utf-8-sig",
+    },
+    "membership POST /imports/{import_id}/preview": lambda _: {
+        "fields": ["member_number", "paid_until"],
+        "date_order": "dmy",
+    },
+    "membership POST /imports/{import_id}/apply": lambda _: {"ended": 0},
     "membership POST /members": _member,
     "membership POST /members/batch": lambda given: {"items": [_member(given)]},
     "membership POST /members/search": lambda given: {"name": "Öberg", "unit": given.home},
@@ -1300,6 +1358,7 @@ IN_PATHS: dict[str, Callable[[Given], object]] = {
     "course_id": Given.course,
     "entry_id": lambda given: given.entry_id,
     "follow_up_id": Given.follow_up,
+    "import_id": lambda given: given.previewed_import,
     "input_id": Given.policy_input,
     "key": lambda _: "conversations",
     "kind": lambda _: "reminder",
@@ -1326,6 +1385,10 @@ IN_PATHS: dict[str, Callable[[Given], object]] = {
 
 IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     "membership POST /prospects/{prospect_id}/discard": {"prospect_id": Given.curious_prospect},
+    "membership POST /imports/{import_id}/parts": {"import_id": Given.new_import},
+    "membership POST /imports/{import_id}/cancel": {"import_id": Given.new_import},
+    "membership POST /imports/{import_id}/read": {"import_id": lambda given: given.reread_import},
+    "membership POST /imports/{import_id}/preview": {"import_id": lambda given: given.read_import},
     "membership POST /members/{member_id}/rejoin": {"member_id": Given.former_member},
     "membership POST /members/{member_id}/erase": {"member_id": Given.former_member},
     "membership PUT /units/{code}/harassment-contacts": {"code": lambda given: given.district},

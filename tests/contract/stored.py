@@ -44,6 +44,10 @@ PLUMBING = {
     "fact_count",
     # A background job empties this table when it has checked the readers.
     "unchecked_reading",
+    # Background jobs read, apply and delete uploaded files.
+    "member_import",
+    "import_piece",
+    "import_row",
 }
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}(\.\d+)?(\+00)?")
 """Matches timestamps, which comparisons ignore because a replay may update them."""

@@ -20,10 +20,13 @@ from tests.process import answer_token
 FORMATS = FormatChecker(formats=("date", "uuid"))
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z")
 
+IMPORT_STEPS = ("parts", "read", "preview", "apply", "cancel")
+
 OTHERS: dict[str, dict[str, Any]] = {
     "membership POST /units": {"name": "Ett annat"},
     "membership POST /vocabulary": {"label": "Ett annat ord"},
     "membership POST /members": {"name": "Någon annan"},
+    "membership POST /imports": {"name": "andra.csv"},
     "membership POST /harassment-reports": {"text": "Något annat."},
     "membership POST /prospects": {"source": "union"},
     "membership POST /prospects/{prospect_id}/asks": {"by": "v-2"},
@@ -114,6 +117,7 @@ REPEATABLE = {
     "membership POST /follow-ups/{follow_up_id}/void",
     "membership POST /panel/waves/{wave_id}/close",
     "membership POST /members/batch",
+    *(f"membership POST /imports/{{import_id}}/{step}" for step in IMPORT_STEPS),
     "membership POST /duplicates/dismiss",
     "membership POST /duplicates/dismiss/void",
     "membership POST /member-calls/{call_id}/void",
@@ -222,6 +226,11 @@ MORE_SCOPES = {
     "access POST /links": "campaign:report",
     "access POST /invitations/setup": "membership:appoint",
     "membership POST /members": "membership:write",
+    "membership POST /imports": "membership:personal",
+    **{
+        f"membership POST /imports/{{import_id}}/{step}": "membership:personal"
+        for step in IMPORT_STEPS
+    },
     "membership PATCH /members/{member_id}": "membership:write",
     "membership POST /assignments": "membership:appoint",
     "membership POST /assignments/{assignment_id}/end": "membership:appoint",
@@ -322,6 +331,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     assert lists
     given.device()
     given.follow_up()
+    given.new_import()
     given.invitation()
     given.upcoming_session()
     for op in lists:
@@ -337,6 +347,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
 @IN_BOTH_MODES
 def test_small_pages_return_same_items_as_one_large_page(given: Given, api: Api) -> None:
     api.system.settle_mail()
+    given.settle_imports()
     for op in api.operations:
         if "cursor" not in op.query:
             continue

@@ -188,6 +188,7 @@ EVENTS: dict[str, Body] = {
         "was_prospect?": bool,
         "prospect_id?": "id",
         "revision?": int,
+        "imported?": bool,
     },
     "membership.membership_voided.v1": {**MEMBERSHIP, "was_prospect?": bool, "revision": int},
     "membership.merge_voided.v1": {"member_id": "id", "into_id": "id", "revision": int},
@@ -244,7 +245,7 @@ EVENTS: dict[str, Body] = {
         "segment": SEGMENTS,
         "count": int,
     },
-    "membership.assignment_started.v1": {**ASSIGNMENT, "started_on": "day"},
+    "membership.assignment_started.v1": {**ASSIGNMENT, "started_on": "day", "imported?": bool},
     "membership.assignment_ended.v1": {**ASSIGNMENT, "ended_on": "day"},
     "membership.assignment_voided.v1": {**ASSIGNMENT, "started_on": "day", "ended_on?": "day"},
     "membership.mentorship_started.v1": {

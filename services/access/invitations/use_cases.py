@@ -56,7 +56,7 @@ def invite(session: Session, post: Post, cause: str, sender_id: UUID | None = No
 def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[AssignmentData]]) -> None:
     """Invite the holders of new posts that no passkey or open invitation of theirs opens.
 
-    Corrections invite nobody, and nor do events from before this database.
+    Corrections and imports invite nobody, and nor do events from before this database.
     """
     history_end = session.scalars(select(func.coalesce(FeedHead.restored_at, FeedHead.created_at)))
     earliest = history_end.one()
@@ -65,7 +65,8 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[Assign
         if not isinstance(data, StartedData) or data.role not in POSTS or data.revision:
             continue
         if (
-            data.started_on < clock.today() - RECENT
+            data.imported
+            or data.started_on < clock.today() - RECENT
             or datetime.fromisoformat(event.time) < earliest
         ):
             continue

@@ -12,6 +12,7 @@ class JoinedData:
     previous_left_on: date | None = None
     revision: int | None = None
     prospect_id: UUID | None = None
+    imported: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

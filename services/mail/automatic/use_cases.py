@@ -36,11 +36,12 @@ def welcome(session: Session, events: Sequence[Event[JoinedData]]) -> None:
     """Welcome those who joined lately, once for each membership.
 
     A first join with a revision is a correction. A real rejoin has the member's earlier revision.
+    An import welcomes nobody, since the other register may have done so.
     """
     for event in new_events(session, events):
         join = event.data
         may_be_new = join.revision is None or join.previous_left_on is not None
-        if may_be_new and join.joined_on >= clock.today() - WELCOME_PERIOD:
+        if may_be_new and not join.imported and join.joined_on >= clock.today() - WELCOME_PERIOD:
             message_id = automatic_id(join.member_id, f"welcome {join.previous_left_on}")
             _write_to(session, new_message(id=message_id, kind="welcome"), join.member_id)
 

@@ -116,7 +116,9 @@ def corrected_assignment(session: Session, assignment: Assignment) -> Iterator[N
     yield
     session.flush()
     if not assignment.voided:
-        outbox.append(session, from_attributes(AssignmentStarted, assignment, **about))
+        outbox.append(
+            session, from_attributes(AssignmentStarted, assignment, imported=None, **about)
+        )
         if assignment.ended_on is not None:
             outbox.append(session, from_attributes(AssignmentEnded, assignment, **about))
     note_changes(session, [(assignment.unit, EVER)])

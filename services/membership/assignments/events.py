@@ -41,7 +41,7 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     """A member started an assignment (a role or a task) in a unit.
 
     `first` is true for the member's first assignment. `days_since_joined` counts from the member's
-    latest join date.
+    latest join date. `imported` is true if it came from a file, and its holder is then not invited.
     """
 
     assignment_id: UUID
@@ -53,6 +53,7 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     first: bool
     days_since_joined: int
     revision: Revision | None = None
+    imported: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -29,7 +29,7 @@ from services.membership.tasks.use_cases import lock_task_of_unit
 
 
 def start_assignment(
-    session: Session, tree: Tree, request: AssignmentRequest
+    session: Session, tree: Tree, request: AssignmentRequest, *, imported: bool = False
 ) -> tuple[Assignment, bool]:
     requested = Assignment(**vars(request), post=post_of(request), voided=False)
     try:
@@ -46,7 +46,9 @@ def start_assignment(
             check_post_is_free(session, requested)
         raise
     if new:
-        event = from_attributes(AssignmentStarted, assignment, assignment_id=assignment.id)
+        event = from_attributes(
+            AssignmentStarted, assignment, assignment_id=assignment.id, imported=imported or None
+        )
         outbox.append(session, event)
         record_posts(session, "post_started", assignment)
         note_changes(session, [(assignment.unit, EVER)])

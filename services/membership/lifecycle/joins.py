@@ -5,7 +5,7 @@ A replayed request returns the stored member.
 
 from collections.abc import Sequence
 from datetime import timedelta
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import select
@@ -49,6 +49,9 @@ JOINING = "Registering a member"
 RECENT_DAYS = 30
 """The maximum age of a join date, in days, for callers without `membership:write`."""
 
+Way = Literal["registration", "import", "preview"]
+"""A preview is an import that the caller rolls back. It must not reveal a protected identity."""
+
 
 class Join(NamedTuple):
     """A registration request, with the new member's id and a hash of the request."""
@@ -79,6 +82,7 @@ def join_all(
     requests: Sequence[MemberRequest],
     vault: Vault,
     reaches: Reaches = reaches_all,
+    way: Way = "registration",
 ) -> list[Outcome[Member]]:
     """Register a batch of members in order, with one outcome per request.
 
@@ -94,13 +98,15 @@ def join_all(
         check_known_words(words, join.request)
         claim_prospect(prospects, join.request.prospect_id, join.id)
 
-    joins, known = _assign_ids(session, requests, vault)
+    joins, known = _assign_ids(session, requests, vault, way)
     return create_all(
         joins,
         check=check,
         # Skip members who are already stored, because encrypting their data would slow down a
         # repeated import.
-        insert=lambda valid: _insert(session, tree, [j for j in valid if j.id not in known], vault),
+        insert=lambda valid: _insert(
+            session, tree, [j for j in valid if j.id not in known], vault, way
+        ),
         stored=lambda ids: known | rows_by_id(session, Member, ids - known.keys()),
         is_replay=lambda member, join: member.digest == join.digest,
     )
@@ -132,7 +138,7 @@ def _check(tree: Tree, request: MemberRequest) -> None:
 
 
 def _assign_ids(
-    session: Session, requests: Sequence[MemberRequest], vault: Vault
+    session: Session, requests: Sequence[MemberRequest], vault: Vault, way: Way
 ) -> tuple[list[Join], dict[UUID, Member]]:
     """Choose a member id for each request.
 
@@ -152,13 +158,17 @@ def _assign_ids(
     ids = {
         digest: each
         for digest, each in derived_ids.items()
-        if each not in known or known[each].digest == digest
+        if each not in known or (known[each].digest == digest and not _is_secret(known[each], way))
     }
     joins = [
         Join(request.id or ids.get(digest) or new_id(), request, digest)
         for request, digest in zip(requests, digests, strict=True)
     ]
     return joins, known
+
+
+def _is_secret(member: Member, way: Way) -> bool:
+    return way == "preview" and member.is_hidden
 
 
 def _identifies_person(request: MemberRequest) -> bool:
@@ -177,22 +187,23 @@ def _digest(vault: Vault, request: MemberRequest) -> bytes:
 
 
 def _insert(
-    session: Session, tree: Tree, joins: list[Join], vault: Vault
+    session: Session, tree: Tree, joins: list[Join], vault: Vault, way: Way
 ) -> dict[UUID, Member | Problem]:
     members = [_new_member(join, vault) for join in joins]
-    refused = _refuse_known_people(session, tree, members)
+    refused = _refuse_known_people(session, tree, members, way)
     new = insert_ignore(session, Member, [each for each in members if each.id not in refused])
     created = [member for member in members if member.id in new]
-    names = {join.id: join.request.name for join in joins if join.id in new}
-    index_names(session, vault, names)
-    mark_joined(session, [member.id for member in created if member.prospect_id])
-    # Former members imported from another register are never counted, so they get no event.
-    outbox.append(session, *(_joined(member) for member in created if member.status == "member"))
+    if way != "preview":
+        names = {join.id: join.request.name for join in joins if join.id in new}
+        index_names(session, vault, names)
+        mark_joined(session, [member.id for member in created if member.prospect_id])
+        # Former members imported from another register are never counted, so they get no event.
+        outbox.append(session, *(_joined(each, way) for each in created if each.status == "member"))
     return {**refused, **{member.id: member for member in created}}
 
 
 def _refuse_known_people(
-    session: Session, tree: Tree, members: list[Member]
+    session: Session, tree: Tree, members: list[Member], way: Way
 ) -> dict[UUID, Problem]:
     """Return an error, by member id, for each person who cannot be registered.
 
@@ -209,7 +220,8 @@ def _refuse_known_people(
     for member, indexes in zip(members, people, strict=True):
         if member.id in existing_ids:
             continue
-        if blocking := matches.blocking(tree, member.unit, indexes):
+        blocking = matches.blocking(tree, member.unit, indexes)
+        if blocking := [match for match in blocking if not _is_secret(match[1], way)]:
             refused[member.id] = Duplicate(blocking)
         elif erased.includes(tree, member, member.joined_on):
             refused[member.id] = Erased()
@@ -242,8 +254,13 @@ def _new_member(join: Join, vault: Vault) -> Member:
     )
 
 
-def _joined(member: Member) -> MemberJoined:
+def _joined(member: Member, way: Way) -> MemberJoined:
     was_prospect = True if member.prospect_id else None
     return from_attributes(
-        MemberJoined, member, member_id=member.id, rejoined=False, was_prospect=was_prospect
+        MemberJoined,
+        member,
+        member_id=member.id,
+        rejoined=False,
+        was_prospect=was_prospect,
+        imported=True if way == "import" else None,
     )

@@ -117,6 +117,7 @@ def _facts(membership: MembershipVoided, *, has_rejoined: bool) -> Iterator[Fact
         membership,
         rejoined=membership.previous_left_on is not None,
         prospect_id=None,
+        imported=None,
     )
     for each in membership.transfers:
         yield MemberTransferred(

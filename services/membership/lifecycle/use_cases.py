@@ -109,7 +109,12 @@ def transfer_member(
 
 
 def rejoin_member(
-    session: Session, tree: Tree, member_id: UUID, request: schemas.RejoinRequest
+    session: Session,
+    tree: Tree,
+    member_id: UUID,
+    request: schemas.RejoinRequest,
+    *,
+    imported: bool = False,
 ) -> tuple[Member, bool]:
     """Readmit a former member. Return (member, changed).
 
@@ -137,6 +142,7 @@ def rejoin_member(
         rejoined=True,
         was_prospect=None,
         prospect_id=None,
+        imported=imported or None,
     )
     outbox.append(session, event)
     return member, True

@@ -23,6 +23,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
 
     `rejoined` is true for a former member. `was_prospect` is true if the person was a prospect
     before joining. `prospect_id` is omitted when a correction republishes this event.
+    `imported` is true if the membership came from a file. Such a member gets no welcome by mail.
     """
 
     member_id: UUID
@@ -34,6 +35,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     was_prospect: bool | None = None
     revision: Revision | None = None
     prospect_id: UUID | None = None
+    imported: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -17,6 +17,7 @@ from services.membership.contact_marks.use_cases import erase_marks
 from services.membership.duplicates.merge_details import erase_details
 from services.membership.duplicates.queries import merged_ids_of
 from services.membership.harassment.use_cases import remove_recipient
+from services.membership.imports.use_cases import erase_import_rows
 from services.membership.journeys.use_cases import erase_journey
 from services.membership.member_calls.use_cases import erase_calls
 from services.membership.members.erased_people import keep_erased_indexes
@@ -51,6 +52,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_details,
     erase_address_changes,
     erase_references,
+    erase_import_rows,
 )
 """Each function erases one feature's data about a member. The access log and the audit are kept."""
 

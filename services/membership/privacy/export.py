@@ -17,6 +17,7 @@ from services.membership.audit.queries import export_audit
 from services.membership.contact_marks.use_cases import export_marks
 from services.membership.duplicates.merge_details import export_details
 from services.membership.duplicates.queries import merged_ids_of
+from services.membership.imports.use_cases import export_import_rows
 from services.membership.journeys.use_cases import export_journey
 from services.membership.member_calls.use_cases import export_calls
 from services.membership.members.field_rules import COLUMNS, ENCRYPTED
@@ -52,6 +53,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "past_memberships": export_past_memberships,
     "transfers": export_transfers,
     "address_changes": export_address_changes,
+    "import_rows": export_import_rows,
     "prospects": export_prospects,
     "assignments": export_assignments,
     "mentorships": export_mentorships,

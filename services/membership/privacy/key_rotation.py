@@ -15,6 +15,7 @@ from services.membership.addresses.models import AddressChange
 from services.membership.duplicates.merge_details import MergeDetails
 from services.membership.follow_ups.models import FollowUp
 from services.membership.harassment.models import HarassmentReport
+from services.membership.imports.models import Import, ImportPiece, ImportRow
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import BlindKey, Vaults, WrongDataKey
 from services.membership.prospects.models import Prospect
@@ -26,6 +27,9 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     HarassmentReport.content,
     MergeDetails.details,
     AddressChange.former,
+    Import.details,
+    ImportPiece.content,
+    ImportRow.content,
     # Rotate this column last. The service checks its keys against it at startup, so the old key
     # remains required until rotation is complete.
     BlindKey.sealed,

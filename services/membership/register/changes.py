@@ -35,7 +35,7 @@ def apply_row(
     if row.joined_on and is_return(member, row):
         unit, source = row.unit or member.unit, row.source or "import"
         request = RejoinRequest(unit=unit, joined_on=row.joined_on, source=source)
-        rejoin_member(session, tree, member.id, request)
+        rejoin_member(session, tree, member.id, request, imported=True)
     else:
         is_first = is_first_row(vault, member, row)
         if is_first:

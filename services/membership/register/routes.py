@@ -19,9 +19,8 @@ from services.membership.members.schemas import MemberRequest
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.schemas import OptionalPurpose
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
-from services.membership.register.matching import Ambiguous
 from services.membership.register.schemas import RegisterRow
-from services.membership.register.use_cases import RegisterImport
+from services.membership.register.use_cases import RegisterImport, matched_ids
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -69,7 +68,9 @@ class RegisterRoutes(PersonalDataRoutesBase):
             if purpose is None:
                 outcomes = join_all(session, tree, part.good, vault, reaches)
             else:
-                register = RegisterImport(session, tree, vault, reaches, batch.update)
+                register = RegisterImport(
+                    session, tree, vault, reaches, batch.update, batch.dry_run
+                )
                 outcomes = register.store(part.good)
             if batch.dry_run:
                 session.rollback()
@@ -85,17 +86,10 @@ class RegisterRoutes(PersonalDataRoutesBase):
     def _log_matches(
         self, session: Session, outcomes: Sequence[Outcome[Member]], why: str, batch: MembersBatch
     ) -> None:
-        """Write an access log entry for every existing member that a row matched.
-
-        Rejected rows are logged too, because their errors also reveal something about the member.
-        """
-        matched = {each.id for each in outcomes if each.thing is not None}
-        for each in outcomes:
-            if isinstance(each.problem, Ambiguous):
-                matched |= each.problem.member_ids
-        matched -= {each.id for each in outcomes if each.created}
         what = "patch" if batch.update else "duplicate"
-        log_access(session, who=self.caller.subject, members=matched, purpose=why, what=what)
+        log_access(
+            session, who=self.caller.subject, members=matched_ids(outcomes), purpose=why, what=what
+        )
 
 
 def _with_random_ids(outcomes: list[Outcome[Member]]) -> list[Outcome[Member]]:

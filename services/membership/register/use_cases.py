@@ -1,7 +1,8 @@
 """Imports rows from an external member register."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from uuid import UUID
 
 from sqlalchemy.orm import Session
 
@@ -24,6 +25,7 @@ from services.membership.register.changes import apply_row
 from services.membership.register.differences import check_applicable, differences
 from services.membership.register.first_chair import is_first_row
 from services.membership.register.matching import Ambiguous, find_members
+from services.membership.register.posts import give_posts, missing_posts
 from services.membership.register.schemas import RegisterRow
 
 PROTECTED = "The member has a protected identity. Only their own unit can compare or change it."
@@ -35,6 +37,9 @@ class RegisterImport:
 
     A row that differs from the stored member is rejected, unless `update` is set, or it is the
     first row of a member from `samtal setup`.
+
+    The caller must roll back a `preview`. It treats a protected identity of another unit as an
+    unknown person, and leaves out work that no outcome depends on.
     """
 
     session: Session
@@ -42,10 +47,47 @@ class RegisterImport:
     vault: Vault
     reaches: Reaches
     update: bool
+    preview: bool = False
+    changed_fields: dict[UUID, list[str]] = field(default_factory=dict)
+    """The fields that the rows have changed, by member id."""
+    ended: set[UUID] = field(default_factory=set)
+    """The members whose membership the rows have ended."""
 
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         """Store the rows and return one outcome per row, in order."""
         lock_identities(self.session)
+        plain = iter(self._store([row for row in rows if not row.posts]))
+        return [self._store_holder(row) if row.posts else next(plain) for row in rows]
+
+    def _store_holder(self, row: RegisterRow) -> Outcome[Member]:
+        """Store a row with its posts, or nothing of it."""
+        with self.session.begin_nested() as savepoint:
+            [outcome] = self._store([row])
+            if outcome.problem is not None or outcome.thing is None:
+                return outcome
+            try:
+                return self._appoint(outcome, outcome.thing, row)
+            except Problem as problem:
+                savepoint.rollback()
+                member = None if outcome.created else outcome.thing
+                return Outcome(outcome.id, member, problem=problem)
+
+    def _appoint(
+        self, outcome: Outcome[Member], member: Member, row: RegisterRow
+    ) -> Outcome[Member]:
+        if member.is_hidden and not outcome.created:
+            raise invalid("protected", PROTECTED)
+        if not (requests := missing_posts(self.session, self.tree, member, row)):
+            return outcome
+        if not (self.update or outcome.created or outcome.changed):
+            raise Conflict("The row differs.", {"posts": [DIFFERS]})
+        give_posts(self.session, self.tree, self.reaches, requests)
+        if outcome.created:
+            return outcome
+        self.changed_fields.setdefault(member.id, []).append("posts")
+        return replace(outcome, changed=True)
+
+    def _store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         members = dict(enumerate(self._find(rows)))
         outcomes = self._join({n: rows[n] for n, member in members.items() if member is None})
         if any(outcome.created for outcome in outcomes.values()):
@@ -72,7 +114,14 @@ class RegisterImport:
                 requests[n] = row.as_join()
             except Problem as problem:
                 outcomes[n] = Outcome(new_id(), problem=problem)
-        joins = join_all(self.session, self.tree, [*requests.values()], self.vault, self.reaches)
+        joins = join_all(
+            self.session,
+            self.tree,
+            [*requests.values()],
+            self.vault,
+            self.reaches,
+            "preview" if self.preview else "import",
+        )
         for outcome in joins:
             if isinstance(outcome.problem, Duplicate) and outcome.problem.protected:
                 outcome.problem.errors = {"protected": [PROTECTED]}
@@ -132,7 +181,23 @@ class RegisterImport:
         with self.session.begin_nested():
             # Another request may have changed the member since the comparison.
             self.session.refresh(member, with_for_update=True)
-            if not self._differences(member, row):
+            if not (fields := self._differences(member, row)):
                 return False
+            was_member = member.status == "member"
             apply_row(self.session, self.tree, self.vault, self.reaches, member, row)
+        self.changed_fields[member.id] = fields
+        if was_member and member.status == "left":
+            self.ended.add(member.id)
         return True
+
+
+def matched_ids(outcomes: Sequence[Outcome[Member]]) -> set[UUID]:
+    """Return the existing members that rows matched, for the access log.
+
+    Rejected rows count too, because their errors also reveal something about the member.
+    """
+    matched = {each.id for each in outcomes if each.thing is not None}
+    for each in outcomes:
+        if isinstance(each.problem, Ambiguous):
+            matched |= each.problem.member_ids
+    return matched - {each.id for each in outcomes if each.created}

@@ -20,7 +20,7 @@ from services.membership.members.models import Member
 from services.membership.members.schemas import MemberPatch
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.erasure import erase_member
-from services.membership.register.schemas import RegisterRow
+from services.membership.register.schemas import POST_FIELDS, RegisterRow
 from services.membership.register.use_cases import RegisterImport
 from services.membership.units.use_cases import lock_tree, register_unit
 from tests.membership.factories.members import (
@@ -114,7 +114,9 @@ DIFFERENCES: list[Row] = [
 
 def test_every_updatable_field_has_test_case() -> None:
     covered = {name for changes in DIFFERENCES for name in changes}
-    assert covered | {"id", "member_number", "prospect_id"} == set(RegisterRow.__dataclass_fields__)
+    assert covered | {"id", "member_number", "prospect_id", *POST_FIELDS} == set(
+        RegisterRow.__dataclass_fields__
+    )
 
 
 @pytest.mark.parametrize("changes", DIFFERENCES, ids="-".join)

@@ -6,14 +6,10 @@ import click
 import pytest
 from click.testing import CliRunner, Result
 
-from samtal.importing.columns import (
-    Columns,
-    choose_columns,
-    column_notes,
-    fields_of_row,
-    header_test,
-)
-from samtal.importing.tables import Table, read
+from infra.tables.columns import Columns, fields_of_row, header_test
+from infra.tables.errors import TableError
+from infra.tables.tables import Table, read
+from samtal.importing.columns import choose_columns, column_notes
 
 FIELDS = ["personal_number", "name", "unit", "joined_on", "phone", "email", "paid_until"]
 REGISTER = (
@@ -87,7 +83,7 @@ def test_invalid_columns_file_is_refused_with_reason(
 ) -> None:
     file = tmp_path / "columns.toml"
     file.write_text(lines, encoding="utf-8")
-    with pytest.raises(click.ClickException, match=sentence):
+    with pytest.raises((click.ClickException, TableError), match=sentence):
         choose(table(tmp_path, header, "a;b"), tmp_path, file)
 
 

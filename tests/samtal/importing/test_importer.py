@@ -10,8 +10,8 @@ from stdnum.luhn import calc_check_digit
 
 from infra.config import SERVICES
 from tests import fork_server
+from tests.infra.tables.spreadsheets import SAVED
 from tests.process import ORGANISATION, Running, eventually
-from tests.samtal.importing.spreadsheets import SAVED
 
 ROWS = 4000
 
@@ -127,7 +127,7 @@ def test_course_completions_are_matched_by_member_number(running: Running, tmp_p
 
 def test_summary_reports_skipped_sheets_and_rejected_rows(running: Running) -> None:
     lines = run_import(running, "members", SAVED / "members.xlsx", ok=False)
-    assert "Sheet “Gammal” is not imported: it is hidden. --sheet chooses it." in lines
+    assert "Sheet “Gammal” is not imported: it is hidden." in lines
     assert "members.xlsx: 1 created, 0 exists, 4 rejected" in lines
     assert [line[:27] for line in lines if line.startswith("row")] == [
         "row 5: email: The cell has ",

@@ -1,6 +1,7 @@
 """Tests that the import summary accounts for every rejected row."""
 
-from samtal.importing.summary import MAX_LISTED, Summary, name_rows
+from infra.tables.lists import MAX_LISTED, name_rows
+from samtal.importing.summary import Summary
 
 
 def test_rejected_rows_are_grouped_by_reason() -> None:

@@ -530,6 +530,54 @@ def upgrade() -> None:
         sa.Column("numbers", sa.JSON, nullable=False),
     )
     op.create_table(
+        "member_import",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("who", sa.Text, nullable=False),
+        sa.Column("who_posts", sa.Text),
+        sa.Column("who_unit", sa.String(64)),
+        sa.Column("rights", sa.JSON, nullable=False),
+        sa.Column("size", sa.Integer, nullable=False),
+        sa.Column("details", sa.LargeBinary, nullable=False),
+        sa.Column("status", sa.String(10), nullable=False),
+        sa.Column("attempt", sa.Integer, nullable=False),
+        sa.Column("rows", sa.Integer, nullable=False),
+        sa.Column("rows_done", sa.Integer, nullable=False),
+        sa.Column("rows_listed", sa.Integer, nullable=False),
+        sa.Column("counts", sa.JSON, nullable=False),
+        sa.Column("members", sa.Integer, nullable=False),
+        sa.Column("has_leftovers", sa.Boolean, nullable=False),
+        sa.Column("created_at", INSTANT, nullable=False),
+        sa.Column("applied_at", INSTANT),
+        sa.Column("expires_at", INSTANT, nullable=False),
+    )
+    op.create_table(
+        "import_piece",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("import_id", sa.Uuid, sa.ForeignKey("member_import.id"), nullable=False),
+        sa.Column("start", sa.Integer, nullable=False),
+        sa.Column("content", sa.LargeBinary, nullable=False),
+    )
+    op.create_index("import_piece_in_order", "import_piece", ["import_id", "start"])
+    op.create_table(
+        "import_row",
+        sa.Column("id", BIG_KEY, primary_key=True),
+        sa.Column("import_id", sa.Uuid, sa.ForeignKey("member_import.id"), nullable=False),
+        sa.Column("attempt", sa.Integer, nullable=False),
+        sa.Column("position", sa.Integer, nullable=False),
+        sa.Column("number", sa.Integer, nullable=False),
+        sa.Column("status", sa.String(10), nullable=False),
+        sa.Column("member_id", sa.Uuid),
+        sa.Column("content", sa.LargeBinary, nullable=False),
+    )
+    op.create_index(
+        "import_row_in_order", "import_row", ["import_id", "attempt", "position", "status"]
+    )
+    op.create_index(
+        "import_row_by_member", "import_row", ["member_id"], **where("member_id IS NOT NULL")
+    )
+    op.create_table(
         "transfer",
         sa.Column("id", BIG_KEY, primary_key=True),
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),

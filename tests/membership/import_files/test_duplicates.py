@@ -3,7 +3,7 @@
 import pytest
 
 from infra.errors import Invalid
-from samtal.importing.duplicates import Duplicates
+from services.membership.import_files.duplicates import Duplicates
 
 BO = {"name": "Bo Ek", "phone": "0701740605"}
 

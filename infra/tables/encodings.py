@@ -1,10 +1,11 @@
 """Detects a text file's encoding by looking for Swedish letters."""
 
 import codecs
-from pathlib import Path
 
-import click
 from charset_normalizer import from_bytes
+
+from infra.tables.errors import TableError
+from infra.tables.files import File
 
 OLD_ENCODINGS = {
     "cp1252": "Windows",
@@ -25,20 +26,22 @@ SAMPLE_BYTES = 1 << 16
 MAX_PRINTED_NAMES = 3
 
 
-def detect_encoding(path: Path) -> str:
-    """Return the file's encoding. Raises ClickException if it is binary or ambiguous."""
+def detect_encoding(path: File) -> str:
+    """Return the file's encoding. Raises TableError if it is binary or ambiguous."""
     with path.open("rb") as file:
         start = file.read(SAMPLE_BYTES)
     if start.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         return "utf-16"
     if b"\0" in start:
-        raise click.ClickException(f"{path.name} is not a table. Save it as CSV, .xlsx or .ods.")
+        raise TableError(
+            "not_a_table", f"{path.name} is not a table. Save it as CSV, .xlsx or .ods."
+        )
     if _is_utf8(path):
         return "utf-8-sig"
     return _choose_old_encoding(path)
 
 
-def _is_utf8(path: Path) -> bool:
+def _is_utf8(path: File) -> bool:
     decoder = codecs.getincrementaldecoder("utf-8")()
     try:
         with path.open("rb") as file:
@@ -50,10 +53,10 @@ def _is_utf8(path: Path) -> bool:
     return True
 
 
-def _choose_old_encoding(path: Path) -> str:
+def _choose_old_encoding(path: File) -> str:
     """Return the legacy encoding in which the file reads as Swedish text.
 
-    Raises ClickException unless exactly one encoding fits. The error shows sample words in each
+    Raises TableError unless exactly one encoding fits. The error shows sample words in each
     encoding.
     """
     words = _words_with_old_letters(path)
@@ -64,16 +67,17 @@ def _choose_old_encoding(path: Path) -> str:
     if best is not None and likely == [best.encoding]:
         return best.encoding
     examples = "\n".join(
-        f"  --encoding {name}: {', '.join(text.splitlines()[:MAX_PRINTED_NAMES])}"
+        f"  {name}: {', '.join(text.splitlines()[:MAX_PRINTED_NAMES])}"
         for name, text in readings.items()
     )
-    raise click.ClickException(
+    raise TableError(
+        "encoding",
         f"The encoding of {path.name} is not clear. Choose the one in which these words are right, "
-        f"or save the file as UTF-8:\n{examples}"
+        f"or save the file as UTF-8:\n{examples}",
     )
 
 
-def _words_with_old_letters(path: Path) -> list[bytes]:
+def _words_with_old_letters(path: File) -> list[bytes]:
     """Return a sample of the cells that contain non-ASCII bytes."""
     words: dict[bytes, None] = {}
     size = 0

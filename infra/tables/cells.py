@@ -34,6 +34,8 @@ SHORT_YEAR = re.compile(rf"[0-9]{{6}}|[0-9]{{1,2}}[-/.][0-9]{{1,2}}[-/.][0-9]{{1
 SERIAL_DAY = re.compile(r"[0-9]{5}(?:[.,][0-9]+)?")
 ISO_DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 
+UNCLEAR_ORDER = "Day and month can be in either order. Choose the date order: dmy or mdy."
+
 MAX_NATIONAL_DIGITS = 9
 """The maximum length of a Swedish phone number, excluding the leading zero."""
 
@@ -90,7 +92,7 @@ def iso_day(text: str, order: DateOrder | None = None) -> str:
         # Even 25/3/2024 needs an explicit order, because a spreadsheet may have swapped day and
         # month in other rows.
         if order is None and separator != ".":
-            raise ValueError("Day and month can be in either order. Pass --date-order dmy or mdy.")
+            raise ValueError(UNCLEAR_ORDER)
         if order == "mdy":
             day, month = month, day
     else:

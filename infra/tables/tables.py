@@ -5,16 +5,15 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import islice
-from pathlib import Path
 from typing import NamedTuple
 
-import click
-
-from samtal.importing.cells import clean
-from samtal.importing.csv_files import read_csv
-from samtal.importing.sheets import MAX_HEADER_ROW, IsHeader, Sheet, column_letters
-from samtal.importing.summary import name_rows
-from samtal.importing.workbooks import is_workbook, read_workbook
+from infra.tables.cells import clean
+from infra.tables.csv_files import read_csv
+from infra.tables.errors import TableError
+from infra.tables.files import File
+from infra.tables.lists import name_rows
+from infra.tables.sheets import MAX_HEADER_ROW, IsHeader, Sheet, column_letters
+from infra.tables.workbooks import is_workbook, read_workbook
 
 MIN_KNOWN_COLUMNS = 2
 """How many known column names a row needs to be recognised as the header.
@@ -53,7 +52,7 @@ class Table:
     A column without a header has an empty name. `notes` tell the user how the file was read.
     """
 
-    path: Path
+    path: File
     sheet: Sheet
     header_row: int
     columns: list[str]
@@ -72,10 +71,10 @@ class Table:
                 yield Row(number, texts, {name: text for name, text in pairs if name})
 
     def require(self, *columns: str) -> None:
-        """Raise ClickException if a column is missing."""
+        """Raise TableError if a column is missing."""
         missing = [column for column in columns if column not in self.columns]
         if missing:
-            raise click.ClickException(f"{self.path.name} lacks the column {', '.join(missing)}.")
+            raise TableError("columns", f"{self.path.name} lacks the column {', '.join(missing)}.")
 
     def _problem(self, texts: list[str]) -> str:
         first, *others = filter(None, texts)
@@ -96,19 +95,24 @@ class Header(NamedTuple):
     known_columns: int
 
 
-def read(path: Path, is_header: IsHeader, layout: Layout | None = None) -> Table:
-    """Read the table in a file. Raises ClickException if there is no table or more than one."""
+def read(path: File, is_header: IsHeader, layout: Layout | None = None) -> Table:
+    """Read the table in a file. Raises TableError if there is no table or more than one."""
     layout = layout or Layout()
-    sheets = (
-        read_workbook(path) if is_workbook(path) else [read_csv(path, layout.encoding, is_header)]
-    )
+    return find_table(path, read_sheets(path, is_header, layout), is_header, layout)
+
+
+def read_sheets(path: File, is_header: IsHeader, layout: Layout) -> list[Sheet]:
+    if is_workbook(path):
+        return read_workbook(path)
+    return [read_csv(path, layout.encoding, is_header)]
+
+
+def find_table(path: File, sheets: list[Sheet], is_header: IsHeader, layout: Layout) -> Table:
     sheet = _choose_sheet(path, sheets, is_header, layout)
     header = _find_header(sheet, is_header, layout.header_row)
     is_data = not header.known_columns and any(map(PERSONAL_VALUE.search, header.texts))
     if is_data or not any(header.texts):
-        raise click.ClickException(
-            f"{path.name} has no header row. Add one, or name it with --header-row."
-        )
+        raise TableError("header", f"{path.name} has no header row. Add one, or give its number.")
     if layout.header_row is None:
         _check_no_records_above(path, sheet, header)
     columns = _number_duplicates(header.texts)
@@ -116,10 +120,10 @@ def read(path: Path, is_header: IsHeader, layout: Layout | None = None) -> Table
     return Table(path, sheet, header.row, columns, sum(1 for _ in sheet.read_rows()), notes)
 
 
-def _choose_sheet(path: Path, sheets: list[Sheet], is_header: IsHeader, layout: Layout) -> Sheet:
-    """Return the sheet chosen with --sheet, or the only visible sheet with a table."""
+def _choose_sheet(path: File, sheets: list[Sheet], is_header: IsHeader, layout: Layout) -> Sheet:
+    """Return the chosen sheet, or the only visible sheet with a table."""
     if not sheets:
-        raise click.ClickException(f"{path.name} is empty.")
+        raise TableError("empty", f"{path.name} is empty.")
     if layout.sheet is not None:
         candidates = [each for each in sheets if each.name.casefold() == layout.sheet.casefold()]
         problem = f"has no sheet “{layout.sheet}” with cells"
@@ -132,8 +136,8 @@ def _choose_sheet(path: Path, sheets: list[Sheet], is_header: IsHeader, layout: 
     if len(candidates) == 1:
         return candidates[0]
     names = ", ".join(f"“{each.name}”{' (hidden)' * each.is_hidden}" for each in sheets)
-    remedy = f"Choose one with --sheet: {names}." if sheets[0].name else "Leave out --sheet."
-    raise click.ClickException(f"{path.name} {problem}. {remedy}")
+    remedy = f"Choose one: {names}." if sheets[0].name else "Choose no sheet."
+    raise TableError("sheet", f"{path.name} {problem}. {remedy}")
 
 
 def _find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header:
@@ -155,17 +159,18 @@ def _find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Heade
     return next((each for each in headers if sum(map(bool, each.texts)) > 1), best)
 
 
-def _check_no_records_above(path: Path, sheet: Sheet, header: Header) -> None:
-    """Raise ClickException if there are data rows above the header.
+def _check_no_records_above(path: File, sheet: Sheet, header: Header) -> None:
+    """Raise TableError if there are data rows above the header.
 
     This happens when a user sorts a sheet together with its header row.
     """
     min_cells = max(sum(map(bool, header.texts)) // 2, 3)
     for number, cells in enumerate(islice(sheet.read_rows(), header.row - 1), start=1):
         if sum(map(bool, cells)) >= min_cells and any(map(PERSONAL_VALUE.search, cells)):
-            raise click.ClickException(
+            raise TableError(
+                "header",
                 f"{path.name} has a record in row {number}, above the header. Move the header to "
-                f"the top, or pass --header-row {header.row} to leave out the rows above it."
+                f"the top, or give {header.row} as its row to leave out the rows above it.",
             )
 
 
@@ -184,7 +189,7 @@ def _sheet_notes(chosen: Sheet, sheets: list[Sheet]) -> list[str]:
     for sheet in sheets:
         if sheet is not chosen:
             reason = "it is hidden" if sheet.is_hidden else "an import reads one sheet"
-            notes.append(f"Sheet “{sheet.name}” is not imported: {reason}. --sheet chooses it.")
+            notes.append(f"Sheet “{sheet.name}” is not imported: {reason}.")
     return notes + chosen.notes
 
 

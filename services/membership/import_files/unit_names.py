@@ -9,7 +9,7 @@ from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
-from samtal.importing.summary import list_some
+from infra.tables.lists import list_some
 
 Unit = Mapping[str, Any]
 
@@ -53,11 +53,14 @@ class UnitNames:
         inside = [unit for unit in units if within is None or self._is_within(unit, within)]
         if not inside:
             raise ValueError(
-                f"{_describe(units)} is not within --unit. Leave out the option or the column."
+                f"{_describe(units)} is not within the import's unit. Import it in a unit above."
             )
         if len(inside) > 1:
             raise ValueError(f"Several units have this name. Write the code: {_describe(inside)}.")
         return str(inside[0]["code"])
+
+    def kind_of(self, code: str) -> str:
+        return str(self._units[code]["kind"])
 
     def _find(self, text: str) -> list[Unit]:
         coded = self._units.get(text)

@@ -4,15 +4,15 @@ from datetime import date
 from pathlib import Path
 from zipfile import ZipFile
 
-import click
 import pytest
 
-from samtal.importing import tables
-from samtal.importing.columns import header_test
-from samtal.importing.tables import Layout, Table
-from samtal.importing.workbooks import HIDDEN_ROW, NO_MARKUP
-from tests.samtal.importing import spreadsheets
-from tests.samtal.importing.spreadsheets import SAVED
+from infra.tables import tables
+from infra.tables.columns import header_test
+from infra.tables.errors import TableError
+from infra.tables.tables import Layout, Table
+from infra.tables.workbooks import HIDDEN_ROW, NO_MARKUP
+from tests.infra.tables import spreadsheets
+from tests.infra.tables.spreadsheets import SAVED
 
 DAY = date(2024, 3, 1)
 IS_HEADER = header_test(["id", "name", "unit", "personal_number", "joined_on", "phone"], {})
@@ -60,9 +60,9 @@ def test_swedish_names_are_decoded_in_every_excel_encoding(tmp_path: Path, encod
 
 
 def test_encodings_are_suggested_when_detection_is_ambiguous(tmp_path: Path) -> None:
-    with pytest.raises(click.ClickException) as raised:
+    with pytest.raises(TableError) as raised:
         write(tmp_path, "name\nÇelik\nŠimić\n".encode("cp1252", "replace"))
-    assert "--encoding cp1252: Çelik" in raised.value.message
+    assert "cp1252: Çelik" in raised.value.message
     assert read(tmp_path / "rows.csv", encoding="cp1252").columns == ["name"]
 
 
@@ -104,12 +104,12 @@ def test_row_with_wrong_cell_count_is_flagged(tmp_path: Path) -> None:
     ],
 )
 def test_unusable_file_gives_readable_error(tmp_path: Path, content: bytes, sentence: str) -> None:
-    with pytest.raises(click.ClickException, match=sentence):
+    with pytest.raises(TableError, match=sentence):
         write(tmp_path, content)
 
 
 def test_missing_column_is_named_in_error(tmp_path: Path) -> None:
-    with pytest.raises(click.ClickException, match="lacks the column unit"):
+    with pytest.raises(TableError, match="lacks the column unit"):
         write(tmp_path, b"id,name\n").require("id", "unit")
 
 
@@ -165,7 +165,7 @@ def test_totals_repeated_headers_and_malformed_rows_are_flagged(
 
 
 def test_unknown_encoding_is_refused(tmp_path: Path) -> None:
-    with pytest.raises(click.ClickException, match="There is no encoding excel"):
+    with pytest.raises(TableError, match="There is no encoding excel"):
         write(tmp_path, b"id\n1\n", encoding="excel")
 
 
@@ -177,8 +177,8 @@ def test_skipped_sheets_are_reported(suffix: str) -> None:
     assert first.cells["Inträdesdatum"] == "2024-03-01"
     assert table.notes[:3] == [
         "Sheet “Medlemmar” is read.",
-        "Sheet “Försättsblad” is not imported: an import reads one sheet. --sheet chooses it.",
-        "Sheet “Gammal” is not imported: it is hidden. --sheet chooses it.",
+        "Sheet “Försättsblad” is not imported: an import reads one sheet.",
+        "Sheet “Gammal” is not imported: it is hidden.",
     ]
     assert (NO_MARKUP in table.notes) == (suffix == "xls")
 
@@ -205,9 +205,9 @@ def test_formula_without_result_is_read_as_error(tmp_path: Path) -> None:
 
 
 def test_workbook_with_several_sheets_requires_sheet_option() -> None:
-    with pytest.raises(click.ClickException, match=r"several sheets.*--sheet.*“Gammal”"):
+    with pytest.raises(TableError, match=r"several sheets.*Choose one.*“Gammal”"):
         read(SAVED / "two_lists.xlsx")
-    with pytest.raises(click.ClickException, match="has no sheet “Ny”"):
+    with pytest.raises(TableError, match="has no sheet “Ny”"):
         read(SAVED / "two_lists.xlsx", sheet="Ny")
     (row,) = read(SAVED / "two_lists.xlsx", sheet="gammal").rows()
     assert row.cells["Namn"] == "Gammal Provsson"
@@ -227,14 +227,14 @@ def test_workbook_with_xml_entity_bomb_is_refused(tmp_path: Path) -> None:
     with ZipFile(SAVED / "opened_csv.xlsx") as source, ZipFile(file, "w") as archive:
         for name in source.namelist():
             archive.writestr(name, bomb if name.endswith("sheet1.xml") else source.read(name))
-    with pytest.raises(click.ClickException, match="is damaged") as raised:
+    with pytest.raises(TableError, match="is damaged") as raised:
         read(file)
     assert "amplification" in str(raised.value.__cause__)
 
 
 def test_data_rows_above_header_are_refused(tmp_path: Path) -> None:
     content = b"Namn;Personnummer;Kommun\n".join([b"Al Ek;6101029806;1280\n", b"Ulf Ek;;1280\n"])
-    with pytest.raises(click.ClickException, match="record in row 1, above the header"):
+    with pytest.raises(TableError, match="record in row 1, above the header"):
         write(tmp_path, content)
     assert [row.number for row in write(tmp_path, content, header_row=2).rows()] == [3]
 
@@ -245,6 +245,6 @@ def test_damaged_workbook_is_read_or_refused_without_traceback(tmp_path: Path) -
     for index in range(0, len(content), 37):
         try:
             write(tmp_path, content[:index] + b"\xff" + content[index + 1 :])
-        except click.ClickException as error:
+        except TableError as error:
             messages.add(error.message)
     assert any("is damaged" in message for message in messages)

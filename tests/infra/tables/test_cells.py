@@ -2,10 +2,10 @@
 
 import pytest
 
-from samtal.importing import tables
-from samtal.importing.cells import DateOrder, clean, iso_day, restore
+from infra.tables import tables
+from infra.tables.cells import DateOrder, clean, iso_day, restore
 from services.membership.personal_data.normalisation import normalise_phone
-from tests.samtal.importing.spreadsheets import SAVED
+from tests.infra.tables.spreadsheets import SAVED
 
 
 @pytest.mark.parametrize(
@@ -98,8 +98,8 @@ def test_unambiguous_dates_are_converted_to_iso_format(text: str, order: DateOrd
 @pytest.mark.parametrize(
     ("text", "sentence"),
     [
-        ("1/3/2024", "--date-order"),
-        ("25/3/2024", "--date-order"),
+        ("1/3/2024", "date order"),
+        ("25/3/2024", "date order"),
         ("24-03-01", "two digits"),
         ("240301", "two digits"),
         ("45352", "Format the column as dates"),

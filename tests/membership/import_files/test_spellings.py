@@ -1,7 +1,7 @@
 import pytest
 
 from infra.errors import Invalid
-from samtal.importing.leave_reasons import leave_reason
+from services.membership.import_files.spellings import leave_reason
 from services.membership.members.events import LEAVE_REASONS
 
 

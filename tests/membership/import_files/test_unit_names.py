@@ -5,7 +5,7 @@ from dataclasses import asdict
 import pytest
 
 from infra.organisation.tree import KINDS
-from samtal.importing.unit_names import UnitNames
+from services.membership.import_files.unit_names import UnitNames
 from services.membership.members.models import HOME_KINDS
 from services.membership.units.organisation_file import reference_units
 

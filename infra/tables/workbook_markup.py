@@ -9,10 +9,11 @@ The calamine library does not expose them.
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from pathlib import Path
 from typing import IO
 from xml.etree.ElementTree import Element, fromstring, iterparse
 from zipfile import ZipFile, is_zipfile
+
+from infra.tables.files import File
 
 TABLE = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
 CALC_TYPE = "{urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0}value-type"
@@ -32,15 +33,18 @@ class Markup:
     has_comments: bool = False
 
 
-def read_markup(path: Path) -> dict[str, Markup]:
+def read_markup(path: File) -> dict[str, Markup]:
     """Return a dict that maps sheet names to their markup.
 
     The dict is empty for .xls and .xlsb files, which are binary formats.
     """
-    if not is_zipfile(path):
-        return {}
+    with path.open("rb") as source:
+        return _read_archive(source) if is_zipfile(source) else {}
+
+
+def _read_archive(source: IO[bytes]) -> dict[str, Markup]:
     markup: dict[str, Markup] = {}
-    with ZipFile(path) as archive:
+    with ZipFile(source) as archive:
         if "content.xml" in archive.namelist():
             with archive.open("content.xml") as file:
                 markup.update(_read_ods(file))

@@ -4,47 +4,47 @@ import csv
 import re
 from collections.abc import Iterator
 from itertools import islice
-from pathlib import Path
 
-import click
-
-from samtal.importing.cells import clean
-from samtal.importing.encodings import detect_encoding
-from samtal.importing.sheets import MAX_HEADER_ROW, IsHeader, Sheet
+from infra.tables.cells import clean
+from infra.tables.encodings import detect_encoding
+from infra.tables.errors import TableError
+from infra.tables.files import File, open_text
+from infra.tables.sheets import MAX_HEADER_ROW, IsHeader, Sheet
 
 DELIMITERS = ",;\t"
 DELIMITER_LINE = re.compile(r'\ufeff?"?sep=(.)"?[,;\s]*', re.IGNORECASE)
 MAX_CELL_CHARACTERS = 1 << 20
 
 
-def read_csv(path: Path, encoding: str | None, is_header: IsHeader) -> Sheet:
+def read_csv(path: File, encoding: str | None, is_header: IsHeader) -> Sheet:
     """Validate a CSV file and return it as a sheet.
 
-    A syntax or encoding error raises ClickException before any row is imported.
+    A syntax or encoding error raises TableError before any row is imported.
     """
     csv.field_size_limit(MAX_CELL_CHARACTERS)
     encoding = encoding or detect_encoding(path)
 
     def read_rows() -> Iterator[list[str]]:
-        with path.open(encoding=encoding, newline="") as file:
+        with open_text(path, encoding) as file:
             # Excel hides the `sep=` line, so skip it to keep the row numbers the same as in Excel.
             lines = islice(file, 1 if declared else 0, None)
             yield from csv.reader(lines, delimiter=delimiter, strict=True)
 
     try:
-        with path.open(encoding=encoding, newline="") as file:
+        with open_text(path, encoding) as file:
             start = list(islice(file, MAX_HEADER_ROW))
         if start and re.match(r"\s*<[?!a-zA-Z]", start[0]):
-            raise click.ClickException(
-                f"{path.name} is HTML or XML. Open it in a spreadsheet, and save it as .xlsx."
+            raise TableError(
+                "not_a_table",
+                f"{path.name} is HTML or XML. Open it in a spreadsheet, and save it as .xlsx.",
             )
         declared = DELIMITER_LINE.fullmatch(start[0]) if start else None
         delimiter = declared[1] if declared else _choose_delimiter(start, is_header)
         return Sheet("", read_rows, problems=_check_quotes(path, read_rows(), delimiter))
     except LookupError as error:
-        raise click.ClickException(f"There is no encoding {encoding}. Try cp1252.") from error
+        raise TableError("encoding", f"There is no encoding {encoding}. Try cp1252.") from error
     except UnicodeError as error:
-        raise click.ClickException(f"{path.name} is not in {encoding}.") from error
+        raise TableError("encoding", f"{path.name} is not in {encoding}.") from error
 
 
 def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:
@@ -61,7 +61,7 @@ def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:
     return max(DELIMITERS, key=rank)
 
 
-def _check_quotes(path: Path, rows: Iterator[list[str]], delimiter: str) -> dict[int, str]:
+def _check_quotes(path: File, rows: Iterator[list[str]], delimiter: str) -> dict[int, str]:
     """Find rows where a stray quotation mark has merged several lines.
 
     Returns a dict that maps row numbers to error messages.
@@ -78,8 +78,9 @@ def _check_quotes(path: Path, rows: Iterator[list[str]], delimiter: str) -> dict
                         "Remove it."
                     )
     except csv.Error as error:
-        raise click.ClickException(
+        raise TableError(
+            "quotation_mark",
             f"{path.name} has a stray or unclosed quotation mark in row {number + 1}. Remove it. "
-            "Nothing was imported."
+            "Nothing was imported.",
         ) from error
     return problems

@@ -2,17 +2,17 @@
 
 import zlib
 from datetime import date, datetime, time
-from pathlib import Path
 from typing import Any
 from xml.etree.ElementTree import ParseError
 from zipfile import BadZipFile
 
-import click
 from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, SheetVisibleEnum
 
-from samtal.importing.sheets import Sheet, column_letters
-from samtal.importing.summary import list_some
-from samtal.importing.workbook_markup import Markup, read_markup
+from infra.tables.errors import TableError
+from infra.tables.files import File
+from infra.tables.lists import list_some
+from infra.tables.sheets import Sheet, column_letters
+from infra.tables.workbook_markup import Markup, read_markup
 
 SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 """Magic bytes of ZIP and legacy Excel files. Exports often have the wrong extension."""
@@ -40,13 +40,13 @@ NO_MARKUP = (
 )
 
 
-def is_workbook(path: Path) -> bool:
+def is_workbook(path: File) -> bool:
     with path.open("rb") as file:
         return file.read(4) in SIGNATURES
 
 
-def read_workbook(path: Path) -> list[Sheet]:
-    """Return the non-empty sheets. Raises ClickException if the file cannot be read."""
+def read_workbook(path: File) -> list[Sheet]:
+    """Return the non-empty sheets. Raises TableError if the file cannot be read."""
     try:
         with path.open("rb") as file:
             workbook = CalamineWorkbook.from_filelike(file)
@@ -60,9 +60,10 @@ def read_workbook(path: Path) -> list[Sheet]:
             for each in workbook.sheets_metadata
         ]
     except READ_ERRORS as error:
-        raise click.ClickException(
+        raise TableError(
+            "damaged",
             f"{path.name} is damaged, has a password or is not a spreadsheet. Open it, and save "
-            "it as .xlsx without a password."
+            "it as .xlsx without a password.",
         ) from error
     return [sheet for sheet in sheets if any(map(any, sheet.read_rows()))]
 

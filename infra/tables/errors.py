@@ -1,0 +1,24 @@
+"""The error for a file that cannot be read as a table."""
+
+from typing import Literal
+
+ProblemKind = Literal[
+    "not_a_table",
+    "damaged",
+    "empty",
+    "encoding",
+    "quotation_mark",
+    "sheet",
+    "header",
+    "columns",
+    "too_complex",
+]
+
+
+class TableError(Exception):
+    """The message says what is wrong and what to do. `kind` lets a page say so in its language."""
+
+    def __init__(self, kind: ProblemKind, message: str) -> None:
+        super().__init__(message)
+        self.kind = kind
+        self.message = message

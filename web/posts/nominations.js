@@ -125,7 +125,7 @@ function candidates(unit, competence, summary) {
     const links = groups.map((each) =>
       link(each.competence, `${labelsOf([each.competence], words.value)} (${each.members})`),
     );
-    const bar = html`<nav class="toolbar" .style=${"column-gap: 1rem"} aria-label=${t("tasks.competences")}>
+    const bar = html`<nav class="toolbar competences" aria-label=${t("tasks.competences")}>
       ${link(null, t("nominations.all"))}${links}</nav>`;
     const count = competence ? groups.find((each) => each.competence === competence)?.members : total;
     return html`${groups.length || competence ? bar : nothing}${list(count)}`;

@@ -37,12 +37,20 @@ const withdraw = (task_id) => post("/membership/tasks/{task_id}/withdraw", { pat
 function openTaskForm(heading, before, save) {
   const words = loadOnce(() => readWords("interest"));
   const title = { value: before.title, maxLength: 80, hint: t("calls.task_hint"), invalid: t("tasks.no_contact") };
-  const interests = { values: before.interests, isOptional: true, hint: t("tasks.interests_hint") };
+  const interests = {
+    values: before.interests,
+    isOptional: true,
+    hint: t("tasks.interests_hint"),
+    invalid: t("tasks.interests_invalid"),
+  };
   return openForm({
     title: heading,
+    isWide: true,
     fields: (f) => html`
       ${f.input("title", t("tasks.what"), title)}
-      ${part(words, (choices) => f.choices("interests", t("tasks.interests"), choices, interests))}`,
+      <div class="task-interests">
+        ${part(words, (choices) => f.choices("interests", t("tasks.interests"), choices, interests))}
+      </div>`,
     explain,
     save: (values) =>
       save({ title: values.text("title"), interests: words.value ? values.all("interests") : before.interests }),

@@ -4,6 +4,7 @@
 /** @import { Column } from "../parts/table.js" */
 import { get } from "../api/client.js";
 import { addressOf, addressWith } from "../frame/address.js";
+import { loadStyles } from "../frame/drawing.js";
 import { html } from "../parts/html.js";
 import { card, empty, page, tabs } from "../parts/layout.js";
 import { load, loadPages, part } from "../parts/loading.js";
@@ -12,6 +13,8 @@ import { t } from "../texts/text.js";
 
 /** @typedef {keyof Membership["TaskCounts"]} ListName */
 /** @typedef {(total: number | undefined) => Content} ListView */
+
+await loadStyles(new URL("posts.css", import.meta.url));
 
 const SECTIONS = /** @type {const} */ ([
   { name: "officers", path: "/posts", scope: "membership:appoint" },

@@ -1145,6 +1145,7 @@ export default {
   "tasks.holds": "Already has",
   "tasks.interests": "Interests",
   "tasks.interests_hint": "Members with the same interests are suggested first.",
+  "tasks.interests_invalid": "Choose at most 20 interests.",
   "tasks.list.candidates": "Candidates",
   "tasks.list.committee": "Committee",
   "tasks.list.elected_posts": "Elected",

@@ -1143,6 +1143,7 @@ export default {
   "tasks.holds": "Har redan",
   "tasks.interests": "Intressen",
   "tasks.interests_hint": "Medlemmar med samma intressen föreslås först.",
+  "tasks.interests_invalid": "Välj högst 20 intressen.",
   "tasks.list.candidates": "Kandidater",
   "tasks.list.committee": "Valberedare",
   "tasks.list.elected_posts": "Förtroendevalda",

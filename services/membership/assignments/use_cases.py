@@ -36,7 +36,7 @@ def start_assignment(
         assignment, new = create_one(
             session,
             requested,
-            check=lambda: _check(session, tree, request, requested),
+            check=lambda: _check(session, tree, request, requested, imported),
             is_replay=lambda stored: matches_request(stored, _with_title_of_task(request, stored)),
         )
     except Conflict as conflict:
@@ -106,13 +106,20 @@ def erase_assignments(session: Session, member_id: UUID) -> None:
 
 
 def _check(
-    session: Session, tree: Tree, request: AssignmentRequest, assignment: Assignment
+    session: Session, tree: Tree, request: AssignmentRequest, assignment: Assignment, imported: bool
 ) -> None:
     """Validate a new assignment, and fill in the fields derived from its member and task."""
     check_role(request)
     check_open_unit(tree, request.unit)
+    # An import gives a hidden member a post only in the row that creates them.
     member = lock_eligible_member(
-        session, tree, request.member_id, request.unit, "member_id", request.started_on
+        session,
+        tree,
+        request.member_id,
+        request.unit,
+        "member_id",
+        request.started_on,
+        may_be_hidden=imported,
     )
     check_not_before(
         "mandate_until", request.mandate_until, request.started_on, "the assignment starts"

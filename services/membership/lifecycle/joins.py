@@ -220,10 +220,9 @@ def _refuse_known_people(
     for member, indexes in zip(members, people, strict=True):
         if member.id in existing_ids:
             continue
-        blocking = matches.blocking(tree, member.unit, indexes)
-        if blocking := [match for match in blocking if not _is_secret(match[1], way)]:
+        if blocking := matches.blocking(tree, member.unit, indexes, is_import=way == "import"):
             refused[member.id] = Duplicate(blocking)
-        elif erased.includes(tree, member, member.joined_on):
+        elif erased.includes(tree, member, member.joined_on, is_import=way == "import"):
             refused[member.id] = Erased()
         elif member.email_mark in holder_marks and member.status == "member":
             refused[member.id] = SharedAddress()

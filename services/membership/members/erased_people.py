@@ -59,13 +59,13 @@ class ErasedPeople:
             for row in session.scalars(select(ErasedIndex).where(ErasedIndex.mark.in_(marks))):
                 self._rows[row.mark].append(row)
 
-    def includes(self, tree: Tree, member: Member, joined_on: date) -> bool:
+    def includes(self, tree: Tree, member: Member, joined_on: date, *, is_import: bool) -> bool:
         """Return whether the person was erased and this registration would restore them.
 
         A person who rejoins after the erased membership ended does not match.
         """
         return any(
-            joined_on < row.new_from and blocks(tree, row, member.unit)
+            joined_on < row.new_from and blocks(tree, row, member.unit, is_import=is_import)
             for mark in identifying_indexes(member).values()
             for row in self._rows.get(mark, ())
         )

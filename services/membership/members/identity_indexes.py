@@ -67,8 +67,8 @@ class Record(Protocol):
 class Duplicate(Conflict):
     """Raised when the person is already registered as a current or former member.
 
-    `member_id` and `unit` describe the first matching member. Show them only to callers who are
-    authorised to see that member.
+    `member_id` and `protected` describe the first matching member. Show the id only to callers who
+    may read personal data.
 
     `member_ids` holds all the matching members. Write an access log entry for each before sending
     this error to a caller.
@@ -79,7 +79,7 @@ class Duplicate(Conflict):
         field, words = ERROR_TEXTS[index]
         text = f"A present or former member has {words}. Former members can rejoin."
         super().__init__("This person is already registered.", {field: [text]})
-        self.member_id, self.unit, self.protected = first.id, first.unit, first.protected
+        self.member_id, self.protected = first.id, first.protected
         self.member_ids = {member.id for _, member in matches}
 
 
@@ -122,12 +122,14 @@ class Matches:
             or member.personal_number_mark in (None, number)
         ]
 
-    def blocking(self, tree: Tree, unit: str, indexes: Indexes) -> list[Match]:
+    def blocking(
+        self, tree: Tree, unit: str, indexes: Indexes, *, is_import: bool = False
+    ) -> list[Match]:
         """Return the matches that prevent the caller from registering the person in `unit`."""
         return [
             (name, member)
             for name, member in self.of(indexes)
-            if member.status != "merged" and blocks(tree, member, unit)
+            if member.status != "merged" and blocks(tree, member, unit, is_import=is_import)
         ]
 
 
@@ -137,18 +139,22 @@ def caller_unit() -> str | None:
     return None if unit == ROOT else unit
 
 
-def blocks(tree: Tree, record: Record, unit: str) -> bool:
+def blocks(tree: Tree, record: Record, unit: str, *, is_import: bool = False) -> bool:
     """Return whether an existing record of the same person blocks a request in `unit`.
 
     A blocked request fails as a duplicate. A record that the caller is not allowed to see never
     blocks a request. The person can then be registered twice, and appears in the list of possible
     duplicates.
+
+    A party-wide import is the exception. Its file has every member, so it would otherwise store an
+    unprotected copy of each protected identity.
     """
-    caller = caller_unit()
-    if caller is not None:
-        is_hidden = record.protected and record.unit != caller
-        if is_hidden or not tree.within(record.unit, caller):
-            return False
+    caller = context.current().unit
+    is_hidden = record.protected and caller not in (None, record.unit)
+    if is_hidden and not (is_import and caller == ROOT):
+        return False
+    if (top := caller_unit()) and not tree.within(record.unit, top):
+        return False
     # A record created with a unit-scoped token could be fake. It therefore blocks requests only in
     # its own unit and in the units that token covers.
     author = record.identified_by
@@ -209,9 +215,9 @@ def update_identity_indexes(
     }
     if new:
         matches = Matches(session, [{name: indexes[name] for name in new}])
-        # For unit-scoped tokens, run the check even without a match. Otherwise the response time
-        # would reveal a match.
-        if matches or caller_unit():
+        # For a caller, run the check even without a match. Otherwise the response time would reveal
+        # a match.
+        if matches or context.current().unit:
             blocking = matches.blocking(load_tree(session), member.unit, indexes)
             others = [
                 (name, other)

@@ -18,7 +18,14 @@ from services.membership.vocabulary.filters import WordsQuery, has_word
 
 
 def lock_eligible_member(
-    session: Session, tree: Tree, member_id: UUID, unit: str, field: str, started_on: date
+    session: Session,
+    tree: Tree,
+    member_id: UUID,
+    unit: str,
+    field: str,
+    started_on: date,
+    *,
+    may_be_hidden: bool = False,
 ) -> Member:
     """Lock and return a member who is about to start a role in the unit.
 
@@ -28,8 +35,9 @@ def lock_eligible_member(
     Also raises Invalid unless `started_on` is between the member's join date and today.
     """
     member = session.get(Member, member_id, with_for_update=True)
-    is_known = member is not None and member.status == "member" and not member.is_hidden
-    if member is None or not is_known or not tree.within(member.unit, unit):
+    if member is not None and member.is_hidden and not may_be_hidden:
+        member = None
+    if member is None or member.status != "member" or not tree.within(member.unit, unit):
         raise invalid(field, "There is no such member in the unit.")
     check_not_future("started_on", started_on)
     check_not_before("started_on", started_on, member.joined_on, "the member joined")

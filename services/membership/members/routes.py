@@ -55,10 +55,7 @@ class MemberRoutes(PersonalDataRoutesBase):
             try:
                 member, new = join(session, tree, body, vault, partial(self.caller.reaches, tree))
             except Duplicate as duplicate:
-                may_read = PERSONAL_SCOPE in self.caller.scopes and (
-                    not duplicate.protected or duplicate.unit == self.caller.unit
-                )
-                if may_read:
+                if PERSONAL_SCOPE in self.caller.scopes:
                     duplicate.more["member_id"] = duplicate.member_id
                 raise
             if not self.caller.reaches(tree, member.unit):

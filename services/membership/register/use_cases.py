@@ -174,7 +174,7 @@ class RegisterImport:
         """Raise Erased if the row would backdate the join date into an erased membership."""
         if row.joined_on and row.joined_on < member.joined_on:
             erased = ErasedPeople(self.session, [identifying_indexes(member)])
-            if erased.includes(self.tree, member, row.joined_on):
+            if erased.includes(self.tree, member, row.joined_on, is_import=not self.preview):
                 raise Erased
 
     def _apply(self, member: Member, row: RegisterRow) -> bool:

@@ -78,6 +78,43 @@ def test_duplicate_check_hides_protected_member_from_district_token(membership: 
     assert by_join(membership, member, token_of("skane", "skane", EVERYTHING)) == "stored"
 
 
+@pytest.mark.parametrize("way", [by_join, by_batch, by_patch])
+def test_duplicate_check_hides_protected_member_from_party_token(
+    membership: Running, way: Way
+) -> None:
+    member, stranger = numbered(), numbered()
+    post_person(membership, **member | {"protected": True})
+
+    for body in (member, stranger):
+        assert [way(membership, body, None) for _ in range(2)] == ["stored", "refused"]
+
+
+@pytest.mark.parametrize("is_erased", [False, True])
+def test_only_party_wide_import_refuses_protected_person(
+    membership: Running, is_erased: bool
+) -> None:
+    body = numbered(**EXCLUDED)
+    post_person(membership, **body | {"protected": True})
+    if is_erased:
+        assert post(membership, f"/members/{body['id']}/erase", {}, token=MALMO)[0] == 200
+
+    assert by_update(membership, body, None) == "refused"
+    assert by_batch(membership, body, None, update=True, dry_run=True) == "stored"
+    assert by_join(membership, body, None) == "stored"
+
+
+def test_import_gives_protected_member_a_post_only_when_creating_them(membership: Running) -> None:
+    def store(row: Row) -> str:
+        batch = {"items": [row], "update": True}
+        (result,) = send(membership, "POST", "/members/batch", batch, None).json()["results"]
+        return str(result["status"])
+
+    row = numbered(protected=True)
+
+    assert store({**row, "posts": ["study_organiser"]}) == "created"
+    assert store({**row, "posts": ["study_organiser", "registrar"]}) == "rejected"
+
+
 def test_erased_person_is_blocked_from_rejoining_only_in_former_unit(membership: Running) -> None:
     here, there = (post_person(membership, unit=unit, **EXCLUDED) for unit in ("1280", "0180"))
     for body in (here, there):

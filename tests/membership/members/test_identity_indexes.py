@@ -78,7 +78,7 @@ def test_same_person_cannot_join_twice(
 
     assert set(duplicate.errors) == {field}
     assert duplicate.errors[field][0].startswith("A present or former member has this")
-    assert (duplicate.member_id, duplicate.unit) == (member.id, "1280")
+    assert duplicate.member_id == member.id
     for told in same.values():
         assert told not in str(duplicate) + str(duplicate.errors)
 

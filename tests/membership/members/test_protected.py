@@ -80,19 +80,13 @@ def test_other_units_cannot_remove_protection(membership: Running, vera: Row) ->
     assert "own unit" in answer.json()["detail"]
 
 
-def test_protected_member_is_not_revealed_by_filter_or_error(
-    membership: Running, vera: Row
-) -> None:
+def test_protected_member_is_not_revealed_by_filter(membership: Running, vera: Row) -> None:
     by_union = "/members?union=Kommunal&limit=500"
     seen = {
         unit: vera["id"] in send_from(membership, unit, by_union).text for unit in ("SE", "1280")
     }
     assert seen == {"SE": False, "1280": True}
     assert send_from(membership, "SE", f"/members/{vera['id']}").json()["interests"] == []
-
-    again = {"unit": "1281", "source": "digital", "joined_on": "2024-05-06", **PERSON}
-    refusal = send_from(membership, "SE", "/members", again)
-    assert (refusal.status_code, "member_id" in refusal.json()) == (409, False)
 
 
 def test_other_units_cannot_move_or_merge_protected_member(membership: Running, vera: Row) -> None:

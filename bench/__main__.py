@@ -9,7 +9,18 @@ import sys
 import tempfile
 from pathlib import Path
 
-from bench import counting, election, growth, importing, latency, mailing, page, posting, screens
+from bench import (
+    counting,
+    election,
+    growth,
+    importing,
+    latency,
+    mailing,
+    page,
+    posting,
+    register,
+    screens,
+)
 from bench.results import Results, Row
 from infra import clock
 from tests.process import PROJECT
@@ -25,6 +36,7 @@ PARTS = {
     "import": importing,
     "page": page,
     "screens": screens,
+    "register": register,
     "mailing": mailing,
     "election": election,
     "growth": growth,

@@ -22,6 +22,10 @@ def test_one_click_stops_mailings_until_member_is_erased(mail: MailSystem) -> No
     form = dict([message.email["List-Unsubscribe-Post"].split("=")])
     assert requests.post(mail.url("access") + path, data=form, timeout=90).ok
     assert not mail.post("mail", "/choices/lookup", {"key": key})["mailings"]
+    for unit, count in ((UNIT, 1), ("0180", 0)):
+        counts = mail.post("mail", "/audience", {"unit": unit, "member_ids": [person.id]})
+        assert (counts["recipients"], counts["unsubscribed"]) == (0, count)
+    assert mail.post("mail", "/audience", {"unit": UNIT})["unsubscribed"] == 1
     second = mail.send_mailing(UNIT)["id"]
     assert mail.result(second) == {("suppressed", "unsubscribed"): 1}
 

@@ -82,6 +82,27 @@ def test_audience_never_exceeds_reach_of_sender(mail: MailSystem) -> None:
     assert [len(mail.smtp.received(each.email)) for each in (own, hidden, neighbour)] == [2, 1, 0]
 
 
+def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> None:
+    unit, lapsed = "2404", {"paid_until": "2021-01-01"}
+    both, paid = (
+        mail.join(unit, interests=["skola"], **lapsed),
+        mail.join(unit, interests=["skola"]),
+    )
+    other, hidden = mail.join(unit, **lapsed), mail.join(unit, protected=True)
+
+    filtered = mail.send_mailing(unit, member_list="unpaid", interest="skola")
+    assert (mail.result(filtered["id"]), filtered["interest"]) == ({SENT: 1}, "skola")
+    assert mail.result(mail.send_mailing(unit, member_ids=[paid.id])["id"]) == {SENT: 1}
+    assert [len(mail.smtp.received(each.email)) for each in (both, paid, other)] == [1, 1, 0]
+    draft = {"unit": unit, "subject": "Hej", "text": "Hej"}
+    for name, value in (("interest", "okänt"), ("member_ids", [hidden.id])):
+        assert (
+            name in mail.call("POST", "mail", "/mailings", draft | {name: value}).json()["errors"]
+        )
+    counts = mail.post("mail", "/audience", {"unit": unit, "member_ids": [hidden.id, paid.id]})
+    assert counts["recipients"] == 1
+
+
 def test_invitation_reaches_only_chosen_members_within_reach(mail: MailSystem) -> None:
     chosen, other, outsider = mail.join("2583"), mail.join("2583"), mail.join("2584")
     welcomer = mail.token("mail:invite", "2583")
@@ -140,7 +161,11 @@ def test_consultation_link_in_mail_lets_member_answer(mail: MailSystem) -> None:
     }
     about_id = mail.post("campaign", "/consultations", question)["id"]
     invitation = {"kind": "consultation", "about_id": about_id, "unit": "SE"}
-    for name, voters in (("member_ids", [member.id]), ("member_list", "new")):
+    for name, voters in (
+        ("member_ids", [member.id]),
+        ("member_list", "new"),
+        ("interest", "skola"),
+    ):
         refusal = mail.call("POST", "mail", "/invitations", invitation | {name: voters})
         assert name in refusal.json().get("errors", {})
     mail.post("mail", "/invitations", invitation)

@@ -16,6 +16,14 @@ import { compareTexts } from "../texts/formats.js";
 /** @typedef {"within" | "interest" | "competence" | "order"} Filter */
 /** @typedef {{items: Member[], next?: string | null, truncated?: boolean}} Rows */
 
+/** A token does not name the scopes that a broader one includes. @type {Record<string, string[]>} */
+const INCLUDED_IN = {
+  "membership:contacts": ["membership:personal"],
+  "membership:join": ["membership:welcome", "membership:write"],
+  "mail:invite": ["mail:send"],
+  "training:offer": ["training:write"],
+};
+
 const PAGE_ROWS = 50;
 const PERSONAL_NUMBER = /^(19|20)\d{6}-?\d{4}$/;
 
@@ -61,7 +69,7 @@ export class MemberList {
   }
 
   /** @param {string} scope */
-  may = (scope) => this.session.scopes.includes(scope);
+  may = (scope) => this.session.scopes.some((held) => held === scope || INCLUDED_IN[scope]?.includes(held));
 
   /** The filters, as the services name them. */
   query() {

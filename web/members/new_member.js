@@ -8,9 +8,10 @@ import { openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { leaveFor } from "../parts/notice.js";
 import { pickUnit } from "../parts/pickers.js";
-import { today } from "../texts/formats.js";
+import { addDays, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 
+const RECENT_DAYS = 30;
 const SOURCES = /** @type {const} */ (["recruiter", "conversation", "activity", "union", "digital"]);
 
 /** @param {MemberList} list */
@@ -20,6 +21,7 @@ export async function registerMember(list) {
   const homes = [unit, ...(unit === list.unit ? (list.children.value ?? []) : [])];
   const units = homes.map(({ code, name }) => ({ value: code, label: name }));
   const sources = SOURCES.map((value) => ({ value, label: t(`members.source.${value}`) }));
+  const earliest = list.may("membership:write") ? {} : { min: addDays(today(), -RECENT_DAYS) };
   const id = newId();
   const optional = (/** @type {"email" | "phone" | "personal_number"} */ name) => ({
     isOptional: true,
@@ -34,7 +36,7 @@ export async function registerMember(list) {
       ${fields.input("phone", t("calls.phone"), { ...optional("phone"), type: "tel" })}
       ${list.may("membership:personal") ? fields.input("personal_number", t("members.personal_number"), optional("personal_number")) : nothing}
       ${fields.select("unit", t("members.column.unit"), units, { value: list.query().unit, invalid: t("members.invalid.unit") })}
-      ${fields.input("joined_on", t("members.column.joined"), { type: "date", value: today(), max: today() })}
+      ${fields.input("joined_on", t("members.column.joined"), { type: "date", value: today(), max: today(), ...earliest })}
       ${fields.select("source", t("members.new_source"), sources)}
       <p class="soft">${t("members.new_about")}</p>`,
     save: async (values) => {

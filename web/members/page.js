@@ -94,8 +94,7 @@ function results(list, table, rows) {
   const more = rows.next ? () => list.more() : null;
   const isCut = html`<p class="ds-alert" data-color="info" role="status">${t("calls.search_more")}</p>`;
   return html`${rows.truncated ? isCut : nothing}
-    ${table.view(rows.items, { total: list.counts.value?.[list.name], more })}
-    <p class="soft">${t("members.logged")}</p>`;
+    ${table.view(rows.items, { total: list.counts.value?.[list.name], more })}`;
 }
 
 /** @param {MemberList} list */
@@ -136,5 +135,5 @@ export default function members(context) {
     <div class="list-tools">${searchBox(list)}${list.text ? nothing : filters(list)}</div>
     ${actionBar(list, table.selected)}
     ${part(list.rows, (rows) => results(list, table, rows))}`;
-  return () => page(heading(list), card({}, content()));
+  return () => page(heading(list), html`${card({}, content())}<p class="soft">${t("members.logged")}</p>`);
 }

@@ -13,7 +13,7 @@ from services.membership.assignments.models import Assignment
 from services.membership.contact_marks.queries import has_bounced, refuses_calls
 from services.membership.journeys.models import Journey
 from services.membership.journeys.new_members import OWED_MONTHS
-from services.membership.member_calls.models import MemberCall
+from services.membership.member_calls.queries import has_talked
 from services.membership.member_lists.schemas import ListedDetails, ListedMember
 from services.membership.member_lists.selection import is_on_list
 from services.membership.members.models import Member
@@ -50,12 +50,6 @@ def describe_members(
 
 def _next_step() -> Case[str | None]:
     """A member who has come further is not sent back to a step that they skipped."""
-    was_welcomed = exists().where(
-        MemberCall.member_id == Member.id,
-        MemberCall.called_on >= Member.joined_on,
-        MemberCall.answer != "no_reply",
-        ~MemberCall.voided,
-    )
     return case(
         (Member.status != "member", null()),
         (is_on_list("unpaid"), "fee"),
@@ -63,7 +57,7 @@ def _next_step() -> Case[str | None]:
         (exists().where(Assignment.member_id == Member.id, ~Assignment.voided), "done"),
         (Journey.education_completed_on.is_not(None), _after_education()),
         (Journey.introduction_completed_on.is_not(None), "education"),
-        (was_welcomed, "introduction"),
+        (has_talked(), "introduction"),
         else_="welcome_call",
     )
 

@@ -100,7 +100,7 @@ def test_names_sort_in_swedish_order() -> None:
     names = ["Ann-Sofie", "Ann Öst", "anna", "Élise", "Erik", "Ülkü", "Zara", decomposed, "Åsa"]
     names += ["Ärla", "Ørjan", "Östen"]
 
-    assert sorted(reversed(names), key=name_key) == names
+    assert sorted(names[::-1], key=name_key) == names
 
 
 def test_pages_by_name_skip_nobody_when_list_shrinks(database: Database, vault: Vault) -> None:

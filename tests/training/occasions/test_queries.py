@@ -1,8 +1,11 @@
+from uuid import UUID
+
 import pytest
 from sqlalchemy.orm import Session
 
 from infra.correspondence.occasions import Participants
 from infra.organisation.tree import Tree
+from infra.validation.query_strings import UnitPageQuery
 from services.training.courses.models import Course
 from services.training.courses.schemas import CourseChange
 from services.training.courses.use_cases import change_course
@@ -10,7 +13,7 @@ from services.training.enrolments.use_cases import cancel_session, withdraw_enro
 from services.training.occasions import queries
 from services.training.sessions.calendar import calendar_entry
 from services.training.sessions.models import CourseSession
-from tests.training.factories import INTRODUCTION, NOW, course, enrol, join, people, plan
+from tests.training.factories import INTRODUCTION, NOW, course, enrol, join, people, plan, plan_day
 
 pytestmark = pytest.mark.usefixtures("fixed_now")
 
@@ -49,6 +52,26 @@ def test_day_lists_planned_sessions_with_participants(session: Session, tree: Tr
     cancel_session(session, cancelled, "weather")
     assert queries.ids_with_participants(session, planned.starts_on) == [planned.id]
     assert queries.ids_with_participants(session, NOW.date()) == []
+
+
+def test_upcoming_sessions_are_own_or_open_in_district(session: Session, tree: Tree) -> None:
+    basic, digital = course(session, tree), course(session, tree, always_open=True)
+    own, neighbours = (
+        plan(session, tree, basic, open=False),
+        plan(session, tree, basic, unit="1281"),
+    )
+    districts = plan(session, tree, basic, unit="skane", open=False)
+    plan(session, tree, basic, unit="1281", open=False)
+    plan(session, tree, basic, unit="0180")
+    plan_day(session, tree, basic, NOW.date().replace(month=1))
+    cancel_session(session, plan(session, tree, basic), "weather")
+
+    def offered(caller_unit: str) -> set[UUID]:
+        page = queries.list_upcoming(session, tree, UnitPageQuery(unit="1280"), caller_unit)
+        return {each.id for each in page.items}
+
+    assert offered("1280") == {digital.id, own.id, neighbours.id}
+    assert offered("skane") - offered("1280") == {districts.id}
 
 
 def test_welcome_is_the_nearest_always_open_introduction(session: Session, tree: Tree) -> None:

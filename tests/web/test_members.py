@@ -1,0 +1,108 @@
+"""Officers work from the lists on `/members`."""
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import now, rfc3339, today
+from tests.access.people import ok
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.workbooks import cells
+
+BRANCH, SMALL_BRANCH = "2401", "2417"
+"""Nordmaling and Norsjö, which no other test uses."""
+
+LONG_AGO = "2020-05-06"
+
+
+def create(system: System, service: str, path: str, **body: Any) -> Any:
+    return ok(system.call("POST", service, path, body))
+
+
+@pytest.mark.long
+def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: System) -> None:
+    association = {"code": f"{BRANCH}-by", "name": "Byn", "kind": "association", "parent": BRANCH}
+    create(embedded, "membership", "/units", **association)
+    common = {"unit": BRANCH, "source": "import", "joined_on": LONG_AGO}
+    asa = {"name": "Åsa Provgren", "email": "asa.nordmaling@example.org", "interests": ["skola"]}
+    people = [
+        {**asa, "unit": association["code"], "joined_on": str(today()), "phone": "0701740611"}
+    ]
+    people += [{"name": f"Medlem {number:02}"} for number in range(50)]
+    create(embedded, "membership", "/members/batch", items=[common | each for each in people])
+    sign_in(page, embedded, unit=BRANCH, name="Zara Testberg", joined_on=LONG_AGO)
+    page.set_viewport_size({"width": 1280, "height": 800})
+    names = page.locator("tbody th")
+
+    page.goto("/members")
+    expect(page.get_by_text("Visar 50 av 52")).to_be_visible()
+    page.get_by_role("button", name="Visa fler").click()
+    expect(names.nth(50)).to_have_text("Zara Testberg")
+    expect(page.locator("tbody tr").last).to_contain_text("Byn")
+    page.get_by_role("searchbox").fill("asa prov")
+    page.keyboard.press("Enter")
+    expect(names).to_have_text(["Åsa Provgren"])
+    assert "prov" not in page.url
+    page.get_by_role("button", name="Visa listan igen").click()
+    page.get_by_label("Intresse").select_option("skola")
+    page.reload()
+    expect(names).to_have_text(["Åsa Provgren"])
+    expect(page.get_by_role("link", name="Alla 1")).to_be_visible()
+    check(page)
+
+    page.get_by_role("button", name="Exportera").click()
+    with page.expect_download() as download:
+        page.get_by_role("dialog").get_by_role("button", name="Exportera").click()
+    assert [row[0] for row in cells(download.value.path().read_bytes())] == ["Namn", asa["name"]]
+
+    page.get_by_role("button", name="Skriv").click()
+    expect(page.get_by_label("Alla medlemmar · Intresse: Skola")).to_be_checked()
+    expect(page.locator(".audience")).to_have_text("1 medlem får mejlet")
+    page.goto("/members")
+    for name in ("Medlem 00", "Medlem 01"):
+        page.get_by_label(f"Välj {name}").check()
+    page.get_by_role("button", name="Skriv").click()
+    expect(page.get_by_label("2 valda medlemmar")).to_be_checked()
+    expect(page.locator(".audience")).to_contain_text("Saknar e-postadress: 2")
+
+
+@pytest.mark.long
+def test_welcome_officer_registers_and_invites_member(page: Page, embedded: System) -> None:
+    starts_at = now() + timedelta(days=9)
+    times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}
+    where = {"unit": SMALL_BRANCH, "mode": "remote", "link": "https://example.se/rum", **times}
+    create(embedded, "campaign", "/activities", kind="theme_meeting", title="Byskolan", **where)
+    course = create(
+        embedded, "training", "/courses", unit=SMALL_BRANCH, kind="academy", title="Tala"
+    )
+    create(embedded, "training", "/sessions", course_id=course["id"], open=False, **where)
+    sign_in(page, embedded, "welcome_officer", SMALL_BRANCH, joined_on=LONG_AGO)
+
+    page.goto("/members")
+    page.get_by_role("button", name="Ny medlem").click()
+    page.get_by_role("dialog").get_by_label("Namn").fill("Nils Provén")
+    page.get_by_role("button", name="Lägg till medlemmen").click()
+    page.wait_for_url("/members/*")
+    page.goto("/members?list=new")
+    page.get_by_label("Välj Nils Provén").check()
+    expect(page.get_by_text("Välkomstsamtal")).to_be_visible()
+    expect(page.get_by_text("Förening")).to_have_count(0)
+    expect(page.get_by_role("button", name="Skriv")).to_have_count(0)
+    check(page)
+    for kind, title in (("möte", "Byskolan"), ("kurs", "Tala")):
+        page.get_by_role("button", name=f"Bjud in till {kind}").click()
+        field = page.get_by_role("dialog").locator("[name=about_id]").first
+        if field.evaluate("(field) => field.type") == "radio":
+            page.get_by_label(title).check()
+        else:
+            # Other tests' open meetings and courses can make the choice a menu.
+            field.select_option(field.get_by_text(title).get_attribute("value"))
+        page.get_by_role("button", name="Bjud in 1 medlem").click()
+        expect(page.get_by_role("dialog")).to_have_count(0)
+        expect(page.get_by_text("Inbjudan är på väg.")).to_be_visible()
+
+    messages = embedded.call("GET", "mail", f"/messages?unit={SMALL_BRANCH}").json()["items"]
+    assert {each["subject"] for each in messages} == {"Byskolan", "Tala"}

@@ -28,14 +28,15 @@ class PersonExport:
 class HistoryEntry:
     """Something that happened to a person. `kind` says what, and `word` is its role or variant.
 
-    `title` names the meeting, course, post or mailing. `about_id` is the id of a meeting or a
-    course session. An entry with a `unit` is shown only to callers who reach that unit.
+    `title` names the meeting, course, post or mailing, and `by` the officer who called. `about_id`
+    is the id of a meeting or a course session. Only callers who reach its `unit` get an entry.
     """
 
     on: date
     kind: str
     word: str | None = None
     title: str | None = None
+    by: str | None = None
     about_id: UUID | None = None
     unit: str | None = None
 

@@ -15,6 +15,8 @@ from infra.config import SERVICES
 from tests import fork_server, process
 from tests.conftest import System, migrate, own_databases
 from tests.e2e.test_subscribers import Subscriber
+from tests.membership.oversight.test_routes import read
+from tests.membership.requests import post_member
 from tests.process import eventually
 from tests.rpc import PlainCaller, payload, stock_proxy
 from tests.servers import PostgresServer, RabbitServer, free_ports
@@ -159,6 +161,12 @@ def test_every_service_answers_calls_with_restricted_permissions(site: Site) -> 
     with stock_proxy(site.uri(CALLER), site.system.token()) as rpc:
         for name in SERVICES:
             assert "current" in rpc[name].get_lag()
+
+
+def test_membership_collects_an_export_with_restricted_permissions(site: Site) -> None:
+    membership = site.system.running["membership"]
+    path = f"/members/{post_member(membership)['id']}/export"
+    assert read(membership, path, site.system.token()).json()["metrics"]["posts"] == []
 
 
 def test_only_access_and_mail_reach_an_internal_method(site: Site) -> None:

@@ -38,12 +38,12 @@ const ICONS = {
 const textOf = (key, values = {}) => (isTextKey(key) ? t(key, values) : undefined);
 
 /** @param {Membership["HistoryEntry"]} entry */
-function row({ on, kind, word, title }) {
+function row({ on, kind, word, title, by }) {
   const variant = word ? (textOf(`calls.answer.${word}`) ?? wordFor(word, language) ?? word) : "";
   return {
     lead: icon(ICONS[kind] ?? "circle-user"),
     title: textOf(`history.kind.${kind}`, { title: title ?? variant }) ?? kind,
-    about: [formatDay(on), WITH_OUTCOME.includes(kind) ? variant : ""].filter(Boolean).join(" · "),
+    about: [formatDay(on), WITH_OUTCOME.includes(kind) ? variant : "", by].filter(Boolean).join(" · "),
   };
 }
 

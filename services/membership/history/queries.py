@@ -11,7 +11,9 @@ from infra.privacy.schemas import HistoryEntry
 from services.membership.assignments.models import Assignment
 from services.membership.member_calls.models import MemberCall
 from services.membership.members.models import Member, PastMembership, Transfer
+from services.membership.members.officers import Names
 from services.membership.mentorships.models import Mentorship
+from services.membership.personal_data.vault import Vault
 from services.membership.prospects.contacts import ASK_ORDER, RecruitmentContact
 from services.membership.prospects.models import Prospect
 
@@ -52,7 +54,10 @@ def task_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEnt
         yield HistoryEntry(on=each.started_on, kind="got_mentor", unit=each.unit)
 
 
-def call_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
+def call_history(session: Session, vault: Vault, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
     calls = select(MemberCall).where(MemberCall.member_id.in_(ids), ~MemberCall.voided)
-    for call in session.scalars(calls.order_by(MemberCall.recorded_at)):
-        yield HistoryEntry(on=call.called_on, kind="called", word=call.answer)
+    rows = session.scalars(calls.order_by(MemberCall.recorded_at)).all()
+    names = Names(session, vault, (call.actor_id for call in rows))
+    for call in rows:
+        by = names.of(call.actor_id)
+        yield HistoryEntry(on=call.called_on, kind="called", word=call.answer, by=by)

@@ -24,6 +24,7 @@ class HistoryRoutes(PersonalDataRoutesBase, CallingBase):
 
         Calls are shown only with `membership:contacts`. An erased or merged member has no history.
         """
+        vault = self.open_vault()
         with self.open_view(headers.purpose, "history:read") as view:
             session = view.session
             member = self.get_reachable(session, Member, member_id)
@@ -40,7 +41,7 @@ class HistoryRoutes(PersonalDataRoutesBase, CallingBase):
                 *queries.task_history(session, ids),
             ]
             if "membership:contacts" in self.caller.scopes:
-                entries += queries.call_history(session, ids)
+                entries += queries.call_history(session, vault, ids)
             ids += without_members(session, prospect_ids)
         return self._complete_history(tree, entries, ids)
 

@@ -9,6 +9,7 @@ from infra.privacy.sections import Section
 from services.membership.addresses.models import AddressChange
 from services.membership.duplicates.models import DifferentMembers
 from services.membership.harassment.models import HarassmentContacts, HarassmentReport
+from services.membership.member_calls.models import MemberCall
 from services.membership.members.models import Member
 from services.membership.personal_data.access_log import Access
 from services.membership.prospects.contacts import RecruitmentContact
@@ -25,7 +26,12 @@ SECTIONS = {
         select(Member.joined_on, _COUNT).group_by(Member.joined_on), Member.registered_by
     ),
     "asked": Section(
-        select(RecruitmentContact.asked_on, RecruitmentContact.unit), RecruitmentContact.by
+        select(RecruitmentContact.asked_on, RecruitmentContact.unit),
+        RecruitmentContact.by,
+        RecruitmentContact.who,
+    ),
+    "called": Section(
+        select(MemberCall.called_on, _COUNT).group_by(MemberCall.called_on), MemberCall.who
     ),
     "changed_addresses": Section(select(AddressChange.at, AddressChange.way), AddressChange.who),
     "readings": Section(
@@ -55,5 +61,8 @@ def erase_references(session: Session, member_id: UUID) -> None:
     reference = str(member_id)
     session.execute(update(Member).filter_by(recruited_by=reference).values(recruited_by=None))
     session.execute(update(RecruitmentContact).filter_by(by=reference).values(by=ERASED_CALLER))
+    for model in (MemberCall, RecruitmentContact):
+        theirs = update(model).filter_by(who=reference)
+        session.execute(theirs.values(who=ERASED_CALLER, who_posts=None, who_unit=None))
     is_theirs = or_(DifferentMembers.first == member_id, DifferentMembers.second == member_id)
     session.execute(delete(DifferentMembers).where(is_theirs))

@@ -159,7 +159,7 @@ class PersonalRoutes(PersonalDataRoutesBase, CallingBase):
         """
         self.caller.require_confirmation()
         with self.database.transaction() as session:
-            self.get_reachable(session, Member, member_id, lock=True)
+            self.get_reachable(session, Member, member_id, lock=True).check_visible()
             reaches = partial(self.caller.reaches, self.tree.get(session))
             member, _ = erase_member(session, member_id, reaches)
         return describe_member(MemberResponse, member)

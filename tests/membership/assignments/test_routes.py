@@ -64,13 +64,12 @@ def test_token_of_a_former_chair_appoints_nobody(membership: Running) -> None:
         assert "no longer hold" in send(membership, token, *request)["detail"], request
 
 
-def test_chair_export_and_erasure_need_the_passkey_again(membership: Running) -> None:
+def test_chair_and_erasure_need_the_passkey_again(membership: Running) -> None:
     (_, fresh), (_, stale) = (sign_in(membership, "chair", minutes_ago=each) for each in (0, 6))
     member, former = post_member(membership), post_member(membership, left_on=DAY, reason="unpaid")
 
     for request in (
         ("POST", "/assignments", appointment(member, "chair")),
-        ("GET", f"/members/{member['id']}/export", None),
         ("POST", f"/members/{former['id']}/erase", {}),
     ):
         assert send(membership, stale, *request)["needs"] == "confirmation"

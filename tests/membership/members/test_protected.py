@@ -67,7 +67,6 @@ def test_only_home_unit_can_read_protected_personal_data(membership: Running, ve
     own = send_from(membership, "1280", path).json()["personal"]
     assert (own["name"], own["protected"]) == (PERSON["name"], True)
     assert send_from(membership, "skane", f"{path}/export").status_code == 403
-    assert send_from(membership, "1280", f"{path}/export").status_code == 200
 
 
 def test_other_units_cannot_remove_protection(membership: Running, vera: Row) -> None:

@@ -59,27 +59,6 @@ def test_former_member_and_system_have_no_own_pages(membership: Running) -> None
             assert membership.call("GET", "membership", path, token=token).status_code == 403
 
 
-def test_member_sees_who_read_and_chair_who_exported(membership: Running) -> None:
-    member, chair = post_member(membership, unit="1281"), post_member(membership, name="Olle Ord")
-    appoint(membership, chair, "skane", "chair")
-    token = token_for(membership, chair, "skane", "chair")
-    read(membership, f"/members/{member['id']}", membership.token(subject="crm"))
-    exported = read(membership, f"/members/{member['id']}/export", token).json()
-
-    log = get(membership, "/me/access-log", token=token_for(membership, member))["items"]
-
-    district = {"unit": "skane", "unit_name": get(membership, "/units/skane")["name"]}
-    olle = {"name": "Olle Ord", "posts": ["chair"], **district}
-    readers = [(each["what"], each["who"], each["reader"]) for each in log]
-    assert readers == [("export", chair["id"], olle), ("read", "crm", None)]
-    assert [each["reader"] for each in exported["access_log"]] == [None, olle]
-    (entry,) = get(membership, "/audit?unit=1281", token=token)["items"]
-    assert (entry["kind"], entry["actor"]) == ("member_exported", olle)
-    assert entry["member_name"] == "Åsa Öberg"
-    assert get(membership, "/me/access-log", token=token_for(membership, member))["items"] == log
-    assert get(membership, "/me/access-log", token=token)["items"] == []
-
-
 def test_person_is_a_session_in_logs_but_replays_anywhere(membership: Running) -> None:
     chair = post_member(membership)
     appoint(membership, chair, "1280", "chair")

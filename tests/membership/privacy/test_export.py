@@ -22,10 +22,7 @@ from services.membership.units.use_cases import lock_tree
 from tests.membership.factories.members import create_member
 from tests.membership.personal_data.test_access_log import (
     WHY,
-    get_with_purpose,
-    post_with_personal_data,
 )
-from tests.process import Running
 
 DAY = date(2024, 8, 1)
 
@@ -139,13 +136,3 @@ def test_export_calls_every_registered_export_function(
 def test_exporting_unknown_member_raises_not_found(database: Database, vault: Vault) -> None:
     with pytest.raises(NotFound):
         exported(database, vault, uuid4())
-
-
-def test_export_route_returns_personal_data_and_logs_access(membership: Running) -> None:
-    member_id = post_with_personal_data(membership)
-
-    result = get_with_purpose(membership, f"/members/{member_id}/export").json()
-
-    assert result["member"]["personal"]["name"] == "Åsa Öberg"
-    assert result["member"]["personal"]["union"]["organisation"] == "Kommunal"
-    assert [row["what"] for row in result["access_log"]] == ["export"]

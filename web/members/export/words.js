@@ -30,6 +30,7 @@ const TITLES = {
   attendance: ["Närvaro", "Attendance"],
   audit: ["Logg över uppdrag, utdrag och nycklar", "Log of posts, exports and passkeys"],
   calendars: ["Kalenderlänkar", "Calendar links"],
+  called: ["När du har ringt medlemmar", "When you called members"],
   calls: ["Samtal till dig", "Calls to you"],
   campaigns: ["Kampanjer", "Campaigns"],
   changed_addresses: ["När du har ändrat en e-postadress", "When you changed an e-mail address"],

@@ -1,0 +1,305 @@
+"""Export and erasure account for every column that can hold a person's id.
+
+The tests put one row into each table, name the person in one column, and look at what export and
+erasure do with it. A new column of ids fails here until it is handled, or listed with a reason.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from datetime import UTC, date, datetime
+from pathlib import Path
+from typing import Any
+from uuid import UUID
+
+import pytest
+from cryptography.fernet import Fernet
+from sqlalchemy import (
+    JSON,
+    Column,
+    String,
+    Table,
+    Uuid,
+    insert,
+    inspect,
+    select,
+    text,
+)
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.config import SERVICES
+from infra.database import Base, Database
+from infra.privacy.schemas import PersonRequest
+from infra.privacy.sections import Section, read_sections
+from infra.security.encryption import Cipher
+from samtal.run import service_class
+from services.access.member_changes import use_cases as access_changes
+from services.access.privacy import export as access
+from services.campaign.member_events.use_cases import erase_members
+from services.campaign.privacy import export as campaign
+from services.mail.member_changes.erasure import erase_people
+from services.mail.privacy import export as mail
+from services.membership.personal_data.blind_index import BlindIndex
+from services.membership.personal_data.vault import Vault
+from services.membership.privacy import export as membership
+from services.membership.privacy.erasure import erase_member, erase_prospect
+from services.membership.prospects.models import Prospect
+from services.metrics.privacy import export as metrics
+from services.training.member_changes.handlers import MemberHandlers
+from services.training.privacy import export as training
+from tests.databases import new_database
+from tests.process import PROJECT
+from tests.training.factories import erased
+
+MEMBER, PROSPECT, SOMEBODY, THING = (UUID(digit * 32) for digit in "abcd")
+VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
+
+THINGS = re.compile(
+    r"(activity|address|area|assignment|campaign|conference|consultation|conversation|course|device"
+    r"|door_report|draw|enrolment|entry|event|household|import|link|message|obligation|offer|offered"
+    r"|passkey|previous|record|required|review|session|signup|task|template|wave|wheel|about)_id"
+    r"|id|corrects|topic_group"
+)
+"""The names of columns with ids that are no person's. All other columns of ids count."""
+
+NAMING_TEXTS = re.compile(
+    r"(.*_)?(by|who|creator|assignee|volunteer|caller|owner|member_id)"
+)
+"""The names of text columns that can hold a member's id, such as a token's subject."""
+
+NO_PERSON = {
+    "access code.used_by": "a phone",
+    "membership member.identified_by": "a unit",
+    "membership member.prospect_id": "the member's own, which `field_rules.py` covers",
+    **dict.fromkeys(
+        (
+            "metrics baseline.set_by",
+            "metrics snapshot.taken_by",
+            "metrics target.set_by",
+            "metrics target_change.changed_by",
+        ),
+        "a session or another system",
+    ),
+}
+
+MERGES = "it links two ids of one person, and the export follows it"
+NOT_EXPORTED = {
+    "campaign former_member.into_id": MERGES,
+    "campaign former_member.member_id": MERGES,
+    "mail merged_person.into_id": MERGES,
+    "mail merged_person.member_id": MERGES,
+    "membership member_name_word.member_id": "a blind index of the name",
+    "membership merge_details.into_id": "exported with the merged duplicate",
+    "membership prospect_name_word.prospect_id": "a blind index of the name",
+    "membership unchecked_reading.who": "a job's queue of entries in the access log",
+    "metrics counted_double.into_id": MERGES,
+    "metrics counted_double.member_id": MERGES,
+    "training double_seen.into_id": MERGES,
+    "training double_seen.member_id": MERGES,
+    "training moved_record.member_id": "a note for undoing a merge",
+    "training released_place.member_id": "a note for undoing a departure",
+    "training trainee.member_id": "only the id",
+}
+
+COUNTS = "counts must stay right, also when late events arrive"
+LOG = "the party must be able to tell who read or changed personal data"
+KEPT = {
+    "campaign former_member.into_id": "phones may still send the id",
+    "campaign former_member.member_id": "phones may still send the id",
+    "membership access_log.member_id": LOG,
+    "membership access_log.who": LOG,
+    "membership address_change.who": LOG,
+    "membership audit_entry.member_id": LOG,
+    "membership audit_entry.who": LOG,
+    "membership member.merged_into": COUNTS,
+    "membership member.registered_by": LOG,
+    "membership past_membership.member_id": COUNTS,
+    "membership prospect_ask.prospect_id": COUNTS,
+    "membership transfer.member_id": COUNTS,
+    "membership unchecked_reading.who": "a job deletes it within minutes",
+    "metrics counted_ask.prospect_id": COUNTS,
+    "metrics counted_assignment.holder_id": COUNTS,
+    "metrics counted_assignment.member_id": COUNTS,
+    "metrics counted_double.into_id": COUNTS,
+    "metrics counted_double.member_id": COUNTS,
+    "metrics counted_offer.member_id": COUNTS,
+    "training completion.member_id": COUNTS,
+    "training double_seen.into_id": COUNTS,
+    "training double_seen.member_id": COUNTS,
+    "training leave_seen.member_id": COUNTS,
+    "training move_seen.member_id": COUNTS,
+    "training moved_record.member_id": COUNTS,
+    "training obligation.member_id": COUNTS,
+    "training offer.member_id": COUNTS,
+    "training post_seen.holder_id": COUNTS,
+    "training post_seen.member_id": COUNTS,
+    "training trainee.member_id": COUNTS,
+    "training trainee_departure.member_id": COUNTS,
+}
+"""The columns in which the id stays after an erasure. `docs/security.md` sums them up."""
+
+SECTIONS: Mapping[str, Mapping[str, Section]] = {
+    "access": access.SECTIONS,
+    "campaign": campaign.SECTIONS,
+    "mail": mail.SECTIONS,
+    "metrics": metrics.SECTIONS,
+    "training": training.SECTIONS,
+}
+
+
+FILLERS: Mapping[type, object] = {
+    bool: False,
+    bytes: VAULT.encrypt({"member": {}, "texts": [], "values": {}, "fields": [], "problem": None}),
+    date: date(2020, 1, 1),
+    datetime: datetime(2020, 1, 1, tzinfo=UTC),
+    float: 1.0,
+    int: 1,
+    str: "x",
+}
+
+
+def names_somebody(column: Column[Any]) -> bool:
+    if isinstance(column.type, Uuid):
+        return not THINGS.fullmatch(column.name)
+    return isinstance(column.type, String) and bool(NAMING_TEXTS.fullmatch(column.name))
+
+
+def row_of(table: Table, **values: object) -> dict[str, object]:
+    """Return a row that names somebody else. All other ids are the same, so every join matches."""
+    row: dict[str, object] = {}
+    for column in table.columns:
+        if names_somebody(column):
+            row[column.name] = stored_as(column, SOMEBODY)
+        elif isinstance(column.type, Uuid):
+            row[column.name] = THING
+        elif not column.nullable:
+            is_json = isinstance(column.type, JSON)
+            row[column.name] = [] if is_json else FILLERS[column.type.python_type]
+    return row | values
+
+
+def stored_as(column: Column[Any], person_id: UUID) -> UUID | str:
+    return person_id if isinstance(column.type, Uuid) else str(person_id)
+
+
+class Store:
+    """One service's database, with its export and its erasure."""
+
+    def __init__(self, service: str, database: Database) -> None:
+        self.service, self.database = service, database
+        service_class(service)
+        names = inspect(database.engine).get_table_names()
+        tables = [Base.metadata.tables[name] for name in names if "schema_version" not in name]
+        self.tables = [
+            table
+            for table in tables
+            if any(isinstance(each.type, Uuid) or names_somebody(each) for each in table.columns)
+        ]
+        columns = {f"{service} {each}": each for table in tables for each in table.columns}
+        self.names = set(columns)
+        self.columns = {
+            name: each
+            for name, each in columns.items()
+            if names_somebody(each) and name not in NO_PERSON
+        }
+
+    @contextmanager
+    def naming(self, column: Column[Any], person_id: UUID) -> Iterator[Session]:
+        """Fill the tables so that only `column` has the id. Everything is rolled back."""
+        with Session(self.database.engine) as session:
+            session.execute(text("PRAGMA defer_foreign_keys=ON"))
+            if self.service == "membership":
+                self._register(session)
+            for table in self.tables:
+                named = {column.name: stored_as(column, person_id)} if table is column.table else {}
+                session.execute(insert(table).values(row_of(table, **named)))
+            yield session
+
+    def _register(self, session: Session) -> None:
+        members, prospects = (Base.metadata.tables[name] for name in ("member", "prospect"))
+        for each in (MEMBER, SOMEBODY):
+            own = {"id": each, "status": "left", "left_on": date(2020, 1, 1), "merged_into": None}
+            session.execute(insert(members).values(row_of(members, **own)))
+        session.execute(insert(prospects).values(row_of(prospects, id=PROSPECT, member_id=None)))
+
+    def export(self, column: Column[Any], named: UUID) -> Mapping[str, Any]:
+        person_id = person_in(column)
+        with self.naming(column, named) as session:
+            if self.service != "membership":
+                request = PersonRequest(ids=[person_id], is_own=True)
+                return read_sections(session, SECTIONS[self.service], request)
+            if person_id == MEMBER:
+                return membership.export_member(session, VAULT, MEMBER, is_own=True)
+            return membership.export_prospect(session, VAULT, session.get_one(Prospect, PROSPECT))
+
+    def is_exported(self, column: Column[Any]) -> bool:
+        return self.export(column, person_in(column)) != self.export(column, SOMEBODY)
+
+    def is_erased(self, column: Column[Any]) -> bool:
+        person_id = person_in(column)
+        with self.naming(column, person_id) as session:
+            self._erase(session, person_id)
+            session.flush()
+            remaining = select(column).where(column == stored_as(column, person_id))
+            return session.scalar(remaining) is None
+
+    def _erase(self, session: Session, person_id: UUID) -> None:
+        events: list[Any] = [erased(person_id)._replace(time=clock.rfc3339(clock.now()))]
+        match self.service:
+            case "access":
+                access_changes.erase_members(session, events)
+            case "campaign":
+                erase_members(session, {person_id})
+            case "mail":
+                erase_people(session, {person_id})
+            case "training":
+                MemberHandlers().erase_members(session, events)
+            case "membership" if person_id == MEMBER:
+                erase_member(session, MEMBER, lambda _: True)
+            case "membership":
+                erase_prospect(session, session.get_one(Prospect, PROSPECT))
+
+
+def person_in(column: Column[Any]) -> UUID:
+    return PROSPECT if column.name == "prospect_id" else MEMBER
+
+
+@pytest.fixture(params=SERVICES)
+def store(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Store]:
+    database = new_database(f"sqlite:///{tmp_path}/store.db", request.param)
+    yield Store(request.param, database)
+    database.close()
+
+
+def listed(store: Store, names: Mapping[str, str]) -> set[str]:
+    return {name for name in names if name.startswith(f"{store.service} ")}
+
+
+def test_export_has_every_column_that_names_a_person(store: Store) -> None:
+    missing = {name for name, column in store.columns.items() if not store.is_exported(column)}
+    assert missing == listed(store, NOT_EXPORTED)
+    assert listed(store, NO_PERSON) <= store.names
+
+
+def test_erasure_clears_every_column_that_names_a_person(store: Store) -> None:
+    kept = {name for name, column in store.columns.items() if not store.is_erased(column)}
+    assert kept == listed(store, KEPT)
+
+
+def keys_in(value: object) -> Iterator[str]:
+    if isinstance(value, Mapping):
+        yield from value
+        value = list(value.values())
+    if isinstance(value, list):
+        for each in value:
+            yield from keys_in(each)
+
+
+def test_readable_export_has_words_for_every_section_and_field(store: Store) -> None:
+    source = (PROJECT / "web/members/export/words.js").read_text("utf-8")
+    words = re.findall(r"^  (\w+): \[", source.partition("const WORDS")[0], re.MULTILINE)
+    exports = [store.export(each, person_in(each)) for each in store.columns.values()]
+    keys = {key for key in keys_in(exports) if not key.endswith("_id")}
+    unprinted = {"id", "member", "merged_into", "options", "personal", "prospect", "revision"}
+    assert keys - unprinted - set(words) == set()

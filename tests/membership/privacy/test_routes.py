@@ -1,0 +1,246 @@
+"""Tests export, history and erasure with all six services."""
+
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+import requests
+
+from infra import clock
+from infra.config import SERVICES
+from infra.security.caller import Person
+from services.access.roles import scopes_of
+from tests import fork_server, people
+from tests.conftest import System
+from tests.membership.factories.members import Row
+from tests.membership.oversight.test_routes import appoint, read, token_for
+from tests.membership.requests import get, post_member
+from tests.process import TIMEOUT_SECONDS, Running, answer_token, eventually
+
+TODAY = str(clock.today())
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
+    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("rights"))
+    yield System(dict.fromkeys(SERVICES, running), "embedded")
+    running.close()
+
+
+def ask(running: Running, path: str, token: str | None = None) -> requests.Response:
+    headers = {"Authorization": f"Bearer {token or running.token()}", "X-Purpose": "Insyn"}
+    url = running.url("membership") + path
+    return running.http.get(url, headers=headers, timeout=TIMEOUT_SECONDS)
+
+
+def fetch(site: System, path: str, token: str | None = None) -> Any:
+    return read(site.running["membership"], path, token or site.token()).json()
+
+
+def create(site: System, service: str, path: str, token: str | None = None, **body: Any) -> Any:
+    response = site.call("POST", service, path, body, token)
+    assert response.ok, response.text
+    return response.json()
+
+
+def new_member(site: System, **changes: Any) -> Row:
+    member = post_member(site.running["membership"], **people.somebody() | changes)
+    site.settle()
+    return member
+
+
+def new_prospect(site: System, **changes: Any) -> str:
+    person = {name: people.somebody()[name] for name in ("name", "email")}
+    consent_at = clock.rfc3339(clock.now() - timedelta(days=2))
+    body = {"unit": "1280", "source": "activity", "consent_at": consent_at, **person, **changes}
+    return str(create(site, "membership", "/prospects", **body)["id"])
+
+
+def hold_meeting(site: System, title: str, unit: str = "1280", **attendance: list[str]) -> None:
+    starts_at, ends_at = (clock.rfc3339(clock.now() - timedelta(minutes=n)) for n in (2, 1))
+    about = {"unit": unit, "kind": "theme_meeting", "title": title, "place": "Folkets hus"}
+    closed = {"open": False, "closed_reason": "Styrelsen", "mode": "physical"}
+    times = {"starts_at": starts_at, "ends_at": ends_at}
+    meeting = create(site, "campaign", "/activities", **about, **closed, **times)
+    create(site, "campaign", f"/activities/{meeting['id']}/attendance", None, **attendance)
+
+
+def titles(rows: list[Row]) -> list[str]:
+    return [row["title"] for row in rows if row["title"]]
+
+
+def test_export_has_all_services_and_is_logged(site: System) -> None:
+    member = new_member(site, name="Åsa Öberg", joined_on=TODAY)
+    hold_meeting(site, "Om vården", members=[member["id"]])
+    site.settle_mail()
+
+    export = fetch(site, f"/members/{member['id']}/export")
+
+    assert export["member"]["personal"]["name"] == "Åsa Öberg"
+    assert titles(export["campaign"]["attendance"]) == ["Om vården"]
+    assert "member_education" in [row["kind"] for row in export["training"]["obligations"]]
+    assert [row["kind"] for row in export["mail"]["deliveries"]] == ["welcome"]
+    assert (export["access"]["passkeys"], export["metrics"]["posts"]) == ([], [])
+    assert export["unit_names"]["1280"].startswith("Malmö")
+    assert export["access_log"][-1]["what"] == "export"
+
+
+def test_only_own_export_has_consultation_answers(site: System) -> None:
+    member = new_member(site, protected=True)
+    opens_at, closes_at = (clock.rfc3339(clock.now() + timedelta(days=n)) for n in (-1, 9))
+    question = {"unit": "1280", "question": "Vad är viktigast?", "options": ["Skolan", "Vården"]}
+    times = {"opens_at": opens_at, "closes_at": closes_at}
+    asked = create(site, "campaign", "/consultations", **question, **times)["id"]
+    token = answer_token(member["id"], asked)
+    create(site, "campaign", f"/consultations/{asked}/answers", token, option=1)
+
+    own = fetch(site, "/me/export", token_for(site.running["membership"], member))
+    officers = fetch(site, f"/members/{member['id']}/export", site.token(unit="1280"))
+
+    (answer,) = own["campaign"]["consultation_answers"]
+    assert answer["options"][answer["option"]] == "Vården"
+    assert "viktigast" not in str(officers)
+    assert "consultation_answers" not in officers["campaign"]
+
+
+def test_export_fails_and_history_says_so_without_other_services(membership: Running) -> None:
+    path = f"/members/{post_member(membership)['id']}"
+
+    export, history = ask(membership, f"{path}/export"), ask(membership, f"{path}/history").json()
+
+    assert (export.status_code, "training" in export.json()["detail"]) == (503, True)
+    assert [each["kind"] for each in history["entries"]] == ["joined"]
+    assert set(history["missing"]) == {"campaign", "mail", "training"}
+    log = ask(membership, f"{path}/access-log").json()["items"]
+    assert [each["what"] for each in log] == ["history", "access_log"]
+    assert get(membership, "/audit")["items"] == []
+
+
+def test_exports_and_erasure_of_prospect_need_the_passkey_again(site: System) -> None:
+    running, chair = site.running["membership"], new_member(site)
+    appoint(running, chair, "1280", "registrar")
+    long_ago = clock.now() - timedelta(minutes=6)
+    person = Person(UUID(chair["id"]), uuid4(), ("registrar",), "1280", long_ago)
+    stale = running.token(scopes_of(["registrar"]), "1280", subject=chair["id"], person=person)
+    prospect = f"/prospects/{new_prospect(site)}"
+
+    for response in (
+        ask(running, f"/members/{chair['id']}/export", stale),
+        ask(running, f"{prospect}/export", stale),
+        site.call("POST", "membership", f"{prospect}/erase", {}, stale),
+    ):
+        assert response.json()["needs"] == "confirmation"
+
+
+def test_history_follows_unit_and_scope(site: System) -> None:
+    member = new_member(site)
+    path = f"/members/{member['id']}"
+    hold_meeting(site, "Hemma", members=[member["id"]])
+    hold_meeting(site, "Borta", "1281", members=[member["id"]])
+    create(site, "membership", f"{path}/calls", called_on=TODAY, answer="wants_to_leave")
+
+    whole = fetch(site, f"{path}/history")
+    names_only = fetch(site, f"{path}/history", site.token("history:read", "1280"))
+
+    assert (set(titles(whole["entries"])), whole["missing"]) == ({"Hemma", "Borta"}, [])
+    assert "wants_to_leave" in [each["word"] for each in whole["entries"]]
+    assert [(each["kind"], each["title"]) for each in names_only["entries"]] == [
+        ("attended", "Hemma"),
+        ("joined", None),
+    ]
+
+
+def test_only_own_unit_reads_or_erases_protected_identity(site: System) -> None:
+    member = new_member(site, protected=True, left_on=TODAY, reason="own_request")
+    path, running = f"/members/{member['id']}", site.running["membership"]
+
+    for unit, status in (("SE", 403), ("1280", 200)):
+        token = site.token(unit=unit)
+        assert ask(running, f"{path}/history", token).status_code == status
+        assert site.call("POST", "membership", f"{path}/erase", {}, token).status_code == status
+
+
+def guests_in_campaign(site: System) -> set[UUID]:
+    return stored_ids(site, "campaign", "SELECT prospect_id FROM prospect_attendance")
+
+
+def stored_ids(site: System, service: str, query: str) -> set[UUID]:
+    file = Path(site.running[service].env["SAMTAL_HOME"]) / f"{service}.db"
+    with closing(sqlite3.connect(file)) as database:
+        return {UUID(value) for (value,) in database.execute(query) if value}
+
+
+def test_prospect_is_exported_and_erased_in_all_services(site: System) -> None:
+    prospect_id = new_prospect(site, name="Nyfiken Nilsson")
+    path, running = f"/prospects/{prospect_id}", site.running["membership"]
+    hold_meeting(site, "Öppet hus", prospects=[prospect_id])
+
+    export = fetch(site, f"{path}/export")
+    assert export["prospect"]["personal"]["name"] == "Nyfiken Nilsson"
+    assert titles(export["campaign"]["guest_attendance"]) == ["Öppet hus"]
+    assert titles(fetch(site, f"{path}/history")["entries"]) == ["Öppet hus"]
+    assert UUID(prospect_id) in guests_in_campaign(site)
+
+    create(site, "membership", f"{path}/erase")
+
+    eventually(lambda: UUID(prospect_id) not in guests_in_campaign(site), "campaign forgets")
+    assert ask(running, f"{path}/export").status_code == 404
+    kinds = [each["kind"] for each in get(running, "/audit?unit=1280")["items"]]
+    assert {"prospect_erased", "prospect_exported"} <= set(kinds)
+
+
+def test_erasure_of_member_reaches_their_time_as_prospect(site: System) -> None:
+    prospect_id = new_prospect(site)
+    hold_meeting(site, "Första gången", prospects=[prospect_id])
+    path = f"/members/{new_member(site, prospect_id=prospect_id, joined_on=TODAY)['id']}"
+    export = fetch(site, f"{path}/export")
+    assert titles(export["campaign"]["guest_attendance"]) == ["Första gången"]
+    assert site.call("POST", "membership", f"/prospects/{prospect_id}/erase", {}).status_code == 409
+
+    create(site, "membership", f"{path}/leave", left_on=TODAY, reason="own_request")
+    create(site, "membership", f"{path}/erase")
+
+    eventually(lambda: UUID(prospect_id) not in guests_in_campaign(site), "campaign forgets")
+
+
+def test_prospect_with_a_members_id_opens_and_erases_nothing(site: System) -> None:
+    member_id = new_member(site, unit="0180")["id"]
+    hold_meeting(site, "Hemligt", "0180", members=[member_id])
+    fetch(site, f"/members/{member_id}")
+    path = f"/prospects/{new_prospect(site, id=member_id)}"
+
+    export = fetch(site, f"{path}/export")
+    assert (export["campaign"]["attendance"], export["access_log"]) == ([], [])
+    assert titles(fetch(site, f"{path}/history")["entries"]) == []
+    create(site, "membership", f"{path}/erase")
+    site.settle()
+
+    assert titles(fetch(site, f"/members/{member_id}/history")["entries"]) == ["Hemligt"]
+
+
+def test_member_sees_who_read_and_chair_who_exported(site: System) -> None:
+    membership = site.running["membership"]
+    member, chair = post_member(membership, unit="1283"), post_member(membership, name="Olle Ord")
+    appoint(membership, chair, "skane", "chair")
+    token = token_for(membership, chair, "skane", "chair")
+    read(membership, f"/members/{member['id']}", membership.token(subject="crm"))
+    exported = read(membership, f"/members/{member['id']}/export", token).json()
+
+    log = get(membership, "/me/access-log", token=token_for(membership, member))["items"]
+
+    district = {"unit": "skane", "unit_name": get(membership, "/units/skane")["name"]}
+    olle = {"name": "Olle Ord", "posts": ["chair"], **district}
+    readers = [(each["what"], each["who"], each["reader"]) for each in log]
+    assert readers == [("export", chair["id"], olle), ("read", "crm", None)]
+    assert [each["reader"] for each in exported["access_log"]] == [None, olle]
+    (entry,) = get(membership, "/audit?unit=1283", token=token)["items"]
+    assert (entry["kind"], entry["actor"]) == ("member_exported", olle)
+    assert entry["member_name"] == "Åsa Öberg"
+    assert get(membership, "/me/access-log", token=token_for(membership, member))["items"] == log
+    chairs = get(membership, "/me/access-log", token=token)["items"]
+    assert [each for each in chairs if not each["who"].startswith("service:")] == []

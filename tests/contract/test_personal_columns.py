@@ -17,6 +17,7 @@ from cryptography.fernet import Fernet
 from sqlalchemy import (
     JSON,
     Column,
+    Date,
     String,
     Table,
     Uuid,
@@ -63,13 +64,12 @@ THINGS = re.compile(
 )
 """The names of columns with ids that are no person's. All other columns of ids count."""
 
-NAMING_TEXTS = re.compile(
-    r"(.*_)?(by|who|creator|assignee|volunteer|caller|owner|member_id)"
-)
+NAMING_TEXTS = re.compile(r"(.*_)?(by|who|creator|assignee|volunteer|caller|owner|member_id)")
 """The names of text columns that can hold a member's id, such as a token's subject."""
 
 NO_PERSON = {
     "access code.used_by": "a phone",
+    "membership erased_index.identified_by": "a unit",
     "membership member.identified_by": "a unit",
     "membership member.prospect_id": "the member's own, which `field_rules.py` covers",
     **dict.fromkeys(
@@ -89,6 +89,7 @@ NOT_EXPORTED = {
     "campaign former_member.member_id": MERGES,
     "mail merged_person.into_id": MERGES,
     "mail merged_person.member_id": MERGES,
+    "membership journey_completion.member_id": "a copy of what training exports",
     "membership member_name_word.member_id": "a blind index of the name",
     "membership merge_details.into_id": "exported with the merged duplicate",
     "membership prospect_name_word.prospect_id": "a blind index of the name",
@@ -114,6 +115,7 @@ KEPT = {
     "membership audit_entry.who": LOG,
     "membership member.merged_into": COUNTS,
     "membership member.registered_by": LOG,
+    "membership member_import.who": "the import is deleted after seven days",
     "membership past_membership.member_id": COUNTS,
     "membership prospect_ask.prospect_id": COUNTS,
     "membership transfer.member_id": COUNTS,
@@ -155,7 +157,7 @@ FILLERS: Mapping[type, object] = {
     datetime: datetime(2020, 1, 1, tzinfo=UTC),
     float: 1.0,
     int: 1,
-    str: "x",
+    str: "member_education",
 }
 
 
@@ -173,7 +175,7 @@ def row_of(table: Table, **values: object) -> dict[str, object]:
             row[column.name] = stored_as(column, SOMEBODY)
         elif isinstance(column.type, Uuid):
             row[column.name] = THING
-        elif not column.nullable:
+        elif column.computed is None and (not column.nullable or isinstance(column.type, Date)):
             is_json = isinstance(column.type, JSON)
             row[column.name] = [] if is_json else FILLERS[column.type.python_type]
     return row | values

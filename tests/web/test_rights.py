@@ -36,7 +36,6 @@ def test_member_downloads_own_data_in_own_language(page: Page, embedded: System)
 
     page.goto("about:blank")
     page.set_content(readable)
-    page.set_viewport_size({"width":1000,"height":900}); page.screenshot(path="/tmp/w/shots/rights-file.png", full_page=True)  # SHOT
     expect(page.get_by_role("row", name=f"Name {name}", exact=True)).to_be_visible()
     expect(page.get_by_role("heading", name="Passkeys", exact=True)).to_be_visible()
     expect(page.get_by_role("cell", name="Study organiser", exact=True).first).to_be_visible()

@@ -9,6 +9,7 @@ from infra.privacy.sections import Section
 from services.membership.addresses.models import AddressChange
 from services.membership.duplicates.models import DifferentMembers
 from services.membership.harassment.models import HarassmentContacts, HarassmentReport
+from services.membership.imports.models import Import
 from services.membership.member_calls.models import MemberCall
 from services.membership.members.models import Member
 from services.membership.personal_data.access_log import Access
@@ -32,6 +33,9 @@ SECTIONS = {
     ),
     "called": Section(
         select(MemberCall.called_on, _COUNT).group_by(MemberCall.called_on), MemberCall.who
+    ),
+    "imported": Section(
+        select(Import.created_at, Import.unit, Import.rows.label("count")), Import.who
     ),
     "changed_addresses": Section(select(AddressChange.at, AddressChange.way), AddressChange.who),
     "readings": Section(

@@ -119,7 +119,7 @@ export function readableExport({ member, prospect, unit_names, ...sections }) {
   ];
   const body = [
     tag("h1", title),
-    tag("p", `${describe(reader, "on", today())}. ${titleFor("introduction", language)}`),
+    tag("p", `${describe(reader, "on", today())}. ${titleFor("preface", language)}`),
     factTable(reader, person),
     chapter(reader, "membership", sections),
     ...Object.entries(sections).map(([name, rows]) => (isRow(rows) ? chapter(reader, name, rows) : "")),

@@ -9,7 +9,7 @@
 /** The headings of services and sections. @type {Pairs} */
 const TITLES = {
   document: ["Registerutdrag", "Your personal data"],
-  introduction: [
+  preface: [
     "Det här är vad Samtal har sparat om dig. Är något fel, eller vill du bli raderad? Kontakta din arbetarekommun.",
     "This is what Samtal stores about you. If something is wrong, or you want to be erased, contact your branch.",
   ],
@@ -49,6 +49,8 @@ const TITLES = {
   guest_attendance: ["Närvaro som gäst", "Attendance as a guest"],
   harassment_contacts: ["Där du tar emot anmälningar om trakasserier", "Where you receive reports of harassment"],
   harassment_reports: ["Anmälningar du har tagit emot", "Reports that you have received"],
+  import_rows: ["Dina rader i importerade filer", "Your rows in imported files"],
+  imported: ["Filer du har importerat", "Files that you imported"],
   invitations: ["Inbjudningar till uppdrag", "Invitations to posts"],
   journey: ["Din väg in i partiet", "Your way into the party"],
   leader_offers: ["Erbjudanden om ledarutbildning", "Offers of leader education"],
@@ -78,6 +80,7 @@ const TITLES = {
 
 /** The names of fields. @type {Pairs} */
 const LABELS = {
+  affiliations: ["Sidoorganisationer", "Affiliations"],
   answer: ["Svar", "Answer"],
   answered_at: ["Besvarat", "Answered"],
   area: ["Område", "Area"],
@@ -91,6 +94,7 @@ const LABELS = {
   birth_year: ["Födelseår", "Year of birth"],
   call_again_on: ["Ring igen", "Call again"],
   called_on: ["Uppringd", "Called"],
+  cells: ["Innehåll", "Content"],
   changed_at: ["Ändrat", "Changed"],
   choice: ["Val", "Choice"],
   city: ["Ort", "City"],
@@ -106,6 +110,7 @@ const LABELS = {
   device: ["Enhet", "Device"],
   do_not_call: ["Vill inte bli uppringd", "Does not want calls"],
   due_on: ["Senast", "Due"],
+  education: ["Medlemsutbildning", "Member education"],
   email: ["E-post", "E-mail"],
   ended_at: ["Slut", "Ended"],
   ended_on: ["Slut", "Ended"],
@@ -113,6 +118,7 @@ const LABELS = {
   experience: ["Erfarenhet", "Experience"],
   expires_at: ["Gäller till", "Expires"],
   first: ["Första uppdraget", "First task"],
+  first_activity_on: ["Första aktivitet", "First activity"],
   former: ["Tidigare", "Before"],
   from_unit: ["Från", "From"],
   gender: ["Kön", "Gender"],
@@ -121,6 +127,7 @@ const LABELS = {
   held_on: ["Dag", "Day"],
   identified_by: ["Uppgifterna angavs av", "Details given by"],
   interests: ["Intressen", "Interests"],
+  introduction: ["Digital introduktion", "Digital introduction"],
   is_about_member: ["Gällde dig", "About you"],
   is_by_member: ["Gjordes av dig", "Done by you"],
   is_own_device: ["Egen enhet", "Own device"],

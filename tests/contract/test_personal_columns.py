@@ -131,7 +131,6 @@ KEPT = {
     "training double_seen.member_id": COUNTS,
     "training leave_seen.member_id": COUNTS,
     "training move_seen.member_id": COUNTS,
-    "training moved_record.member_id": COUNTS,
     "training obligation.member_id": COUNTS,
     "training offer.member_id": COUNTS,
     "training post_seen.holder_id": COUNTS,

@@ -17,6 +17,7 @@ from services.training.member_changes.member_events import (
     follow_memberships,
     void_merges,
 )
+from services.training.member_changes.restorations import erase_restorations
 from services.training.members.elected_posts import store_posts
 from services.training.obligations.schemas import JoinedSourceData
 from services.training.obligations.use_cases import open_obligations, recompute_leader_education
@@ -60,3 +61,4 @@ class MemberHandlers(Service):
         erase_participants(session, members)
         erase_offer_details(session, members)
         delete_calendars(session, members)
+        erase_restorations(session, members)

@@ -78,6 +78,12 @@ def delete_released_places(session: Session, members: Collection[UUID]) -> None:
     session.execute(delete(ReleasedPlace).where(ReleasedPlace.member_id.in_(members)))
 
 
+def erase_restorations(session: Session, members: Collection[UUID]) -> None:
+    """Delete the notes for undoing, which would tie anonymised enrolments to the members again."""
+    delete_released_places(session, members)
+    session.execute(delete(MovedRecord).where(MovedRecord.member_id.in_(members)))
+
+
 def store_records(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
     """Save who owns each training offer, completion and enrolment before a merge."""
     for model in RECORDS:

@@ -67,7 +67,7 @@ const TITLES = {
   past_memberships: ["Tidigare medlemskap", "Earlier memberships"],
   posts: ["Uppdrag", "Posts"],
   prospects: ["Innan du gick med", "Before you joined"],
-  readings: ["När du har läst andras uppgifter", "When you read other people's data"],
+  readings: ["När du har läst personuppgifter", "When you read personal data"],
   recruited: ["Medlemmar du har värvat", "Members whom you recruited"],
   registered: ["Medlemmar du har registrerat", "Members whom you registered"],
   sign_ins: ["Inloggningar", "Sign-ins"],

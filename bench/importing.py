@@ -1,18 +1,28 @@
-"""Imports a register of 95,000 members from a file, with all services running."""
+"""Uploads, previews and applies a file of 95,000 members, while somebody else works.
+
+BENCH_MEMBERS sets another size.
+"""
 
 import csv
+import os
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 from random import Random
+from threading import Event
+from typing import Any
 
 from stdnum.luhn import calc_check_digit
 
 from bench.results import Results, Row, limit_row
 from bench.system import BRANCHES, start_system
 from infra.config import SERVICES
-from tests import process
+from tests.process import Running, session
+from tests.uploads import Uploader
 
 MEMBERS = 95_000
 FIRST_JOIN = date(1990, 1, 1)
@@ -20,22 +30,64 @@ COLUMNS = ("unit", "joined_on", "source", "name", "email", "phone", "personal_nu
 
 
 def measure(home: Path) -> Results:
-    write_register(home / "members.csv", MEMBERS)
-    command = ["import", "members", str(home / "members.csv")]
+    members = int(os.environ.get("BENCH_MEMBERS") or MEMBERS)
+    write_register(home / "members.csv", members)
+    content = (home / "members.csv").read_bytes()
     with start_system(home, SERVICES) as system:
-        start = time.perf_counter()
-        process.samtal(command, home, system.env, seconds=900)
-        system.wait_for_goal("members_total", "SE", MEMBERS, interval_seconds=0.1)
-        imported = time.perf_counter()
-        output = process.samtal([*command, "--update"], home, system.env, seconds=900).stdout
-        updated = time.perf_counter()
-    if f"0 created, 0 changed, {MEMBERS} exists" not in output:
-        raise AssertionError(output)
+        membership = system.services["membership"]
+        uploader = Uploader(membership, wait_seconds=900)
+        with other_work(membership) as seconds:
+            start = time.perf_counter()
+            import_id = uploader.upload(content)
+            expect(uploader.preview(import_id), "created", members)
+            previewed = time.perf_counter()
+            expect(uploader.apply(import_id), "created", members)
+            system.wait_for_goal("members_total", "SE", members, interval_seconds=0.1)
+            applied = time.perf_counter()
+            import_id = uploader.upload(content)
+            uploader.preview(import_id)
+            expect(uploader.apply(import_id), "unchanged", members)
+            repeated = time.perf_counter()
     return {
-        "members": MEMBERS,
-        "seconds": round(imported - start, 1),
-        "update_seconds": round(updated - imported, 1),
+        "members": members,
+        "preview_seconds": round(previewed - start, 1),
+        "seconds": round(applied - previewed, 1),
+        "update_seconds": round(repeated - applied, 1),
+        "slowest_other_ms": round(max(seconds) * 1000),
     }
+
+
+def expect(state: Any, status: str, members: int) -> None:
+    if state["counts"][status] != members or state["problem"]:
+        raise AssertionError(state)
+
+
+@contextmanager
+def other_work(membership: Running) -> Iterator[list[float]]:
+    """List members and register a former member, twice a second. Yields each request's seconds."""
+    seconds: list[float] = []
+    is_done = Event()
+
+    def work(other: Running) -> None:
+        # A former member takes the import's locks, and counts in no goal.
+        days = {"joined_on": "2020-01-01", "left_on": "2021-01-01", "reason": "unpaid"}
+        former = {"unit": "1280", "source": "import", "name": "Bo Ek", **days}
+        while not is_done.wait(0.5):
+            for method, path, body in (
+                ("GET", "/members?unit=1280", None),
+                ("POST", "/members", former),
+            ):
+                start = time.perf_counter()
+                other.call(method, "membership", path, body).raise_for_status()
+                seconds.append(time.perf_counter() - start)
+
+    with session() as http, ThreadPoolExecutor(1) as pool:
+        working = pool.submit(work, replace(membership, http=http))
+        try:
+            yield seconds
+        finally:
+            is_done.set()
+        working.result()
 
 
 def write_register(path: Path, members: int) -> None:
@@ -64,4 +116,7 @@ def write_register(path: Path, members: int) -> None:
 def rows(results: Results) -> Iterator[Row]:
     label = f"import {results['members']:,} members, until the board shows them"
     yield limit_row(label, results["seconds"], 180, "s")
-    yield limit_row("… the same file again with `--update`", results["update_seconds"], 60, "s")
+    if "preview_seconds" in results:
+        yield Row("… upload and preview before that", f"{results['preview_seconds']:,.0f} s")
+        yield limit_row("… the slowest other request", results["slowest_other_ms"], 1000, "ms")
+    yield limit_row("… the same file again", results["update_seconds"], 60, "s")

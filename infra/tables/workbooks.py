@@ -1,6 +1,7 @@
 """Reads the sheets of .xlsx, .xls and .ods files."""
 
 import zlib
+from collections.abc import Iterator
 from datetime import date, datetime, time
 from typing import Any
 from xml.etree.ElementTree import ParseError
@@ -29,6 +30,8 @@ READ_ERRORS = (
     RuntimeError,
     zlib.error,
 )
+
+SEPARATOR = "\0"
 
 MAX_EXACT_NUMBER = 10**15
 """Spreadsheets store only 15 significant digits."""
@@ -69,7 +72,7 @@ def read_workbook(path: File) -> list[Sheet]:
 
 
 def _sheet(source: CalamineSheet, markup: Markup | None, *, is_hidden: bool) -> Sheet:
-    rows = [list(map(_as_text, row)) for row in source.to_python(skip_empty_area=False)]
+    rows = _read_rows(source)
     notes = [] if markup else [NO_MARKUP]
     markup = markup or Markup()
     for row, column in markup.error_cells:
@@ -86,24 +89,40 @@ def _sheet(source: CalamineSheet, markup: Markup | None, *, is_hidden: bool) -> 
     problems = {
         row + 1: HIDDEN_ROW for each in markup.hidden_rows for row in _within(each, len(rows))
     }
-    width = max(map(len, rows), default=0)
+    width = max((row.count(SEPARATOR) + 1 for row in rows), default=0)
     columns = {column for each in markup.hidden_columns for column in _within(each, width)}
-    for texts in rows:
-        texts.extend([""] * (width - len(texts)))
-    return Sheet(source.name, lambda: iter(rows), is_hidden, problems, columns, notes)
+
+    def read_rows() -> Iterator[list[str]]:
+        return (_cells(row, width) for row in rows)
+
+    return Sheet(source.name, read_rows, is_hidden, problems, columns, notes)
 
 
-def _fill_down(rows: list[list[str]], merged: list[tuple[int, int, int]]) -> list[str]:
+def _read_rows(source: CalamineSheet) -> list[str]:
+    """Return each row as one text. A text for each cell would take six times the memory."""
+    if source.start is None:
+        return []
+    # calamine leaves out the empty columns at the left.
+    left = SEPARATOR * source.start[1]
+    return [left + SEPARATOR.join(map(_as_text, row)) for row in source.iter_rows()]
+
+
+def _cells(row: str, width: int) -> list[str]:
+    cells = row.split(SEPARATOR)
+    return cells + [""] * (width - len(cells))
+
+
+def _fill_down(rows: list[str], merged: list[tuple[int, int, int]]) -> list[str]:
     """Copy the value of each merged cell to all rows that the cell spans.
 
     Returns the names of the merged ranges, such as "A2:A5".
     """
     names = []
     for top, bottom, column in merged:
-        if top < len(rows) and any(rows[top][column : column + 1]):
+        if top < len(rows) and (text := _cells(rows[top], column + 1)[column]):
             for row in _within(range(top + 1, bottom + 1), len(rows)):
-                if any(rows[row]):
-                    _put(rows, row, column, rows[top][column])
+                if rows[row].strip(SEPARATOR):
+                    _put(rows, row, column, text)
             names.append(f"{column_letters(column)}{top + 1}:{column_letters(column)}{bottom + 1}")
     return names
 
@@ -112,13 +131,16 @@ def _within(indexes: range, length: int) -> range:
     return range(indexes.start, min(indexes.stop, length))
 
 
-def _put(rows: list[list[str]], row: int, column: int, text: str) -> None:
-    rows.extend([] for _ in range(row + 1 - len(rows)))
-    rows[row].extend([""] * (column + 1 - len(rows[row])))
-    rows[row][column] = text
+def _put(rows: list[str], row: int, column: int, text: str) -> None:
+    rows.extend([""] * (row + 1 - len(rows)))
+    cells = _cells(rows[row], column + 1)
+    cells[column] = text
+    rows[row] = SEPARATOR.join(cells)
 
 
 def _as_text(value: Any) -> str:
+    if isinstance(value, str):
+        return value.replace(SEPARATOR, "\ufffd")
     if isinstance(value, datetime) and value.time() == time():
         value = value.date()
     if isinstance(value, date):

@@ -104,13 +104,15 @@ def members(unit: str | None, update: bool, **values: Any) -> None:
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
     options = TableOptions(**values)
     rules = RowRules(MEMBER_KEYS, {}, unit, HOME_KINDS, options.date_order)
-    importer = Importer(_client(scopes), "membership", "/members", rules, more_fields=FIELD_TYPES)
+    client = _client(scopes)
+    importer = Importer(client, "membership", "/members", rules, more_fields=FIELD_TYPES)
     if warning := exposure(config.load()):
         click.echo(f"Warning: {warning}", err=True)
     table, columns = _open(importer, "members", options)
     if update:
         preview = _run(importer, table, columns, {"update": True, "dry_run": True})
         click.echo(f"Preview: {_counts(preview, 'update')}")
+        check_leaves(client, preview.leaves)
         if _is_terminal():
             _print(preview.rejections())
             click.confirm("Continue?", abort=True)
@@ -149,6 +151,18 @@ def completions(session: UUID | None, on: str | None, **values: Any) -> None:
         {"session_id": "string", "member_number": "string"},
     )
     _import(importer, *_open(importer, "completions", options), options.rejects)
+
+
+def check_leaves(client: Client, leaves: int) -> None:
+    """Ask before half the memberships end. Without a terminal, refuse. One leave is no mistake."""
+    if leaves < 2:
+        return
+    total = client.get("membership", "/member-list/counts", unit=ROOT)["all"]
+    if leaves * 2 >= total:
+        text = f"The file ends or corrects {leaves} memberships, and the party has {total} members."
+        if not _is_terminal():
+            raise click.ClickException(f"{text} Nothing was changed. Confirm it on a terminal.")
+        click.confirm(f"{text} Is that right?", abort=True)
 
 
 def _client(scopes: list[str]) -> Client:

@@ -128,6 +128,7 @@ class Importer:
             error = item.error or self._repeated.get(number)
             status = "rejected" if error else results[number]["status"]
             summary.counts[status] += 1
+            summary.leaves += status == "changed" and "left_on" in item.body
             if status == "exists":
                 self._unchanged.add(number)
             if status == "rejected":

@@ -10,6 +10,8 @@ from infra.tables.lists import MAX_LISTED, name_rows
 class Summary:
     counts: Counter[str] = field(default_factory=Counter)
     """The number of rows for each result status."""
+    leaves: int = 0
+    """The number of changed rows that have a leave."""
     rejected: dict[str, list[int]] = field(default_factory=lambda: defaultdict(list))
     """The row numbers of rejected rows, grouped by reason."""
 

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from infra.errors import invalid
+from infra.organisation.tree import ROOT
 from services.membership.personal_data.normalisation import fold_name, normalise_personal_number
 
 NOT_NATIONAL_DIGIT = re.compile(r"^(?:\+|00)46|[^0-9]")
@@ -60,6 +61,10 @@ def _identities(body: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield "personal_number", number
     if "member_number" in body:
         yield "member_number", body["member_number"]
+    # Each unit below the party has only one welcome officer.
+    unit = body.get("post_unit") or body.get("unit")
+    if "welcome_officer" in body.get("posts", ()) and unit and unit != ROOT:
+        yield "posts", unit
     for field, normalise in CONTACT_FIELDS.items():
         if "name" in body and (value := _normalised(normalise, body.get(field))):
             yield field, f"{fold_name(body['name'])} {value}"

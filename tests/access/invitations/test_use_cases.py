@@ -48,6 +48,7 @@ def test_history_corrections_and_tasks_invite_nobody(session: Session) -> None:
     appoint(session, ago=timedelta(hours=1))
     appoint(session, started_on=clock.today() - timedelta(days=31))
     appoint(session, revision=1)
+    appoint(session, imported=True)
     appoint(session, role="mentor")
     assert open_invitations(session) == 0
 

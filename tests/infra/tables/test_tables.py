@@ -5,6 +5,7 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
+from xlsxwriter import Workbook
 
 from infra.tables import tables
 from infra.tables.columns import header_test
@@ -248,3 +249,16 @@ def test_damaged_workbook_is_read_or_refused_without_traceback(tmp_path: Path) -
         except TableError as error:
             messages.add(error.message)
     assert any("is damaged" in message for message in messages)
+
+
+def test_table_away_from_the_corner_keeps_its_rows_and_columns(tmp_path: Path) -> None:
+    with Workbook(tmp_path / "moved.xlsx") as workbook:
+        sheet = workbook.add_worksheet()
+        sheet.write_row("C3", ["name", "unit"])
+        sheet.write_row("C4", ["Åsa", "1280"])
+        workbook.add_worksheet("Empty")
+    table = read(tmp_path / "moved.xlsx")
+    assert (table.header_row, table.columns) == (3, ["", "", "name", "unit"])
+    assert [(row.number, row.cells) for row in table.rows()] == [
+        (4, {"name": "Åsa", "unit": "1280"})
+    ]

@@ -35,6 +35,7 @@ def welcomed(session: Session) -> list:
 def test_only_recent_first_joins_are_welcomed(session: Session) -> None:
     recent = joined(30)
     use_cases.welcome(session, [joined(31), joined(4000), joined(revision=1), recent])
+    use_cases.welcome(session, [joined(imported=True)])
     assert welcomed(session) == [recent.data.member_id]
 
 

@@ -41,3 +41,11 @@ def test_family_members_may_share_phone_number() -> None:
     duplicates.check(4, {**BO, "name": "Al Ek"})
     with pytest.raises(Invalid):
         duplicates.check(5, BO)
+
+
+def test_second_welcome_officer_of_a_unit_is_rejected() -> None:
+    duplicates = Duplicates()
+    for number, unit in enumerate(("SE", "SE", "1281", "1280"), start=1):
+        duplicates.check(number, {"unit": "1280", "post_unit": unit, "posts": ["welcome_officer"]})
+    with pytest.raises(Invalid, match="Row 4"):
+        duplicates.check(5, {"unit": "1280", "posts": ["chair", "welcome_officer"]})

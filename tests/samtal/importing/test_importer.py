@@ -3,12 +3,15 @@
 import csv
 from collections.abc import Iterator
 from pathlib import Path
+from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
+from click import ClickException
 from stdnum.luhn import calc_check_digit
 
 from infra.config import SERVICES
+from samtal.importing.cli import check_leaves
 from tests import fork_server
 from tests.infra.tables.spreadsheets import SAVED
 from tests.process import ORGANISATION, Running, eventually
@@ -275,3 +278,10 @@ def test_update_rejects_last_name_without_first_name(running: Running, tmp_path:
     lines = run_import(running, "members", path, "--update", ok=False)
 
     assert any(line.startswith("row 2: name: Fill in both") for line in lines)
+
+
+def test_update_refuses_to_end_half_the_party_without_terminal() -> None:
+    client = Mock(get=lambda *_, **__: {"all": 10})
+    check_leaves(client, 4)
+    with pytest.raises(ClickException, match="5 memberships, and the party has 10"):
+        check_leaves(client, 5)

@@ -583,9 +583,9 @@ def test_personal_data_is_stored_only_in_encrypted_column(
     for service in SERVICES:
         outputs.append(str(list(api.feed(service))).encode())
         outputs.append(api.send(api.operation(f"{service} GET /prometheus")).content)
-    outputs += [
-        str(api.listed(op)).encode() for op in api.operations if op.is_list and not op.in_path
-    ]
+    # A list that requires a purpose is there to show people.
+    lists = [op for op in api.operations if op.is_list and not (op.in_path or op.headers)]
+    outputs += [str(api.listed(op)).encode() for op in lists]
     stored_contents = list(folder(Path(system.running["membership"].env["SAMTAL_HOME"])))
     if system.mode == "real":
         broker = request.getfixturevalue("broker")

@@ -111,6 +111,22 @@ export async function openSession(route, code) {
 export const canOpen = (session, route) =>
   session.scopes.includes(route.scope) && (!route.isPartyWide || session.unit.code === PARTY);
 
+/** A token does not name the scopes that a broader one includes. @type {Record<string, string[]>} */
+const INCLUDED_IN = {
+  "membership:contacts": ["membership:personal"],
+  "membership:welcome": ["membership:write"],
+  "membership:join": ["membership:welcome", "membership:write"],
+  "training:offer": ["training:write"],
+  "mail:invite": ["mail:send"],
+};
+
+/**
+ * Whether the services accept the session for a scope. The menu uses only the scopes that a post names.
+ * @param {string[]} scopes
+ * @param {string} scope
+ */
+export const hasScope = (scopes, scope) => scopes.some((held) => held === scope || INCLUDED_IN[scope]?.includes(held));
+
 /** Opens the page for signing in, which leads back here. */
 export function goToStart() {
   const here = location.pathname + location.search;

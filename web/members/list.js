@@ -5,6 +5,7 @@ import { get, getAll, post } from "../api/client.js";
 import { ApiError } from "../api/requests.js";
 import { addressWith } from "../frame/address.js";
 import { redraw } from "../frame/drawing.js";
+import { hasScope } from "../frame/session.js";
 import { MAIL_LISTS, readWords } from "../mailings/selection.js";
 import { describeError } from "../parts/errors.js";
 import { load } from "../parts/loading.js";
@@ -15,14 +16,6 @@ import { compareTexts } from "../texts/formats.js";
 /** @typedef {Membership["ListedMember"]} Member */
 /** @typedef {"within" | "interest" | "competence" | "order"} Filter */
 /** @typedef {{items: Member[], next?: string | null, truncated?: boolean}} Rows */
-
-/** A token does not name the scopes that a broader one includes. @type {Record<string, string[]>} */
-const INCLUDED_IN = {
-  "membership:contacts": ["membership:personal"],
-  "membership:join": ["membership:welcome", "membership:write"],
-  "mail:invite": ["mail:send"],
-  "training:offer": ["training:write"],
-};
 
 const PAGE_ROWS = 50;
 const PERSONAL_NUMBER = /^(19|20)\d{6}-?\d{4}$/;
@@ -69,7 +62,7 @@ export class MemberList {
   }
 
   /** @param {string} scope */
-  may = (scope) => this.session.scopes.some((held) => held === scope || INCLUDED_IN[scope]?.includes(held));
+  may = (scope) => hasScope(this.session.scopes, scope);
 
   /** The filters, as the services name them. */
   query() {

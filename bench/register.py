@@ -38,11 +38,11 @@ from tests.process import TIMEOUT_SECONDS, Running, eventually
 
 MEMBERS = 100_000
 ROUNDS = 3
-GIVEN_NAMES = ("Anna", "Anders", "Erik", "Maria", "Omar", "Åsa", "Linnéa", "Yusuf", "Karin", "Lars")
+FIRST_NAMES = ("Anna", "Anders", "Erik", "Maria", "Omar", "Åsa", "Linnéa", "Yusuf", "Karin", "Lars")
 STEMS = ("Berg", "Lind", "Ny", "Öst", "Sjö", "Ek", "Holm", "Ström", "Dal", "Ask", "Ljung", "Ål")
 ENDINGS = ("gren", "kvist", "lund", "man", "berg", "blad", "stedt", "dahl")
 
-REQUESTS = {
+REQUESTS: dict[str, tuple[Any, ...]] = {
     "the largest branch by name": ("membership", f"/member-list?unit={LARGEST_BRANCH}&order=name"),
     "the party's list": ("membership", "/member-list?member_list=never_came"),
     "the party's counts": ("membership", "/member-list/counts"),
@@ -84,7 +84,7 @@ def insert_members(session: Session, vault: Vault, random: Random, numbers: list
     names: dict[UUID, str] = {}
     members = []
     for number in numbers:
-        name = f"{random.choice(GIVEN_NAMES)} {random.choice(STEMS)}{random.choice(ENDINGS)}"
+        name = f"{random.choice(FIRST_NAMES)} {random.choice(STEMS)}{random.choice(ENDINGS)}"
         members.append(member_row(vault, random, number, name))
         names[members[-1]["id"]] = name
     insert_all(session, Member, members)
@@ -125,7 +125,7 @@ def time_requests(services: Mapping[str, Running]) -> dict[str, int]:
     return times
 
 
-def time_request(running: Running, service: str, path: Any, body: Any = None) -> float:
+def time_request(running: Running, service: str, path: str, body: Any = None) -> float:
     headers = {"Authorization": f"Bearer {running.token()}", "X-Purpose": "Mätning"}
     method, address = "POST" if body else "GET", running.url(service) + path
     start = time.perf_counter()

@@ -55,8 +55,8 @@ def export_rows(
         raise invalid("unit", f"An export has at most {MAX_MEMBERS:,} members. {remedy}")
     rows = []
     for chunk in in_chunks(members, NAMES_PER_CHUNK):
-        for member_id, encrypted, unit, *others in chunk:
-            personal = vault.decrypt(encrypted)
-            row = [*map(personal.get, PERSONAL_COLUMNS), tree.check_known(unit).name, unit, *others]
-            rows.append((name_key(personal["name"]), member_id, row))
+        for member in chunk:
+            personal, unit = vault.decrypt(member.personal), tree.check_known(member.unit)
+            row = [*map(personal.get, PERSONAL_COLUMNS), unit.name, *member[2:]]
+            rows.append((name_key(personal["name"]), member.id, row))
     return {member_id: row for _, member_id, row in sorted(rows)}

@@ -51,6 +51,18 @@ export const ROUTES = [
     screen: () => import("./mailings/page.js"),
   },
   {
+    path: "/members/{id}",
+    title: "person.member",
+    scope: "membership:names",
+    screen: () => import("./members/person/page.js"),
+  },
+  {
+    path: "/prospects/{id}",
+    title: "calls.status.prospect",
+    scope: "membership:names",
+    screen: () => import("./prospects/page.js"),
+  },
+  {
     path: "/mailings/new",
     title: "mailings.new",
     scope: "mail:send",

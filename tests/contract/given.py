@@ -1019,12 +1019,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "second": given.member(),
     },
     "membership POST /prospects": _prospect,
-    "membership PATCH /prospects/{prospect_id}": lambda _: {
-        "name": "Nora Nyfiken",
-        "email": "nora@example.se",
-        "phone": "+46701740655",
-        "interests": ["skola"],
-    },
+    "membership PATCH /prospects/{prospect_id}": lambda _: {"interests": ["skola"]},
     "membership POST /prospects/{prospect_id}/asks": _ask,
     "membership POST /prospects/{prospect_id}/erase": lambda _: {},
     "membership POST /prospects/{prospect_id}/decline": lambda _: {"declined_on": str(TODAY)},

@@ -62,6 +62,13 @@ def first_row(page: Page, address: str) -> str:
     return str(page.locator("tbody th a").first.get_attribute("href"))
 
 
+def first_person(kind: str) -> str:
+    client = Client(config.load(), ("membership:read",))
+    status = {"members": "member", "prospects": "asked"}[kind]
+    person = next(client.pages("membership", f"/{kind}", unit=BRANCH, status=status))
+    return f"/{kind}/{person['id']}"
+
+
 def consultation_link() -> str:
     settings = config.load()
     client = Client(settings, ("campaign:read", "membership:read"))
@@ -91,6 +98,8 @@ def take_all(browser: Browser) -> None:
         for name in ("tasks", "mentors", "nominations"):
             take(page, f"posts-{name}", f"/posts/{name}")
         take(page, "duplicates", "/members/duplicates")
+        take(page, "member", first_person("members"))
+        take(page, "prospect", first_person("prospects"))
         take(page, "posts-log", "/posts/log")
         take(page, "phones", "/doors/phones")
         take(page, "mailbox", "/mailbox")

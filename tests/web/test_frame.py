@@ -8,7 +8,8 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import now, rfc3339
+from infra.clock import now, rfc3339, today
+from tests.access.people import ok
 from tests.conftest import System
 from tests.process import PROJECT
 from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
@@ -23,7 +24,7 @@ DESK = {"viewport": {"width": 1280, "height": 800}, "locale": "en-GB", "color_sc
 
 @pytest.fixture(scope="module")
 def addresses(embedded: System) -> list[str]:
-    """Every route's address. The meeting and the area have markup in their names."""
+    """Every route's address. The meeting, the area and the people have markup in their names."""
     meeting, area = str(uuid4()), str(uuid4())
     starts_at = now() + timedelta(days=3)
     times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}
@@ -39,6 +40,10 @@ def addresses(embedded: System) -> list[str]:
         response = embedded.call("POST", "campaign", path, {"unit": BRANCH, **body})
         assert response.ok, response.text
     values = {"meetings": meeting, "doors": area, "units": BRANCH, "mot-oss": BRANCH}
+    days = {"members": {"joined_on": str(today())}, "prospects": {"consent_at": rfc3339(now())}}
+    for kind, day in days.items():
+        person = {"unit": BRANCH, "name": MARKUP, "source": "digital", **day}
+        values[kind] = ok(embedded.call("POST", "membership", f"/{kind}", person))["id"]
     return [re.sub(r"\{\w+\}", values.get(path.split("/")[1], ""), path) for path in PATHS]
 
 

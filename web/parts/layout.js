@@ -133,8 +133,10 @@ export const bar = (share, { mark, isBehind } = {}) => html`
   </span>`;
 
 /** Encoded, since strangers write these: an e-mail address can hold `?bcc=`. @param {string} address */
-export const mailLink = (address) =>
-  html`<a href="mailto:${encodeURIComponent(address).replace(/%40(?!.*%40)/, "@")}">${address}</a>`;
+export const mailAddress = (address) => `mailto:${encodeURIComponent(address).replace(/%40(?!.*%40)/, "@")}`;
+
+/** @param {string} address */
+export const mailLink = (address) => html`<a href=${mailAddress(address)}>${address}</a>`;
 
 /** @param {string} number */
 export const phoneLink = (number, text = formatPhone(number)) =>

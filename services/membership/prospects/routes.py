@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.http import Created, route
-from infra.validation.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.assignments.schemas import VoidRequest
 from services.membership.interest_form.queries import wishes_of
 from services.membership.members.member_view import PersonalDataRoutesBase
@@ -19,7 +19,7 @@ from services.membership.prospects import queries, schemas, use_cases
 from services.membership.prospects.changes import change_prospect, prospect_revision
 from services.membership.prospects.contacts import RecruitmentContact, contact_prospect, void_ask
 from services.membership.prospects.funnel import recruitment_funnel
-from services.membership.prospects.models import Prospect
+from services.membership.prospects.models import PERSONAL_FIELDS, Prospect
 from services.membership.prospects.to_contact import list_prospects_to_contact, members_like
 
 REGISTERING = "Registering a prospect"
@@ -97,13 +97,14 @@ class ProspectRoutes(PersonalDataRoutesBase):
     def change_prospect(
         self, prospect_id: UUID, body: schemas.ProspectPatch, headers: RequiredPurpose
     ) -> schemas.ChangedProspect:
-        """Correct a prospect's details. The access log records it."""
+        """Correct a prospect's details. The access log records changes to personal data."""
         vault = self.open_vault()
         with self.database.transaction() as session:
             prospect = self._get_prospect(session, prospect_id, lock=True)
             change_prospect(session, vault, prospect, body)
             log = partial(log_access, session, who=self.caller.subject, purpose=headers.purpose)
-            log(members=[prospect.id], what="patch")
+            if provided_fields(body).keys() & PERSONAL_FIELDS:
+                log(members=[prospect.id], what="patch")
             if body.email or body.phone:
                 # The prospect leaves the list if these are a member's, which reveals the member.
                 same = members_like(session, self.unit_tree(session), prospect)

@@ -1,0 +1,207 @@
+"""A person's page: the register keeper's story, two officers at once, and what each post sees."""
+
+import re
+from datetime import timedelta
+
+import pytest
+from playwright.sync_api import Browser, Locator, Page, expect
+
+from infra.clock import now, rfc3339, today
+from tests.conftest import System
+from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
+from tests.web.test_calls import add_member, create, figures
+
+pytestmark = pytest.mark.long
+
+DISTRICT, HOME, NEW_HOME = "halland", "1315", "1381"
+BRANCH = "1860"
+"""Hylte, Laholm and Laxå are branches that no other browser test uses."""
+
+DESK = {"viewport": {"width": 1280, "height": 800}}
+
+
+def press(within: Page | Locator, name: str) -> None:
+    within.get_by_role("button", name=name, exact=True).click()
+
+
+def manage(page: Page, action: str) -> None:
+    press(page, "Hantera")
+    page.get_by_role("dialog").get_by_role("button", name=action).click()
+
+
+def submit(page: Page, name: str, notice: str) -> None:
+    press(page.get_by_role("dialog"), name)
+    expect(page.locator(".notice")).to_contain_text(notice)
+
+
+def undo(page: Page) -> None:
+    press(page.locator(".notice"), "Ångra")
+    expect(page.locator(".notice")).to_contain_text("Ångrat.")
+
+
+def choose(page: Page, search: str, hit: str) -> None:
+    page.get_by_role("dialog").get_by_role("searchbox").fill(search)
+    page.get_by_role("dialog").get_by_role("button", name=hit).click()
+
+
+def end_membership(page: Page, reason: str) -> None:
+    page.get_by_label(reason).check()
+    submit(page, "Avsluta medlemskapet", "Medlemskapet är avslutat.")
+
+
+def details(page: Page) -> Locator:
+    return page.locator("main .facts")
+
+
+def board(system: System, unit: str) -> tuple[int, int, int]:
+    """Return the unit's members, and how many it has recruited and lost this year."""
+    goals = figures(system, unit)
+    return goals["members_total"][0], goals["members_recruited"][0], goals["members_left"][0]
+
+
+def open_member(page: Page, name: str, search: str) -> None:
+    page.goto("/members")
+    page.get_by_role("searchbox").fill(search)
+    press(page, "Sök")
+    expect(page.locator("tbody tr")).to_have_count(1)
+    page.get_by_role("link", name=name).click()
+    expect(page.locator("h1")).to_have_text(name)
+
+
+def correct_numbers(page: Page) -> None:
+    press(page, "Ändra: Uppgifter")
+    page.get_by_label("Telefon").fill("070-174 06 57")
+    page.get_by_label("Postnummer").fill("31431")
+    page.get_by_role("combobox", name="Språk").select_option("Engelska")
+    page.get_by_role("textbox", name="Personnummer").fill("19800102-1230")
+    press(page, "Spara")
+    expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("kontrollsiffran")
+    page.get_by_role("textbox", name="Personnummer").fill("19800102-1231")
+    submit(page, "Spara", "Ändringen är sparad.")
+    expect(details(page)).to_contain_text(re.compile(r"070-174 06 57.*314 31.*Engelska", re.DOTALL))
+    expect(details(page)).not_to_contain_text("1231")
+    press(page, "Visa: Personnummer")
+    expect(details(page)).to_contain_text("19800102-1231")
+
+
+def test_register_keeper_corrects_moves_merges_ends_and_erases(
+    browser: Browser, embedded: System
+) -> None:
+    """Story 2."""
+    long_ago = str(today() - timedelta(days=900))
+    add_member(embedded, HOME, "Omar Provberg", phone="+46701740656")
+    add_member(embedded, NEW_HOME, "Omar Prowberg", email="omar.provberg@example.org")
+    add_member(embedded, HOME, "Greta Gammal", joined_on=long_ago)
+    add_member(embedded, HOME, "Gösta Gammal", joined_on=long_ago)
+    with new_page(browser, embedded, **DESK) as page:
+        sign_in(page, embedded, "registrar", DISTRICT, home="1380")
+        assert [board(embedded, unit) for unit in (HOME, NEW_HOME)] == [(3, 1, 0), (1, 1, 0)]
+        open_member(page, "Omar Provberg", "provberg")
+        correct_numbers(page)
+
+        manage(page, "Flytta")
+        choose(page, "laholm", "Laholm")
+        submit(page, "Flytta", "flyttad till Laholm")
+        expect(page.locator("h1 + p")).to_contain_text("Medlem i Laholm")
+
+        manage(page, "Slå ihop")
+        choose(page, "omar", "Omar Prowberg")
+        page.get_by_label("Behåll post 1").check()
+        submit(page, "Slå ihop", "sammanslagna")
+        expect(details(page)).to_contain_text("omar.provberg@example.org")
+        omar = page.url
+
+        # The death is first recorded for the wrong one of the couple.
+        for name in ("Greta Gammal", "Gösta Gammal"):
+            open_member(page, name, name)
+            manage(page, "Avsluta medlemskapet")
+            end_membership(page, "Avliden")
+            expect(page.locator("main")).to_contain_text("Avled")
+            if name == "Greta Gammal":
+                undo(page)
+                expect(page.locator("main")).not_to_contain_text("Avled")
+
+        page.goto(omar)
+        manage(page, "Lämna ut personens uppgifter")
+        with page.expect_download() as download:
+            press(page, "Hämta läsbar fil")
+        assert "omar.provberg@example.org" in download.value.path().read_text("utf-8")
+        manage(page, "Radera personen")
+        press(page.get_by_role("dialog"), "Avsluta medlemskapet")
+        end_membership(page, "Egen begäran")
+        manage(page, "Radera personen")
+        expect(page.get_by_role("dialog")).to_contain_text("går inte att ångra")
+        submit(page, "Radera för alltid", "Personen är raderad.")
+        page.goto(omar)
+        expect(page.locator("h1")).to_have_text("Personen finns inte i registret")
+
+        # Only Greta remains. The duplicate is no recruit, and the death is no loss.
+        assert [board(embedded, unit) for unit in (HOME, NEW_HOME)] == [(1, 1, 0), (0, 0, 1)]
+        page.goto(f"/goals?unit={HOME}")
+        recruited = page.locator(".goal-card").filter(has_text="Värvade medlemmar")
+        expect(recruited.locator("b")).to_have_text("1")
+
+
+def test_second_officer_is_told_and_overwrites_nothing(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "chair", BRANCH)
+    person = {"name": "Nora Nyfiken", "phone": "+46701740651"}
+    consent = {"unit": BRANCH, "source": "conversation", "consent_at": rfc3339(now())}
+    prospect = create(embedded, "membership", "/prospects", {**consent, **person})
+    member = add_member(embedded, BRANCH, "Max Medlem", phone="+46701740652")
+    second = page.context.new_page()
+    for address in (f"/members/{member}", f"/prospects/{prospect}"):
+        for tab, phone in ((page, "070-174 06 53"), (second, "070-174 06 54")):
+            tab.goto(address)
+            press(tab, "Ändra: Uppgifter")
+            tab.get_by_label("Telefon").fill(phone)
+        submit(page, "Spara", "Ändringen är sparad.")
+        press(second, "Spara")
+        expect(second.get_by_role("alert")).to_contain_text("Någon annan har just ändrat")
+        check(second)
+        press(second, "Avbryt")
+        expect(details(second)).to_contain_text("070-174 06 53")
+        undo(page)
+        expect(details(page)).not_to_contain_text("070-174 06 53")
+
+    press(page, "Anteckna samtal")
+    page.get_by_label("Tackade nej").check()
+    submit(page, "Spara", "Sparat")
+    press(page, "Ta tillbaka nejet")
+    submit(page, "Ta tillbaka nejet", "Ångrat.")
+    expect(page.get_by_role("button", name="Anteckna samtal")).to_be_visible()
+
+
+def test_page_shows_each_post_what_its_scopes_allow(page: Page, embedded: System) -> None:
+    contact = {"phone": "+46701740655", "email": "omar@example.org", "interests": ["skola"]}
+    address = {"street": "Provgatan 12", "postal_code": "60300", "city": "Norrköping"}
+    member = add_member(embedded, BRANCH, "Omar Provberg", **contact, **address)
+    parts = ("070-174 06 55", "Anteckna samtal", "Provgatan 12", "Hantera", "Kurser", "Bjud in")
+    for role, shown in {
+        "union_leader": set(),
+        "study_organiser": {"Kurser", "Bjud in"},
+        "welcome_officer": {"070-174 06 55", "Anteckna samtal", "Bjud in"},
+        "chair": set(parts),
+    }.items():
+        page.context.clear_cookies()
+        sign_in(page, embedded, role, BRANCH)
+        page.goto(f"/members/{member}")
+        expect(page.locator("h1")).to_have_text("Omar Provberg")
+        wait_until_loaded(page)
+        expect(page.locator(".failure")).to_have_count(0)
+        text = page.locator("main").inner_text()
+        assert {part for part in parts if part in text} == shown, role
+        assert "Omar" not in page.title()
+
+    manage(page, "Skydda identiteten")
+    submit(page, "Skydda identiteten", "Identiteten är skyddad.")
+    manage(page, "Avsluta medlemskapet")
+    end_membership(page, "Obetald avgift")
+    manage(page, "Registrera återinträde")
+    expect(page.get_by_role("dialog")).to_contain_text("går inte att ångra")
+    check(page)
+    submit(page, "Registrera återinträde", "Personen är medlem igen.")
+    page.context.clear_cookies()
+    sign_in(page, embedded, "registrar", "SE")
+    page.reload()
+    expect(page.locator("h1")).to_have_text("Du kan inte se den här personen")
+    assert "Omar" not in page.content()

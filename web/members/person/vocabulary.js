@@ -1,0 +1,49 @@
+/** Interests and competences, as tags and as tick boxes. */
+
+/** @import { Fields } from "../../parts/fields.js" */
+import { getAll } from "../../api/client.js";
+import { html, keyed, nothing } from "../../parts/html.js";
+import { tag } from "../../parts/layout.js";
+import { load } from "../../parts/loading.js";
+import { capitalise, compareTexts } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+/** @typedef {"interests" | "competences"} Name */
+
+export class Vocabulary {
+  #words = load(() => getAll("/membership/vocabulary", {}));
+
+  /**
+   * Returns the choices. The person's own words are always among them, so that a form cannot drop one.
+   * @param {Name} name
+   * @param {string[]} own
+   */
+  #choices(name, own) {
+    const known = (this.#words.value ?? []).filter(({ kind }) => `${kind}s` === name);
+    const labels = new Map(known.map(({ word, label }) => [word, label]));
+    return [...new Set([...own, ...labels.keys()])]
+      .map((value) => ({ value, label: capitalise(labels.get(value) ?? value) }))
+      .sort((a, b) => compareTexts(a.label, b.label));
+  }
+
+  /** @type {(name: Name, own: string[]) => [string, unknown]} */
+  fact = (name, own) => {
+    const tags = this.#choices(name, own).flatMap(({ value, label }) => (own.includes(value) ? [tag(label)] : []));
+    return [t(`person.${name}`), tags.length ? html`<div class="buttons">${tags}</div>` : null];
+  };
+
+  /** @type {(fields: Fields, name: Name, own: string[]) => unknown} */
+  field = (fields, name, own) => {
+    const choices = this.#choices(name, own);
+    const boxes = fields.choices(name, t(`person.${name}`), choices, { values: own, isOptional: true });
+    // Other boxes replace these when the vocabulary arrives, and must not inherit their ticks.
+    return choices.length ? keyed(choices.length, html`<div class="words">${boxes}</div>`) : nothing;
+  };
+}
+
+/**
+ * Returns the ticked words, with the earlier ones in their stored order. Unchanged ticks then give an equal list.
+ * @param {string[]} own
+ * @param {string[]} ticked
+ */
+export const wordsAfter = (own, ticked) => [...new Set([...own.filter((word) => ticked.includes(word)), ...ticked])];

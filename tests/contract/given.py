@@ -1285,6 +1285,12 @@ PERSONAL = {
 }
 INSTEAD: dict[str, Any] = {
     **PERSONAL,
+    "street": "Provgatan 1",
+    "postal_code": "211 19",
+    "city": "Malmö",
+    "language": "en",
+    "revision": "0" * 16,
+    "into_revision": "0" * 16,
     "member_number": "104233",
     "protected": False,
     "left_on": str(RECENT),

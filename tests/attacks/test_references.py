@@ -145,7 +145,7 @@ def is_refused(answer: Answer) -> bool:
     if answer.status_code in (403, 404, 409, 422):
         return True
     assert answer.status_code in (200, 201), answer.text
-    if b'"rejected"' not in answer.content:
+    if b'"rejected"' not in answer.content or b'"results"' not in answer.content:
         return False
     return all(result["status"] == "rejected" for result in answer.json()["results"])
 

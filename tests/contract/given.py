@@ -965,7 +965,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "content": b64encode(UNKNOWN_MEMBER).decode(),
     },
     "membership POST /imports/{import_id}/read": lambda _: {
-        "sheet": None,
+        "sheet": "Medlemmar",
         "header_row": 1,
         "encoding": "utf-8-sig",
     },

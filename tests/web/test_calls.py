@@ -21,6 +21,7 @@ from tests.conftest import System
 from tests.membership.factories.mail import bounce, choose_calls
 from tests.process import DATA_KEY, eventually
 from tests.web.conftest import check, sign_in, site_of
+from tests.web.test_mailings import recipients
 
 pytestmark = pytest.mark.long
 
@@ -63,9 +64,82 @@ def press(page: Page, name: str) -> None:
     page.get_by_role("button", name=name, exact=True).last.click()
 
 
+def choose_course(page: Page, title: str) -> None:
+    """Other tests add courses for the whole party, and a long list is drawn as a menu."""
+    choice = page.locator("option, label").filter(has_text=title)
+    if value := choice.get_attribute("value"):
+        page.get_by_role("combobox").select_option(value)
+    else:
+        choice.click()
+
+
 def search(page: Page, text: str) -> None:
     page.get_by_role("searchbox").fill(text)
     press(page, "Sök")
+
+
+def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded: System) -> None:
+    unit, name, email = "2081", "Nora Nykvist", f"{uuid4().hex}@example.se"
+    mentor = add_member(embedded, unit, "Maja Mentor", joined_on="2020-01-01", source="import")
+    role = {"member_id": mentor, "unit": unit, "role": "mentor", "started_on": str(today())}
+    create(embedded, "membership", "/assignments", role)
+    course = {"kind": "member_education", "title": "Ny i Borlänge", "unit": unit}
+    occasion = {"unit": unit, "starts_on": str(today() + timedelta(days=14)), "mode": "physical"}
+    course_id = create(embedded, "training", "/courses", course)
+    create(embedded, "training", "/sessions", {**occasion, "course_id": course_id, "capacity": 9})
+    # Both join in this year, whatever the day is. Nobody calls the first.
+    add_member(embedded, unit, "Ove Oringd", joined_on=f"{today().year}-01-01")
+    member = add_member(embedded, unit, name, phone="+46701740651", email=email)
+    sign_in(page, embedded, "welcome_officer", unit, name="Vilma Värd")
+    assert figures(embedded, unit)["members_welcomed"] == (0, {"due": 2})
+
+    page.goto("/calls?list=newcomers")
+    first = page.get_by_role("row").filter(has=page.get_by_role("rowheader")).first
+    expect(first).to_contain_text(re.compile(f"{name}.*Välkomstsamtal", re.DOTALL))
+    expect(first.get_by_role("link", name=name)).to_have_attribute("href", f"/members/{member}")
+    shots(page, "list")
+    answer(page, name, "Vi pratade")
+    page.get_by_label("Skola", exact=True).check()
+    press(page, "Bjud in till kurs")
+    choose_course(page, "Ny i Borlänge")
+    press(page, "Bjud in 1 medlem")
+    expect(page.get_by_role("dialog").get_by_text("Inbjudan är på väg.")).to_be_visible()
+    press(page, "Välj mentor")
+    page.get_by_role("button", name="Maja Mentor Ledig").click()
+    expect(page.get_by_role("dialog")).to_have_count(1)
+    check(page)
+    shots(page, "dialog")
+    press(page, "Spara")
+
+    page.get_by_role("link", name="Klara 1").click()
+    expect(row_of(page, name)).to_contain_text(
+        re.compile("Har mentor.*Vi pratade.*Vilma Värd", re.DOTALL)
+    )
+    shots(page, "done")
+
+    def read(path: str) -> Any:
+        return embedded.call("GET", "membership", f"/members/{member}{path}").json()
+
+    assert read("")["interests"] == ["skola"]
+    assert read("/journey")["welcome_call"]["completed_on"] == str(today())
+    eventually(lambda: email in recipients(embedded, "Ny i Borlänge"), "the invitation arrives")
+    eventually(lambda: read("/journey")["education"]["offered_on"], "it counts as an offer")
+    board = figures(embedded, unit)
+    assert (board["members_welcomed"], board["mentorships"]) == ((0.5, {"due": 2, "on_time": 1}), 1)
+    page.goto("/goals")
+    goal = page.locator("[data-goal=members_welcomed]")
+    expect(goal).to_contain_text(re.compile(r"Uppringda inom en vecka.*50\s%", re.DOTALL))
+    shots(page, "board")
+    goal.get_by_role("link").click()
+    expect(page.get_by_text("Uppringda i tid")).to_be_visible()
+    shots(page, "goal")
+
+
+def shots(page: Page, name: str) -> None:
+    for width, height in ((1280, 1100), (390, 1300)):
+        page.set_viewport_size({"width": width, "height": height})
+        page.screenshot(path=f"/tmp/w/shots/calls-{name}-{width}.png")
+    page.set_viewport_size({"width": 320, "height": 568})
 
 
 def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: System) -> None:

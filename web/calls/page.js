@@ -1,6 +1,6 @@
 /** Whom to call, and what came of it. */
 
-/** @import { Content, Screen, Unit } from "../frame/types.js" */
+/** @import { Content, Screen, Session, Unit } from "../frame/types.js" */
 /** @import { Column } from "../parts/table.js" */
 /** @import { Person } from "./cells.js" */
 import { get } from "../api/client.js";
@@ -33,16 +33,16 @@ const whoColumns = ({ kind }) =>
   kind === "party" || kind === "district" ? [COLUMNS.name, COLUMNS.branch] : [COLUMNS.name];
 
 /**
- * @param {{unit: Unit, caller: string, list: List, label: string, none: Content}} options
+ * @param {{unit: Unit, session: Session, list: List, label: string, none: Content}} options
  * @returns {Table<Person>}
  */
-function peopleTable({ unit, caller, list, label, none }) {
+function peopleTable({ unit, session, list, label, none }) {
   const action = t(list === "done" || list === "leaving" ? "calls.open" : "calls.what_happened");
   /** @type {Column<Person>[]} */
   const who = whoColumns(unit);
   // After a tap on the number, the question is waiting when the call ends.
   const dial = (/** @type {Person} */ person) => (/** @type {Event} */ event) =>
-    event.target instanceof HTMLAnchorElement && openPerson(person, caller);
+    event.target instanceof HTMLAnchorElement && openPerson(person, session);
   /** @type {Column<Person>[]} */
   const columns = [
     ...who,
@@ -52,7 +52,7 @@ function peopleTable({ unit, caller, list, label, none }) {
     COLUMNS.latest,
     {
       cell: (person) =>
-        button(action, () => openPerson(person, caller), { variant: "tertiary", about: nameOf(person) }),
+        button(action, () => openPerson(person, session), { variant: "tertiary", about: nameOf(person) }),
     },
   ];
   return new Table({ label, key: (person) => person.id, columns, empty: none });
@@ -94,7 +94,7 @@ export default function calls({ session, unit, query }) {
   );
   const counts = load(() => readCounts(unit));
   const search = new Search(unit);
-  const common = { unit, caller: session.subject };
+  const common = { unit, session };
   const table = peopleTable({ ...common, list, label: t(`calls.list.${list}`), none: emptyList(unit, list) });
   const none = empty(t("calls.search_none", { unit: unit.name }));
   const hits = peopleTable({ ...common, list: "done", label: t("calls.hits"), none });

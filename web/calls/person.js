@@ -1,9 +1,11 @@
 /** The dialog about one person: how to reach them, what has been recorded, and what came of this call. */
 
+/** @import { Session } from "../frame/types.js" */
 /** @import { Person } from "./cells.js" */
 /** @import { Entry } from "./entries.js" */
 import { newId } from "../api/requests.js";
 import { redraw } from "../frame/drawing.js";
+import { inviteToCourse, inviteToMeeting } from "../members/invite.js";
 import { openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { button, facts, mailLink, phoneLink, rows } from "../parts/layout.js";
@@ -98,11 +100,34 @@ function details(person) {
 }
 
 /**
+ * Returns the function that draws the ways to invite a member by mail.
  * @param {Person} person
- * @param {string} caller The session's subject, which is stored with a call to a prospect.
+ * @param {string[]} scopes
  */
-export async function openPerson(person, caller) {
+function invitations({ id, unit, member, contact, email_bounced: hasBounced }, scopes) {
+  if (!member || member.left || !contact?.email || hasBounced || !scopes.includes("mail:invite")) return () => nothing;
+  let isSent = false;
+  const open = (/** @type {typeof inviteToCourse} */ invite) => async () => {
+    isSent = false;
+    isSent = Boolean(await invite([id], unit));
+    redraw();
+  };
+  // This dialog covers the page's own notice.
+  return () => html`<div>
+    <div class="buttons">
+      ${scopes.includes("training:offer") ? button(t("invite.title.course"), open(inviteToCourse)) : nothing}
+      ${button(t("invite.title.meeting"), open(inviteToMeeting))}
+    </div>
+    <p class="soft" role="status">${isSent ? t("invite.done") : nothing}</p></div>`;
+}
+
+/**
+ * @param {Person} person
+ * @param {Session} session
+ */
+export async function openPerson(person, { subject: caller, scopes }) {
   const { member, prospect } = person;
+  const invite = invitations(person, scopes);
   const call = new CallForm(person, caller);
   /** @type {string | undefined} */
   let mentorName;
@@ -117,7 +142,7 @@ export async function openPerson(person, caller) {
     const remove = (/** @type {Recorded} */ recorded) => close().then(() => removeRecorded(person, recorded));
     const spam = () => close().then(() => discard([person]));
     return html`
-      ${warnings(person)} ${details(person)} ${history(recordedAbout(person, caller, mentorName), remove)}
+      ${warnings(person)} ${details(person)} ${invite()} ${history(recordedAbout(person, caller, mentorName), remove)}
       ${member?.left || prospect?.declined ? nothing : call.form.view(close)}
       ${prospect?.wishes.length ? html`<div>${button(t("calls.spam_one"), spam, { variant: "tertiary", icon: "trash", isDestructive: true })}</div>` : nothing}`;
   });

@@ -1,4 +1,4 @@
-/** Dialogs that invite members to a meeting or a course. Each resolves when it has closed. */
+/** Dialogs that invite members to a meeting or a course. Each resolves when it has closed, to true if it invited. */
 
 /** @import { Unit } from "../frame/types.js" */
 /** @import { Selection } from "../mailings/selection.js" */
@@ -83,6 +83,7 @@ function invite(kind, invited, within) {
     : invited;
   const occasions = loadOnce(() => (kind === "meeting" ? readMeetings(unit) : readSessions(unit)));
   const id = newId();
+  let isSent = false;
   const form = new Form({
     submit: t("invite.send", { count }),
     fields: (fields) => html`
@@ -92,6 +93,7 @@ function invite(kind, invited, within) {
     save: async (values) => {
       const about = { kind, about_id: values.text("about_id"), text: values.optional("text") };
       await post("/mail/invitations", { body: { id, unit, ...about, ...selection } });
+      isSent = true;
       return { done: t("invite.done") };
     },
     explain: ({ status, errors }) => {
@@ -100,7 +102,7 @@ function invite(kind, invited, within) {
     },
   });
   return openDialog(t(`invite.title.${kind}`), (close) =>
-    part(occasions, (all) => (all.length ? form.view(close) : empty(t(`invite.none.${kind}`)))),
+    part(occasions, (all) => (all.length ? form.view(() => close(isSent)) : empty(t(`invite.none.${kind}`)))),
   );
 }
 

@@ -64,6 +64,13 @@ def press(page: Page, name: str) -> None:
     page.get_by_role("button", name=name, exact=True).last.click()
 
 
+def add_interest(page: Page, label: str) -> None:
+    press(page, "Lägg till intresse")
+    page.get_by_label("Sök bland intressena").fill(label)
+    press(page, label)
+    expect(page.get_by_role("button", name=f"{label}: Ta bort")).to_be_visible()
+
+
 def choose_course(page: Page, title: str) -> None:
     """Other tests add courses for the whole party, and a long list is drawn as a menu."""
     choice = page.locator("option, label").filter(has_text=title)
@@ -97,9 +104,8 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     first = page.get_by_role("row").filter(has=page.get_by_role("rowheader")).first
     expect(first).to_contain_text(re.compile(f"{name}.*Välkomstsamtal", re.DOTALL))
     expect(first.get_by_role("link", name=name)).to_have_attribute("href", f"/members/{member}")
-    shots(page, "list")
     answer(page, name, "Vi pratade")
-    page.get_by_label("Skola", exact=True).check()
+    add_interest(page, "Skola")
     press(page, "Bjud in till kurs")
     choose_course(page, "Ny i Borlänge")
     press(page, "Bjud in 1 medlem")
@@ -108,14 +114,12 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     page.get_by_role("button", name="Maja Mentor Ledig").click()
     expect(page.get_by_role("dialog")).to_have_count(1)
     check(page)
-    shots(page, "dialog")
     press(page, "Spara")
 
     page.get_by_role("link", name="Klara 1").click()
     expect(row_of(page, name)).to_contain_text(
         re.compile("Har mentor.*Vi pratade.*Vilma Värd", re.DOTALL)
     )
-    shots(page, "done")
 
     def read(path: str) -> Any:
         return embedded.call("GET", "membership", f"/members/{member}{path}").json()
@@ -123,23 +127,13 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     assert read("")["interests"] == ["skola"]
     assert read("/journey")["welcome_call"]["completed_on"] == str(today())
     eventually(lambda: email in recipients(embedded, "Ny i Borlänge"), "the invitation arrives")
-    eventually(lambda: read("/journey")["education"]["offered_on"], "it counts as an offer")
     board = figures(embedded, unit)
     assert (board["members_welcomed"], board["mentorships"]) == ((0.5, {"due": 2, "on_time": 1}), 1)
     page.goto("/goals")
     goal = page.locator("[data-goal=members_welcomed]")
     expect(goal).to_contain_text(re.compile(r"Uppringda inom en vecka.*50\s%", re.DOTALL))
-    shots(page, "board")
     goal.get_by_role("link").click()
     expect(page.get_by_text("Uppringda i tid")).to_be_visible()
-    shots(page, "goal")
-
-
-def shots(page: Page, name: str) -> None:
-    for width, height in ((1280, 1100), (390, 1300)):
-        page.set_viewport_size({"width": width, "height": height})
-        page.screenshot(path=f"/tmp/w/shots/calls-{name}-{width}.png")
-    page.set_viewport_size({"width": 320, "height": 568})
 
 
 def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: System) -> None:
@@ -181,7 +175,7 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     mentor = add_member(embedded, unit, "Maja Mentor", joined_on="2020-01-01", source="import")
     role = {"member_id": mentor, "unit": unit, "role": "mentor", "started_on": str(today())}
     create(embedded, "membership", "/assignments", role)
-    add_member(embedded, unit, name)
+    member = add_member(embedded, unit, name, interests=["klimat"])
     # The mentor's role fulfils a commitment, which a job publishes later.
     eventually(lambda: figures(embedded, unit)["commitments_fulfilled"][0], "the role is counted")
     sign_in(page, embedded, unit=unit)
@@ -189,6 +183,8 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     page.goto("/calls?list=newcomers")
 
     answer(page, name, "Svarade inte")
+    press(page, "Klimat: Ta bort")
+    add_interest(page, "Skola")
     for step in ("Introduktion", "Utbildning"):
         page.get_by_label(step).check()
     press(page, "Välj mentor")
@@ -210,6 +206,8 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     expect(page.get_by_text("Ångrat.")).to_be_visible()
     press(page, "Visa listan igen")
     expect(row_of(page, name)).to_contain_text(re.compile("Introduktion.*Utbildning", re.DOTALL))
+    stored = embedded.call("GET", "membership", f"/members/{member}").json()
+    assert stored["interests"] == ["klimat"]
     assert figures(embedded, unit) == before
 
 

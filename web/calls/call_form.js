@@ -61,7 +61,6 @@ export class CallForm {
     this.caller = caller;
     this.#mentor = new MentorField(person.id);
     this.#interests = new InterestsField(person.member?.interests ?? []);
-    if (isNew(person.member)) this.#interests.load();
     this.form = new Form({
       fields: (fields) => this.#fields(fields),
       save: (values) => (this.#answer === "joined" ? this.#register(values) : this.#save(values)),
@@ -144,7 +143,7 @@ export class CallForm {
     if (title) entries.set(ids.task, taskEntry(person, { unit: person.unit, title, started_on: day }));
     if (mentor)
       entries.set(ids.mentor, mentorEntry(person, { unit: mentor.unit, mentor_id: mentor.member_id, started_on: day }));
-    const changes = this.#interests.changes(values);
+    const { changes } = this.#interests;
     if (changes.added.length || changes.removed.length) entries.set(ids.interests, interestsEntry(person, changes));
     for (const step of missingSteps(person)) {
       if (values.all("offers").includes(step)) entries.set(ids[step], offerEntry(person, step, day));

@@ -100,14 +100,14 @@ function wishes({ prospect }) {
  * @param {string} step
  * @param {string | null | undefined} dueOn
  */
-const stepTag = (step, dueOn) =>
-  dueOn && dueOn < today() ? tag(t("calls.late", { step }), "warning") : tag(step, "info");
+const stepTag = (step, dueOn, late = t("calls.late", { step })) =>
+  dueOn && dueOn < today() ? tag(late, "warning") : tag(step, "info");
 
 /** @param {Person} person */
 function toDo(person) {
   const dueOn = person.member?.welcome_due_on;
   const offers = missingSteps(person).map((step) => stepTag(t(`calls.${step}`), person.member?.[step]?.due_on));
-  return tags(dueOn ? [stepTag(t("calls.welcome_call"), dueOn), ...offers] : offers);
+  return tags(dueOn ? [stepTag(t("calls.welcome_call"), dueOn, t("calls.welcome_late")), ...offers] : offers);
 }
 
 /** @param {Person} person */

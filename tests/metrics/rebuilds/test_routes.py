@@ -79,6 +79,7 @@ def publish_facts(metrics: Metrics, count: int, seed: int) -> None:
     for _ in range(count):
         place, when = rng.choice(UNITS), day(rng)
         members.publish("member_joined", {"unit": place, "joined_on": when, "source": "digital"})
+        members.publish("member_welcomed", {"unit": place, "joined_on": when})
         report = {"unit": place, "arena": rng.choice(ARENAS), "held_on": when, "count": 3}
         campaign.publish("conversation_logged", report)
         if rng.random() < 0.2:

@@ -16,6 +16,7 @@ nav:
   - Samtal: index.md
   - Tutorial: tutorial.md
   - How to:
+      - Get a party started: first-day.md
       - Use the pages: pages.md
       - Call it: calling.md
       - Subscribe to its events: subscribing.md

@@ -44,6 +44,12 @@ export const ROUTES = [
     screen: () => import("./members/duplicates/page.js"),
   },
   {
+    path: "/members/import",
+    title: "import.title",
+    scope: "membership:write",
+    screen: () => import("./members/import/page.js"),
+  },
+  {
     path: "/mailings",
     title: "mailings.title",
     scope: "mail:send",

@@ -111,6 +111,7 @@ def take_all(browser: Browser) -> None:
         take(page, "units", "/units?unit=skane")
         take(page, "unit", f"/units/{BRANCH}")
         take(page, "settings", "/settings")
+        take(page, "import", "/members/import")
     with visit(browser, "registrar") as page:
         take(page, "me", "/me")
     with visit(browser, "volunteer") as page:

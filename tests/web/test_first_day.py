@@ -1,29 +1,38 @@
 """The first day of an empty installation: from `samtal setup` to a branch's officers."""
 
+import os
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
+from datetime import date
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
+from xlsxwriter import Workbook  # type: ignore[import-untyped]
 
+from infra.clock import today
 from infra.config import SERVICES
 from tests import fork_server
 from tests.conftest import System
+from tests.process import PROJECT
 from tests.secret_mail import invitation_sent_to
 from tests.web.conftest import add_authenticator, check, new_page
+from tests.web.pictures import IS_DRAWN
 from tests.web.test_doors import click, row_of
 from tests.web.test_posts import BELOW, OWN, choose_member
 
 pytestmark = pytest.mark.long
 
-REGISTER = """name,email,unit,joined_on,source
-Petra Partsson,petra@example.org,0180,2010-03-01,import
-Dan Distriktsson,dan@example.org,1281,2012-03-01,import
-Karin Kommunsson,karin@example.org,1280,2014-03-01,import
-Maja Medlemsson,maja@example.org,1280,2016-03-01,import
-Viktor Verksson,viktor@example.org,1280,2018-03-01,import
-"""
+PICTURES = PROJECT / "docs" / "images" / "first-day"
+HEADER = ["Medlemsnr", "Namn", "Kontakt", "Kommun", "Medlem sedan", "Betald till"]
+PEOPLE = [
+    (7001, "Petra Partsson", "petra@example.org", "Stockholm", date(2010, 3, 1)),
+    (7002, "Dan Distriktsson", "dan@example.org", "Lund", date(2012, 3, 1)),
+    (7003, "Karin Kommunsson", "karin@example.org", "Malmö", date(2014, 3, 1)),
+    (7004, "Maja Medlemsson", "maja@example.org", "Malmö", date(2016, 3, 1)),
+    (7005, "Viktor Verksson", "viktor@example.org", "Malmö", date(2018, 3, 1)),
+    (7006, "Stina Stavfel", "stina@example.org", "Mlamö", date(2020, 3, 1)),
+]
 
 
 @pytest.fixture
@@ -72,15 +81,81 @@ def fill_vacancy(page: Page, vacancy: str, name: str, rights: str) -> None:
     expect(page.locator(".notice")).to_contain_text(f"{name} är nu")
 
 
+def take_picture(page: Page, name: str) -> None:
+    """Save a picture for docs/first-day.md, if the environment asks for them."""
+    if os.environ.get("GUIDE_PICTURES"):
+        page.wait_for_function(IS_DRAWN)
+        page.screenshot(path=PICTURES / f"{name}.png")
+
+
+def expect_steps_done(page: Page, system: System, count: int) -> None:
+    system.settle()
+    follow(page, "Översikt")
+    expect(page.locator(".first-day")).to_contain_text(f"{count} av 4 steg klara")
+
+
 def set_up_party(page: Page, system: System, home: Path) -> None:
     page.goto("/")
     expect(page.get_by_text("samtal setup")).to_be_visible()
-    env, register = system.running["access"].env, home / "register.csv"
     options = ["--name", "Petra Partsson", "--email", "petra@example.org", "--branch", "Stockholm"]
-    link = fork_server.samtal(["setup", *options], home, env).stdout.strip()
-    register.write_text(REGISTER, "utf-8")
-    assert "4 created" in fork_server.samtal(["import", "members", str(register)], home, env).stdout
-    create_passkey(page, link, "Ordförande i hela partiet")
+    link = fork_server.samtal(["setup", *options], home, system.running["access"].env).stdout
+    create_passkey(page, link.strip(), "Ordförande i hela partiet")
+    expect_steps_done(page, system, 0)
+    check(page)
+    take_picture(page, "checklist")
+    follow(page, "Ange namn")
+    page.get_by_label("Partiets namn").fill("Exempelpartiet")
+    click(page, "Spara")
+    expect(page.locator(".notice")).to_contain_text("Inställningarna är sparade.")
+    take_picture(page, "name")
+    expect_steps_done(page, system, 1)
+
+
+def write_register(path: Path) -> Path:
+    with Workbook(path, {"default_date_format": "yyyy-mm-dd"}) as book:
+        sheet = book.add_worksheet("Medlemmar")
+        sheet.write_row(0, 0, HEADER)
+        for number, person in enumerate(PEOPLE, 1):
+            sheet.write_row(number, 0, [*person, date(today().year, 12, 31)])
+    return path
+
+
+def import_register(page: Page, home: Path) -> None:
+    """Leave the page while the preview is made, and find the import again."""
+    follow(page, "Läs in en fil")
+    page.get_by_label("Fil med medlemmar").set_input_files(write_register(home / "register.xlsx"))
+    click(page, "Ladda upp")
+    expect(page.get_by_label("Medlem sedan")).to_have_value("joined_on")
+    page.get_by_label("Kontakt", exact=True).select_option(label="E-post")
+    check(page)
+    take_picture(page, "columns")
+    with page.expect_response("**/preview"):
+        click(page, "Granska resultatet")
+    page.goto("about:blank")
+
+    page.goto("/members/import")
+    follow(page, "register.xlsx")
+    expect(page.get_by_role("main")).to_contain_text("4 nya, 1 ändrade, 0 avslutade")
+    expect(row_of(page, "Avvisade", "Stina Stavfel")).to_contain_text("Mlamö")
+    check(page)
+    take_picture(page, "preview")
+    click(page, "Läs in")
+    click(page.get_by_role("dialog"), "Läs in")
+    expect(page.get_by_role("heading", name="Filen är inläst")).to_be_visible()
+    with page.expect_download() as download:
+        click(page, "Hämta avvisade rader")
+    _, rejected = download.value.path().read_text("utf-8-sig").splitlines()
+    assert "Stina Stavfel" in rejected
+
+
+def set_targets(page: Page) -> None:
+    click(page, "Sätt mål")
+    for goal, target in {"Värvade medlemmar": "120", "Medlemmar": "900"}.items():
+        page.get_by_role("dialog").get_by_label(goal, exact=True).fill(target)
+    take_picture(page, "targets")
+    click(page, "Spara")
+    expect(page.locator(".notice")).to_contain_text("Årets mål är sparade.")
+    expect(page.locator(".first-day")).to_have_count(0)
 
 
 def appoint_officers(chair: Page) -> None:
@@ -124,12 +199,14 @@ def read_log(page: Page) -> None:
     check(page)
 
 
-def test_chairs_and_officers_are_appointed_and_sign_in(
+def test_checklist_leads_from_setup_to_branch_officers(
     empty: System, new_device: Callable[[], Page], tmp_path: Path
 ) -> None:
     party = new_device()
     set_up_party(party, empty, tmp_path)
-    follow(party, "Uppdrag")
+    import_register(party, tmp_path)
+    expect_steps_done(party, empty, 2)
+    follow(party, "Utse ordförande")
     expect(party.get_by_text("samtal mailbox")).to_be_visible()
     click(party, "Avsluta: Petra Partsson")
     click(party.get_by_role("dialog"), "Avsluta uppdraget")
@@ -137,6 +214,10 @@ def test_chairs_and_officers_are_appointed_and_sign_in(
     click(party, "Avbryt")
     fill_vacancy(party, "Ordförande, Skåne", "Dan Distriktsson", "göra allt i Skåne")
     expect(row_of(party, BELOW, "Dan Distriktsson")).to_contain_text("Inbjuden")
+    row_of(party, BELOW, "Dan Distriktsson").scroll_into_view_if_needed()
+    take_picture(party, "chairs")
+    expect_steps_done(party, empty, 3)
+    set_targets(party)
 
     district = accept_invitation(new_device(), empty, "dan@example.org", "Ordförande i Skåne")
     follow(district, "Uppdrag")
@@ -146,7 +227,10 @@ def test_chairs_and_officers_are_appointed_and_sign_in(
     officer = accept_invitation(new_device(), empty, "viktor@example.org", "Verksamhetsansvarig")
     sign_in_and_lose_post(officer, branch, empty)
 
+    follow(party, "Uppdrag")
     read_log(party)
     follow(party, "Mål")
     for goal, value in {"members_total": 5, "welcome_officers": 1, "programme_officers": 0}.items():
         expect(party.locator(f"[data-goal={goal}] .figure b")).to_have_text(str(value))
+    for goal, target in {"members_recruited": 120, "members_total": 900}.items():
+        expect(party.locator(f"[data-goal={goal}] .figure")).to_contain_text(f"mål {target}")

@@ -73,6 +73,16 @@ export async function getAll(template, options) {
 }
 
 /**
+ * Returns a response that is a file.
+ * @template {Path<"get">} P
+ * @param {P} template
+ * @param {Options<"get", P>} options
+ */
+export async function getBlob(template, options) {
+  return (await fetchResponse("GET", addressOf(template, options), options)).blob().catch(unreachable);
+}
+
+/**
  * Saves a response as a file. A plain link could not send the token.
  * @template {Path<"get">} P
  * @param {P} template

@@ -1,0 +1,74 @@
+"""The import page refuses wrong files, and asks before a file ends many memberships."""
+
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.access.people import Member
+from tests.conftest import System
+from tests.process import PROJECT
+from tests.web.conftest import check, sign_in
+from tests.web.test_doors import click, row_of
+
+pytestmark = pytest.mark.long
+
+BRANCH = "2425"
+"""Dorotea, which no other test uses."""
+
+
+def upload(page: Page, file: Path) -> None:
+    page.get_by_label("Fil med medlemmar").set_input_files(file)
+    click(page, "Ladda upp")
+
+
+def test_huge_and_wrong_files_are_refused(page: Page, embedded: System, tmp_path: Path) -> None:
+    sign_in(page, embedded, "registrar", BRANCH)
+    page.goto("/members/import")
+    huge = tmp_path / "huge.csv"
+    with huge.open("wb") as sparse:
+        sparse.truncate(200_000_000)
+    upload(page, huge)
+    expect(page.get_by_role("alert")).to_contain_text("Filen är på 200 MB, och gränsen är 30 MB")
+    upload(page, PROJECT / "web" / "frame" / "icon.png")
+    expect(page.get_by_role("alert")).to_contain_text("Filen är inget kalkylblad")
+    check(page)
+    page.get_by_role("link", name="Välj en annan fil").click()
+    expect(row_of(page, "inläsningar", "icon.png")).to_contain_text("Misslyckades")
+    expect(row_of(page, "inläsningar", "huge.csv")).to_have_count(0)
+
+
+def test_ending_half_the_memberships_needs_their_number(
+    page: Page, embedded: System, tmp_path: Path
+) -> None:
+    sign_in(page, embedded, "registrar", BRANCH)
+    leavers = [Member(embedded, BRANCH).member_id for _ in range(3)]
+    file = tmp_path / "leavers.csv"
+    rows = [f"{each};{today()};obetald avgift" for each in leavers]
+    file.write_text("\n".join(["Medlemsid;Gick ur;Orsak", *rows]), "utf-8")
+
+    def statuses() -> set[str]:
+        responses = [embedded.call("GET", "membership", f"/members/{each}") for each in leavers]
+        return {response.json()["status"] for response in responses}
+
+    page.goto("/members/import")
+    upload(page, file)
+    page.get_by_label("Orsak").select_option("left_on")
+    click(page, "Granska resultatet")
+    expect(page.get_by_role("alert")).to_contain_text("redan valt för en annan kolumn")
+    check(page)
+    page.get_by_label("Orsak").select_option("reason")
+    click(page, "Granska resultatet")
+    expect(page.get_by_role("main")).to_contain_text("Filen avslutar 3 av")
+    check(page)
+    click(page, "Läs in")
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_role("textbox").fill("2")
+    click(dialog, "Läs in")
+    expect(dialog.get_by_role("alert")).to_contain_text("inte så många som filen avslutar")
+    assert statuses() == {"member"}
+    dialog.get_by_role("textbox").fill("3")
+    click(dialog, "Läs in")
+    expect(page.get_by_role("heading", name="Filen är inläst")).to_be_visible()
+    assert statuses() == {"left"}

@@ -14,8 +14,8 @@ from tests.web.test_doors import click, row_of
 
 pytestmark = pytest.mark.long
 
-BRANCH = "2425"
-"""Dorotea, which no other test uses."""
+BRANCH = "2510"
+"""Jokkmokk, which no other test uses."""
 
 
 def upload(page: Page, file: Path) -> None:

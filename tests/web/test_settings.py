@@ -70,7 +70,7 @@ def test_chair_adds_words_and_names_harassment_recipients(page: Page, embedded: 
 
     names = ["Tyra Tillitsson", "Ture Tystlåten"]
     for name in names:
-        Member(embedded, "0980", name=name)
+        Member(embedded, "2513", name=name)
     page.get_by_role("link", name="Trakasserier").click()
     click(page, "Utse: Gotland")
     for number, name in enumerate(names, 1):

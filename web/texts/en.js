@@ -696,15 +696,18 @@ export default {
   "import.file": "File of members",
   "import.file_hint": "Excel, OpenDocument or CSV, at most {limit} MB.",
   "import.upload": "Upload",
-  "import.too_large": "The file has {size} MB, and the limit is {limit} MB. Save only the list of members, as .xlsx, or split it.",
+  "import.too_large":
+    "The file has {size} MB, and the limit is {limit} MB. Save only the list of members, as .xlsx, or split it.",
   "import.unreadable": "The file could not be opened. Close it in other programs, and choose it again.",
   "import.demo": "The demo imports only its own sample file, so that no real people end up here.",
   "import.use_sample": "Use the sample file",
   "import.sample": "Download a sample file",
   "import.sample_name": "sample.csv",
   "import.help": "What the file needs",
-  "import.help.columns": "One row per person. A new member needs a name, a municipality, a joining day, and a member number, personal number, e-mail address or telephone number.",
-  "import.help.existing": "Existing members are updated. Empty cells change nothing, and members who are missing from the file stay members.",
+  "import.help.columns":
+    "One row per person. A new member needs a name, a municipality, a joining day, and a member number, personal number, e-mail address or telephone number.",
+  "import.help.existing":
+    "Existing members are updated. Empty cells change nothing, and members who are missing from the file stay members.",
   "import.help.fees": "Fees are paid in another system. Import a file from there with “Member no” and “Paid to”.",
   "import.earlier": "The last week's imports",
   "import.none": "No file has been imported in the last week. Begin by choosing one above.",
@@ -731,17 +734,23 @@ export default {
   "import.not_mine": "Only the person who uploaded the file can go on with it.",
   "import.stop": "Stop the import",
   "import.stop.about": "The rows that are already imported stay in the register. The rest are not imported.",
-  "import.problem.not_a_table": "The file is not a spreadsheet. Save the list of members as .xlsx or CSV, and upload that.",
+  "import.problem.not_a_table":
+    "The file is not a spreadsheet. Save the list of members as .xlsx or CSV, and upload that.",
   "import.problem.damaged": "The file is damaged or has a password. Save a new copy without a password.",
   "import.problem.empty": "The file is empty. Choose the file with the list of members.",
-  "import.problem.encoding": "The file's letters cannot be read for certain. Choose an encoding, or save the file as .xlsx.",
-  "import.problem.quotation_mark": "A quotation mark in the file is never closed. Correct it, or save the file as .xlsx.",
+  "import.problem.encoding":
+    "The file's letters cannot be read for certain. Choose an encoding, or save the file as .xlsx.",
+  "import.problem.quotation_mark":
+    "A quotation mark in the file is never closed. Correct it, or save the file as .xlsx.",
   "import.problem.sheet": "Choose the sheet that has the members.",
-  "import.problem.header": "Samtal cannot find the columns' headers. Give the number of their row, or choose another file.",
+  "import.problem.header":
+    "Samtal cannot find the columns' headers. Give the number of their row, or choose another file.",
   "import.problem.columns": "The file's columns cannot be used. Remove those that are not needed, and upload it again.",
   "import.problem.too_complex": "The file is too large to open. Save only the list of members, as CSV, or split it.",
-  "import.problem.rights_ended": "The person who uploaded the file may no longer change the register. Somebody else can upload it again.",
-  "import.problem.internal": "Something went wrong in Samtal. Upload the file again, and tell the operator if it happens again.",
+  "import.problem.rights_ended":
+    "The person who uploaded the file may no longer change the register. Somebody else can upload it again.",
+  "import.problem.internal":
+    "Something went wrong in Samtal. Upload the file again, and tell the operator if it happens again.",
   "import.columns": "What do the columns hold?",
   "import.columns_about": "The headers are in row {row}. Check what Samtal proposes for each column.",
   "import.sheet": "Sheet",
@@ -769,10 +778,14 @@ export default {
   "import.would": "If you import the file:",
   "import.summary": "{created} new, {changed} changed, {ended} ended.",
   "import.no_changes": "The file changes nothing in the register.",
-  "import.ends_many": "The file ends {ended} of {members} memberships. Check that it is the right file, and that the right column is the leaving day.",
+  "import.ends_many":
+    "The file ends {ended} of {members} memberships. Check that it is the right file, and that the right column is the leaving day.",
   "import.type_ended": "Type how many memberships are to end",
   "import.wrong_ended": "That is not how many the file ends. Cancel if the file is wrong.",
-  "import.rejected": { one: "{count} row has errors and is not imported. Download it, correct it, and upload it by itself.", other: "{count} rows have errors and are not imported. Download them, correct them, and upload them by themselves." },
+  "import.rejected": {
+    one: "{count} row has errors and is not imported. Download it, correct it, and upload it by itself.",
+    other: "{count} rows have errors and are not imported. Download them, correct them, and upload them by themselves.",
+  },
   "import.download": "Download rejected rows",
   "import.rejected_name": "rejected-rows.csv",
   "import.change_columns": "Change columns",
@@ -819,6 +832,9 @@ export default {
   "import.field.interests": "Interests",
   "import.field.competences": "Competences",
   "import.field.affiliations": "Side organisations",
+  "import.field.posts": "Posts",
+  "import.field.post_unit": "The post's unit",
+  "import.field.post_started_on": "Post since",
   "import.field.protected": "Protected identity",
   "import.field.prospect_id": "Id as a prospect",
   "import.field.union.organisation": "Trade union",

@@ -63,7 +63,9 @@ export function layoutOptions(upload, { sheets, sheet }, show) {
 function chosenFields({ columns, key_fields }, values) {
   const fields = columns.map((_, index) => values.optional(`fields.${index}`));
   const repeated = fields.flatMap((field, index) =>
-    field && fields.indexOf(field) < index ? [[`fields.${index}`, t("import.repeated", { field: fieldName(field) })]] : [],
+    field && fields.indexOf(field) < index
+      ? [[`fields.${index}`, t("import.repeated", { field: fieldName(field) })]]
+      : [],
   );
   if (repeated.length) throw new Invalid(Object.fromEntries(repeated));
   if (!fields.some((field) => field && key_fields.includes(field)))
@@ -88,7 +90,10 @@ function columnFields(table, fields) {
       </select>${control.error}</div>`;
   });
   const orders = ["", ...DATE_ORDERS].map((value) => ({ value, label: dateOrderName(value) }));
-  const order = fields.select("date_order", t("import.date_order"), orders, { value: table.date_order, isOptional: true });
+  const order = fields.select("date_order", t("import.date_order"), orders, {
+    value: table.date_order,
+    isOptional: true,
+  });
   return html`<div>${selects}</div><div class="import-order">${order}</div>`;
 }
 

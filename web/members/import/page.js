@@ -94,5 +94,8 @@ export default function importScreen({ query, unit }) {
   const follower = new Follower(id);
   const back = { label: t("import.all"), address: addressOf("/members/import") };
   return () =>
-    page({ title, subtitle: html`<span class="anywhere">${follower.upload.value?.name}</span>`, back }, follower.view());
+    page(
+      { title, subtitle: html`<span class="anywhere">${follower.upload.value?.name}</span>`, back },
+      follower.view(),
+    );
 }

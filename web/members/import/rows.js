@@ -19,6 +19,7 @@ import { cancelButton, fieldName, PURPOSE, pathOf, problemAlert } from "./import
 
 const STATUSES = /** @type {const} */ (["created", "changed", "ended", "rejected", "unchanged"]);
 const PAGE_ROWS = 50;
+const MAIN_FIELDS = ["unit", "joined_on", "left_on", "posts", "post_unit"];
 
 /** @param {Row} row */
 function personCell({ values, member_id }) {
@@ -29,7 +30,7 @@ function personCell({ values, member_id }) {
 
 /** @param {Row} row */
 function detailsCell({ status, values, fields, problem }) {
-  const shown = status === "created" || status === "unchanged" ? ["unit", "joined_on"].filter((each) => values[each]) : fields;
+  const shown = status === "created" || status === "unchanged" ? MAIN_FIELDS.filter((each) => values[each]) : fields;
   const pairs = shown.map((field) => `${fieldName(field)}: ${values[field] || "–"}`);
   return html`<span class="anywhere">${pairs.join(" · ")}</span>
     ${problem ? html`<small class="detail" lang="en">${problem}</small>` : nothing}`;
@@ -139,13 +140,14 @@ export function previewStep(upload, back) {
     hasChanges ? button(t("import.apply"), () => apply(upload), { variant: "primary" }) : nothing,
     button(t("import.change_columns"), back),
   ];
-  return () => html`${card(
-    { title: t("import.nothing_yet") },
-    html`<p>${hasChanges ? html`${t("import.would")} <b>${summary(upload)}</b>` : t("import.no_changes")}</p>
+  return () =>
+    html`${card(
+      { title: t("import.nothing_yet") },
+      html`<p>${hasChanges ? html`${t("import.would")} <b>${summary(upload)}</b>` : t("import.no_changes")}</p>
       ${upload.ends_many ? manyEnded(upload) : nothing}${rejectedNotice(upload)}
       ${upload.is_mine ? nothing : html`<p class="soft">${t("import.not_mine")}</p>`}
       <div class="buttons">${upload.is_mine ? own() : nothing}${cancelButton(upload)}</div>`,
-  )}${rows()}`;
+    )}${rows()}`;
 }
 
 /** Returns the function that draws what an import did, also one that stopped halfway. @param {Import} upload */
@@ -153,11 +155,12 @@ export function resultStep(upload) {
   const rows = rowsCard(upload);
   const isWhole = upload.status === "applied";
   const partly = t("import.partly", { done: formatNumber(upload.rows_done), count: upload.rows });
-  return () => html`${card(
-    { title: t(isWhole ? "import.done" : "import.stopped") },
-    html`${problemAlert(upload)}<p><b>${summary(upload)}</b> ${isWhole ? nothing : partly}</p>${rejectedNotice(upload)}
+  return () =>
+    html`${card(
+      { title: t(isWhole ? "import.done" : "import.stopped") },
+      html`${problemAlert(upload)}<p><b>${summary(upload)}</b> ${isWhole ? nothing : partly}</p>${rejectedNotice(upload)}
       <p class="soft">${t("import.expires", { day: formatDay(upload.expires_at) })}</p>
       <div class="buttons">${button(t("import.to_overview"), addressOf("/"), { variant: "primary" })}
         ${button(t("import.to_members"), addressOf("/members"))}</div>`,
-  )}${rows()}`;
+    )}${rows()}`;
 }

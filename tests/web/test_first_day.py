@@ -135,7 +135,7 @@ def import_register(page: Page, home: Path) -> None:
 
     page.goto("/members/import")
     follow(page, "register.xlsx")
-    expect(page.get_by_role("main")).to_contain_text("4 nya, 1 ändrade, 0 avslutade")
+    expect(page.get_by_role("main")).to_contain_text("Nya: 4. Ändrade: 1. Avslutade: 0.")
     expect(row_of(page, "Avvisade", "Stina Stavfel")).to_contain_text("Mlamö")
     check(page)
     take_picture(page, "preview")

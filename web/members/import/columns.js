@@ -125,12 +125,14 @@ export function columnsStep(upload, show) {
       const label = t(table.sheets.length ? "import.change_sheet" : "import.change_reading");
       const change = () => openForm({ title: label, ...layoutOptions(upload, table, show) });
       const sheet = table.sheet ? t("import.sheet_is", { sheet: table.sheet }) : "";
+      // The page names the sheet itself, in the reader's language.
+      const others = table.notes.filter((note) => note !== `Sheet “${table.sheet}” is read.`);
       const notes = html`<ul class="ds-alert import-notes" data-color="info" lang="en">
-        ${table.notes.map((note) => html`<li>${note}</li>`)}</ul>`;
+        ${others.map((note) => html`<li>${note}</li>`)}</ul>`;
       return card(
         { title: t("import.columns"), actions: button(label, change) },
         html`<p class="soft">${sheet} ${t("import.columns_about", { row: table.header_row ?? 1 })}</p>
-          ${table.notes.length ? notes : nothing}${form.view()}`,
+          ${others.length ? notes : nothing}${form.view()}`,
       );
     });
 }

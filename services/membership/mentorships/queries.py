@@ -42,7 +42,7 @@ def count_mentees(
     """Count each mentor's open mentorships in a unit and its descendants."""
     rows = select_mentorships(tree, MentorshipsQuery(unit=unit, open=True)).subquery()
     query = select(rows.c.mentor_id, func.count()).where(rows.c.mentor_id.in_(mentor_ids))
-    counts = session.execute(query.group_by(rows.c.mentor_id)).tuples().all()
+    counts = session.execute(query.group_by(rows.c.mentor_id)).all()
     return dict.fromkeys(mentor_ids, 0) | dict(counts)
 
 

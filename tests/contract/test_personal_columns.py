@@ -105,7 +105,7 @@ NOT_EXPORTED = {
 
 COUNTS = "counts must stay right, also when late events arrive"
 LOG = "the party must be able to tell who read or changed personal data"
-KEPT = {
+NOT_ERASED = {
     "campaign former_member.into_id": "phones may still send the id",
     "campaign former_member.member_id": "phones may still send the id",
     "membership access_log.member_id": LOG,
@@ -285,7 +285,7 @@ def test_export_has_every_column_that_names_a_person(store: Store) -> None:
 
 def test_erasure_clears_every_column_that_names_a_person(store: Store) -> None:
     kept = {name for name, column in store.columns.items() if not store.is_erased(column)}
-    assert kept == listed(store, KEPT)
+    assert kept == listed(store, NOT_ERASED)
 
 
 def keys_in(value: object) -> Iterator[str]:

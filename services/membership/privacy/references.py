@@ -38,8 +38,11 @@ SECTIONS = {
         select(Import.created_at, Import.unit, Import.rows.label("count")), Import.who
     ),
     "changed_addresses": Section(select(AddressChange.at, AddressChange.way), AddressChange.who),
+    # Without readings of harassment reports, which would reveal that there are any.
     "readings": Section(
-        select(Access.what, Access.purpose, _COUNT).group_by(Access.what, Access.purpose),
+        select(Access.what, Access.purpose, _COUNT)
+        .where(Access.member_id.not_in(select(HarassmentReport.id)))
+        .group_by(Access.what, Access.purpose),
         Access.who,
     ),
     "not_duplicates": Section(

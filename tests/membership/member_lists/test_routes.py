@@ -1,10 +1,13 @@
 """Tests what each caller sees of the lists, and what is recorded."""
 
+from datetime import timedelta
 from typing import Any
+from uuid import UUID, uuid4
 
 import pytest
 
 from infra import clock
+from infra.security.caller import Person
 from tests.membership.factories.members import Row, personal_number_of
 from tests.membership.requests import get, post, post_member
 from tests.process import TIMEOUT_SECONDS, Running
@@ -102,3 +105,18 @@ def test_export_has_addresses_in_order_of_name(membership: Running) -> None:
     assert [row["Namn"] for row in rows] == ["Bo Provgren", "Vera Provgren", "Åsa Provgren"]
     assert (rows[2]["Telefon"], rows[2]["Gatuadress"]) == (PHONE, "Storgatan 1")
     assert [row["Skyddad identitet"] for row in rows] == [False, True, False]
+
+
+def test_export_needs_the_passkey_again(membership: Running) -> None:
+    registrar = post_member(membership, unit="1281")["id"]
+    held = {"member_id": registrar, "unit": "1281", "role": "registrar", "started_on": "2025-01-02"}
+    assert post(membership, "/assignments", held)[0] == 201
+    long_ago = clock.now() - timedelta(minutes=6)
+    person = Person(UUID(registrar), uuid4(), ("registrar",), "1281", long_ago)
+    token = membership.token("membership:export", "1281", subject=registrar, person=person)
+    headers = {"Authorization": f"Bearer {token}", "X-Purpose": "Lista"}
+
+    address = membership.url("membership") + "/member-list.xlsx"
+    refusal = membership.http.get(address, headers=headers, timeout=TIMEOUT_SECONDS)
+
+    assert refusal.json()["needs"] == "confirmation"

@@ -2,6 +2,7 @@
 
 import unicodedata
 from datetime import timedelta
+from itertools import pairwise
 from typing import Any, get_args
 from uuid import UUID, uuid4
 
@@ -100,7 +101,7 @@ def test_names_sort_in_swedish_order() -> None:
     names = ["Ann-Sofie", "Ann Öst", "anna", "Élise", "Erik", "Ülkü", "Zara", decomposed, "Åsa"]
     names += ["Ärla", "Ørjan", "Östen"]
 
-    assert sorted(names[::-1], key=name_key) == names
+    assert all(name_key(first) < name_key(second) for first, second in pairwise(names))
 
 
 def test_pages_by_name_skip_nobody_when_list_shrinks(database: Database, vault: Vault) -> None:

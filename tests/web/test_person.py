@@ -73,15 +73,15 @@ def correct_numbers(page: Page) -> None:
     page.get_by_label("Telefon").fill("070-174 06 57")
     page.get_by_label("Postnummer").fill("31431")
     page.get_by_role("combobox", name="Språk").select_option("Engelska")
-    page.get_by_role("textbox", name="Personnummer").fill("19800102-1230")
+    page.get_by_role("textbox", name="Personnummer").fill("19830417-5528")
     press(page, "Spara")
     expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("kontrollsiffran")
-    page.get_by_role("textbox", name="Personnummer").fill("19800102-1231")
+    page.get_by_role("textbox", name="Personnummer").fill("19830417-5527")
     submit(page, "Spara", "Ändringen är sparad.")
     expect(details(page)).to_contain_text(re.compile(r"070-174 06 57.*314 31.*Engelska", re.DOTALL))
-    expect(details(page)).not_to_contain_text("1231")
+    expect(details(page)).not_to_contain_text("5527")
     press(page, "Visa: Personnummer")
-    expect(details(page)).to_contain_text("19800102-1231")
+    expect(details(page)).to_contain_text("19830417-5527")
 
 
 def test_register_keeper_corrects_moves_merges_ends_and_erases(
@@ -172,7 +172,7 @@ def test_second_officer_is_told_and_overwrites_nothing(page: Page, embedded: Sys
 
 
 def test_page_shows_each_post_what_its_scopes_allow(page: Page, embedded: System) -> None:
-    contact = {"phone": "+46701740655", "email": "omar@example.org", "interests": ["skola"]}
+    contact = {"phone": "+46701740655", "email": "omar.i.laxa@example.org", "interests": ["skola"]}
     address = {"street": "Provgatan 12", "postal_code": "60300", "city": "Norrköping"}
     member = add_member(embedded, BRANCH, "Omar Provberg", **contact, **address)
     parts = ("070-174 06 55", "Anteckna samtal", "Provgatan 12", "Hantera", "Kurser", "Bjud in")

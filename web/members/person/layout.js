@@ -32,7 +32,7 @@ export const textButton = (label, onClick, about) =>
 
 /** @type {(colour: "info" | "warning", text: string, action?: Content) => Content} */
 export const banner = (colour, text, action) =>
-  html`<div class="ds-alert" data-color=${colour}><div class="heading"><p>${text}</p>${action}</div></div>`;
+  html`<div class="ds-alert banner" data-color=${colour}><div class="heading"><p>${text}</p>${action}</div></div>`;
 
 /**
  * Draws the person, or why they cannot be shown.

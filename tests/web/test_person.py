@@ -71,6 +71,8 @@ def open_member(page: Page, name: str, search: str) -> None:
 def correct_numbers(page: Page) -> None:
     press(page, "Ändra: Uppgifter")
     page.get_by_label("Telefon").fill("070-174 06 57")
+    page.get_by_text("Välj intressen").click()
+    page.get_by_role("checkbox", name="Bostad").check()
     page.get_by_label("Postnummer").fill("31431")
     page.get_by_role("combobox", name="Språk").select_option("Engelska")
     page.get_by_role("textbox", name="Personnummer").fill("19830417-5528")
@@ -78,7 +80,7 @@ def correct_numbers(page: Page) -> None:
     expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("kontrollsiffran")
     page.get_by_role("textbox", name="Personnummer").fill("19830417-5527")
     submit(page, "Spara", "Ändringen är sparad.")
-    expect(details(page)).to_contain_text(re.compile(r"070-174 06 57.*314 31.*Engelska", re.DOTALL))
+    expect(details(page)).to_contain_text(re.compile(r"06 57.*314 31.*Engelska.*Bostad", re.DOTALL))
     expect(details(page)).not_to_contain_text("5527")
     press(page, "Visa: Personnummer")
     expect(details(page)).to_contain_text("19830417-5527")

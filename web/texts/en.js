@@ -223,6 +223,8 @@ export default {
   "person.paid_invalid": "Choose a day after the person joined.",
   "person.interests": "Interests",
   "person.competences": "Competences",
+  "person.choose_interests": "Choose interests",
+  "person.choose_competences": "Choose competences",
   "person.saved": "The change is saved.",
   "person.stale":
     "Somebody else has just changed this person, so nothing was saved. Close the form, see what applies now, and repeat your change.",

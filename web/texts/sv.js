@@ -223,6 +223,8 @@ export default {
   "person.paid_invalid": "Välj en dag efter att personen gick med.",
   "person.interests": "Intressen",
   "person.competences": "Kunskaper",
+  "person.choose_interests": "Välj intressen",
+  "person.choose_competences": "Välj kunskaper",
   "person.saved": "Ändringen är sparad.",
   "person.stale":
     "Någon annan har just ändrat den här personen, så inget sparades. Stäng formuläret, se vad som gäller nu och gör om din ändring.",

@@ -36,8 +36,9 @@ export class Vocabulary {
   field = (fields, name, own) => {
     const choices = this.#choices(name, own);
     const boxes = fields.choices(name, t(`person.${name}`), choices, { values: own, isOptional: true });
+    const folded = html`<details class="words"><summary>${t(`person.choose_${name}`)}</summary>${boxes}</details>`;
     // Other boxes replace these when the vocabulary arrives, and must not inherit their ticks.
-    return choices.length ? keyed(choices.length, html`<div class="words">${boxes}</div>`) : nothing;
+    return choices.length ? keyed(choices.length, folded) : nothing;
   };
 }
 

@@ -26,7 +26,7 @@ MAX_CPU_SECONDS = 600
 MAX_ROWS = 200_000
 MAX_COLUMNS = 200
 MAX_ROW_CHARACTERS = 10_000
-MAX_SHOWN_CHARACTERS = 200
+MAX_CELL_CHARACTERS = 200
 EXAMPLE_ROWS = 3
 
 CHUNK_ROWS = 100
@@ -82,7 +82,7 @@ def _describe(table: Table, fields: list[str]) -> dict[str, Any]:
             raise TableError("too_complex", f"Row {row.number} is too long. Remove its long texts.")
     if count == 0:
         raise TableError("empty", "The table has no rows below its header. Choose another file.")
-    if len(table.columns) > MAX_COLUMNS or max(map(len, table.columns)) > MAX_SHOWN_CHARACTERS:
+    if len(table.columns) > MAX_COLUMNS or max(map(len, table.columns)) > MAX_CELL_CHARACTERS:
         raise TableError("not_a_table", "The header has too many or too long cells. Remove some.")
     proposed = propose_columns(table.columns, fields, {})
     examples = [row.cells for row in islice(table.rows(), EXAMPLE_ROWS) if row.cells]
@@ -90,7 +90,7 @@ def _describe(table: Table, fields: list[str]) -> dict[str, Any]:
         {
             "name": name,
             "field": proposed.get(name) or None,
-            "examples": [cells[name][:MAX_SHOWN_CHARACTERS] for cells in examples if cells[name]],
+            "examples": [cells[name][:MAX_CELL_CHARACTERS] for cells in examples if cells[name]],
         }
         for name in table.columns
         if name

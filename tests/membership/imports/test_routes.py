@@ -2,16 +2,29 @@
 
 import csv
 from base64 import b64encode
+from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
+from unittest.mock import Mock
 from zipfile import ZipFile
 
 import pytest
+from nameko.testing.services import worker_factory
 
+from infra import context
+from infra.database import Database
 from infra.errors import Invalid
+from infra.organisation.units import VersionCache, load_tree
+from infra.security.caller import Caller
+from infra.security.scopes import SCOPES
 from services.membership.imports import sample
+from services.membership.imports.schemas import FilePartRequest, ImportRequest
+from services.membership.personal_data.vault import Vault
+from services.membership.service import MembershipService
+from tests import fork_server
 from tests.infra.tables.spreadsheets import SAVED
-from tests.process import TIMEOUT_SECONDS, Running
-from tests.uploads import Uploader
+from tests.process import TIMEOUT_SECONDS, Running, eventually
+from tests.uploads import WAIT_SECONDS, Uploader
 
 
 def read(membership: Running, path: str, token: str | None = None):
@@ -84,10 +97,47 @@ def test_workbook_that_needs_gigabytes_fails_alone(membership: Running, tmp_path
     assert (state["status"], state["problem"]["kind"]) == ("failed", "too_complex")
 
 
-def test_demo_accepts_only_the_sample() -> None:
-    sample.check_size(len(sample.CONTENT))
-    sample.check_content(b64encode(sample.CONTENT).decode())
-    with pytest.raises(Invalid, match="only its sample"):
-        sample.check_size(len(sample.CONTENT) + 1)
-    with pytest.raises(Invalid, match="only its sample"):
-        sample.check_content(b64encode(sample.CONTENT.replace(b"Svea", b"Anna")).decode())
+def test_demo_stores_only_the_sample(database: Database, vault: Vault) -> None:
+    caller = Caller("test", frozenset(SCOPES), "SE", expires=0)
+    service = worker_factory(
+        MembershipService,
+        caller=caller,
+        database=database,
+        settings=Mock(plays_demo=True),
+        tree=VersionCache(load_tree),
+        vaults=Mock(open=lambda *_: vault),
+    )
+    request = ImportRequest(unit="SE", name="exempel.csv", size=len(sample.CONTENT))
+
+    def send(content: bytes) -> str:
+        part = FilePartRequest(offset=0, content=b64encode(content).decode())
+        return service.upload_import_part(request.id, part).status
+
+    with context.working_on(context.NOTHING.of(caller.subject, caller.unit)):
+        with pytest.raises(Invalid, match="only its sample"):
+            service.create_import(replace(request, size=1))
+        service.create_import(request)
+        with pytest.raises(Invalid, match="only its sample"):
+            send(sample.CONTENT.replace(b"Svea", b"Anna"))
+        assert send(sample.CONTENT) == "reading"
+
+
+@pytest.mark.long
+def test_import_survives_a_stop_and_a_kill(tmp_path: Path) -> None:
+    rows = [f"{number};Åsa Ek;1280;2020-01-01" for number in range(500)]
+    content = "\n".join(["Medlemsnr;Namn;Kommun;Medlem sedan", *rows]).encode()
+    fields = {"fields": ["member_number", "name", "unit", "joined_on"]}
+    with closing(fork_server.start(["membership"], tmp_path)) as running:
+        import_id = Uploader(running).upload(content)
+        Uploader(running).call("POST", f"/{import_id}/preview", fields)
+        eventually(lambda: read(running, f"/{import_id}").json()["rows_done"], "rows", WAIT_SECONDS)
+        assert running.stop() == 0
+    with closing(fork_server.start(["membership"], tmp_path)) as running:
+        assert Uploader(running).wait(import_id)["counts"]["created"] == 500
+        Uploader(running).call("POST", f"/{import_id}/apply", {})
+        eventually(lambda: read(running, f"/{import_id}").json()["rows_done"], "rows", WAIT_SECONDS)
+        running.kill()
+    with closing(fork_server.start(["membership"], tmp_path)) as running:
+        state = Uploader(running).wait(import_id)
+        members = running.call("GET", "membership", "/member-list/counts").json()["all"]
+    assert (state["status"], state["counts"]["created"], members) == ("applied", 500, 500)

@@ -34,12 +34,12 @@ def read(membership: Running, path: str, token: str | None = None):
 
 
 def test_sample_file_is_previewed_and_applied(membership: Running) -> None:
-    uploader = Uploader(membership, membership.token(unit="1280"))
-    import_id = uploader.upload(read(membership, "/sample.csv").content, "1280")
+    uploader = Uploader(membership, membership.token(unit="1293"))
+    import_id = uploader.upload(read(membership, "/sample.csv").content, "1293")
     counts = {"created": 5, "changed": 0, "ended": 0, "rejected": 1, "unchanged": 0}
 
     assert uploader.preview(import_id)["counts"] == counts
-    assert membership.call("GET", "membership", "/members?unit=1280").json()["items"] == []
+    assert membership.call("GET", "membership", "/members?unit=1293").json()["items"] == []
     applied = uploader.apply(import_id)
 
     assert (applied["status"], applied["counts"], applied["rows_done"]) == ("applied", counts, 6)

@@ -41,9 +41,9 @@ def addresses(embedded: System) -> list[str]:
         assert response.ok, response.text
     values = {"meetings": meeting, "doors": area, "units": BRANCH, "mot-oss": BRANCH}
     days = {"members": {"joined_on": str(today())}, "prospects": {"consent_at": rfc3339(now())}}
-    for kind, day in days.items():
+    for name, day in days.items():
         person = {"unit": BRANCH, "name": MARKUP, "source": "digital", **day}
-        values[kind] = ok(embedded.call("POST", "membership", f"/{kind}", person))["id"]
+        values[name] = ok(embedded.call("POST", "membership", f"/{name}", person))["id"]
     return [re.sub(r"\{\w+\}", values.get(path.split("/")[1], ""), path) for path in PATHS]
 
 

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
-from infra.validation.schema import from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.membership.assignments.models import Assignment
 from services.membership.call_lists.people import describe_people
 from services.membership.call_lists.schemas import PersonToCall
@@ -92,4 +92,4 @@ def _mentor(
     if mentor_id is None:
         return None
     contact = view.contacts([mentor_id], lambda unit: caller.reaches(tree, unit))[mentor_id]
-    return schemas.ProfileMentor(id=mentor_id, name=contact.name) if contact else None
+    return None if contact is UNSET else schemas.ProfileMentor(id=mentor_id, name=contact.name)

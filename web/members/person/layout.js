@@ -87,7 +87,7 @@ async function chooseAction(actions) {
 export function headingButtons(session, actions, person) {
   const email = person?.email_bounced ? null : person?.contact?.email;
   const canCall = person && session.scopes.includes("membership:welcome");
-  const call = () => person && openPerson(person, session.subject);
+  const call = () => person && openPerson(person, session);
   return html`
     ${actions.length ? button(t("person.manage"), () => chooseAction(actions), { variant: "tertiary", icon: "menu" }) : nothing}
     ${email ? button(t("person.write"), mailAddress(email), { icon: "mail" }) : nothing}

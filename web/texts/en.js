@@ -739,7 +739,7 @@ export default {
   "import.problem.not_a_table":
     "The file is not a spreadsheet. Save the list of members as .xlsx or CSV, and upload that.",
   "import.problem.damaged": "The file is damaged or has a password. Save a new copy without a password.",
-  "import.problem.empty": "The file is empty. Choose the file with the list of members.",
+  "import.problem.empty": "There are no rows to import. Choose the file or the sheet with the list of members.",
   "import.problem.encoding":
     "The file's letters cannot be read for certain. Choose an encoding, or save the file as .xlsx.",
   "import.problem.quotation_mark":

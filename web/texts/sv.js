@@ -739,7 +739,7 @@ export default {
   "import.problem.not_a_table":
     "Filen är inget kalkylblad. Spara medlemslistan som .xlsx eller CSV, och ladda upp den.",
   "import.problem.damaged": "Filen är skadad eller har lösenord. Spara en ny kopia utan lösenord.",
-  "import.problem.empty": "Filen är tom. Välj filen med medlemslistan.",
+  "import.problem.empty": "Här finns inga rader att läsa in. Välj den fil eller det blad som har medlemslistan.",
   "import.problem.encoding":
     "Det går inte att avgöra hur å, ä och ö är sparade. Välj teckenkodning, eller spara filen som .xlsx.",
   "import.problem.quotation_mark": "Ett citattecken i filen saknar sitt slut. Rätta det, eller spara filen som .xlsx.",

@@ -38,7 +38,7 @@ export function layoutOptions(upload, { sheets, sheet }, show) {
     fields: (fields) => html`
       ${
         sheets.length
-          ? fields.select("sheet", t("import.sheet"), names, { value: sheet })
+          ? fields.select("sheet", t("import.sheet"), [{ value: "", label: "–" }, ...names], { value: sheet })
           : fields.select("encoding", t("import.encoding"), [detect, ...encodings], { isOptional: true })
       }
       ${fields.input("header_row", t("import.header_row"), header)}`,

@@ -48,6 +48,7 @@ export const progressBar = (label, share) =>
 /** Says why the import failed. The service's English sentence has the details. @param {Import} upload */
 export const problemAlert = ({ problem }) =>
   problem
-    ? html`<div class="ds-alert" data-color="danger" role="alert"><p>${t(`import.problem.${problem.kind}`)}</p>
+    ? html`<div class="ds-alert" data-color=${problem.kind === "sheet" ? "info" : "danger"} role="alert">
+        <p>${t(`import.problem.${problem.kind}`)}</p>
         <small lang="en">${problem.detail}</small></div>`
     : nothing;

@@ -11,7 +11,7 @@ import { layoutOptions, readTable } from "./columns.js";
 import { anotherFile, cancelButton, problemAlert, progressBar } from "./imports.js";
 
 /** The problems that another sheet, header row or encoding can solve. */
-const LAYOUT_PROBLEMS = ["sheet", "header", "encoding"];
+const LAYOUT_PROBLEMS = ["sheet", "header", "encoding", "empty"];
 
 /** @param {Import} upload */
 export function progressStep(upload) {

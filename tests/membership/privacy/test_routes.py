@@ -155,6 +155,19 @@ def test_history_follows_unit_and_scope(site: System) -> None:
     ]
 
 
+def test_history_has_courses_and_the_welcome(site: System) -> None:
+    member_id = new_member(site, joined_on=TODAY)["id"]
+    course = {"kind": "member_education", "title": "Grundkurs", "unit": "SE", "always_open": True}
+    path = f"/sessions/{create(site, 'training', '/courses', None, **course)['id']}/completions"
+    create(site, "training", path, member_id=member_id, completed_on=TODAY)
+    site.settle_mail()
+
+    entries = fetch(site, f"/members/{member_id}/history", site.token("history:read", "1280"))
+
+    kinds = {each["kind"]: each["title"] or each["word"] for each in entries["entries"]}
+    assert (kinds["completed"], kinds["mailed"]) == ("Grundkurs", "welcome")
+
+
 def test_only_own_unit_reads_or_erases_protected_identity(site: System) -> None:
     member = new_member(site, protected=True, left_on=TODAY, reason="own_request")
     path, running = f"/members/{member['id']}", site.running["membership"]

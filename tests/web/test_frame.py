@@ -29,14 +29,15 @@ def addresses(embedded: System) -> list[str]:
     starts_at = now() + timedelta(days=3)
     times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}
     kind = {"kind": "theme_meeting", "mode": "physical"}
-    for path, body in {
+    bodies: dict[str, dict[str, Any]] = {
         "/activities": {"id": meeting, "title": MARKUP, **kind, **times},
         "/areas": {
             "id": area,
             "name": MARKUP,
             "entrances": [{"label": MARKUP, "floors": 1, "doors": 2}],
         },
-    }.items():
+    }
+    for path, body in bodies.items():
         response = embedded.call("POST", "campaign", path, {"unit": BRANCH, **body})
         assert response.ok, response.text
     values = {"meetings": meeting, "doors": area, "units": BRANCH, "mot-oss": BRANCH}

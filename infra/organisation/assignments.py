@@ -28,7 +28,6 @@ class AssignmentData:
 @dataclass(frozen=True, kw_only=True)
 class StartedData(AssignmentData):
     started_on: date
-    imported: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

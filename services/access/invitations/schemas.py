@@ -3,6 +3,7 @@ from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
+from infra.organisation.assignments import StartedData
 from infra.organisation.posts import POSTS
 from infra.validation.fields import QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
@@ -76,3 +77,8 @@ class Holder:
     unit: UnitCode
     state: State
     invited_until: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AppointmentData(StartedData):
+    imported: bool | None = None

@@ -10,13 +10,14 @@ from infra.database.queries import is_within
 from infra.events import outbox
 from infra.events.event import Event
 from infra.events.feed_table import FeedHead
-from infra.organisation.assignments import AssignmentData, StartedData
+from infra.organisation.assignments import AssignmentData
 from infra.organisation.posts import POSTS
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
 from services.access.invitations.events import InvitationIssued
 from services.access.invitations.models import Invitation
 from services.access.invitations.queries import describe_holders, is_open
+from services.access.invitations.schemas import AppointmentData
 from services.access.links.use_cases import end_links_of
 from services.access.passkeys.models import Passkey
 from services.access.passkeys.use_cases import remove_passkeys
@@ -62,7 +63,7 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[Assign
     earliest = history_end.one()
     for event in events:
         data = event.data
-        if not isinstance(data, StartedData) or data.role not in POSTS or data.revision:
+        if not isinstance(data, AppointmentData) or data.role not in POSTS or data.revision:
             continue
         if (
             data.imported

@@ -3,16 +3,17 @@ from typing import cast
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentData, EndedData, StartedData
+from infra.organisation.assignments import AssignmentData, EndedData
 from infra.service import Service, subscribe
 from services.access.consultation_links.use_cases import withdraw_links
+from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite_appointed
 from services.access.member_changes import schemas, use_cases
 from services.access.posts.use_cases import follow_posts
 
 
 class MemberHandlers(Service):
-    @subscribe("membership.assignment_started.v1", StartedData)
+    @subscribe("membership.assignment_started.v1", AppointmentData)
     @subscribe("membership.assignment_ended.v1", EndedData)
     @subscribe("membership.assignment_voided.v1", AssignmentData)
     @subscribe("membership.member_erased.v1", schemas.MemberData)

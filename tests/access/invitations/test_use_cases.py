@@ -11,10 +11,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentData, StartedData
+from infra.organisation.assignments import AssignmentData
 from infra.organisation.tree import Node, Tree
 from services.access.invitations.models import Invitation
 from services.access.invitations.queries import is_open
+from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite, invite_appointed
 from services.access.passkeys.models import Passkey
 from services.access.passkeys.use_cases import remove_unused_passkeys
@@ -34,7 +35,7 @@ def appoint(session: Session, ago: timedelta = timedelta(), **changes: Any) -> N
         position=1,
         epoch="first",
         time=clock.rfc3339(clock.now() - ago),
-        data=StartedData(assignment_id=uuid4(), **post | changes),
+        data=AppointmentData(assignment_id=uuid4(), **post | changes),
     )
     follow_posts(session, [event])
     invite_appointed(session, TREE, [event])

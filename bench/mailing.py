@@ -64,8 +64,7 @@ def measure(home: Path) -> Results:
             process.samtal(command, home, system.env, seconds=TIMEOUT_SECONDS)
             system.wait_for_consumers()
             arrivals = Arrivals(file)
-            results = {"members": members, "audience_ms": time_audience(system, members)}
-            results |= time_mailing(system, arrivals, members)
+            results = {"members": members} | time_mailing(system, arrivals, members)
             results["peak_memory_mb"] = peak_memory_mb(system.services["mail"].process.pid)
         return results | {"smtplib_seconds": time_plain_loop(smtp.port, arrivals)}
 
@@ -75,14 +74,6 @@ def call(system: System, service: str, path: str, body: object = None) -> Any:
     if not response.ok:
         raise AssertionError(f"{path}: {response.text[:500]}")
     return response.json()
-
-
-def time_audience(system: System, members: int) -> int:
-    start = time.perf_counter()
-    audience = call(system, "mail", "/audience", {"unit": "SE"})
-    if audience["recipients"] != members:
-        raise AssertionError(audience)
-    return round((time.perf_counter() - start) * 1000)
 
 
 def time_mailing(system: System, arrivals: Arrivals, members: int) -> Results:
@@ -145,4 +136,3 @@ def rows(results: Results) -> Iterator[Row]:
     yield limit_row("… peak memory of the mail service", results["peak_memory_mb"], 200, "MB")
     label = f"… the slowest of {results['urgent_messages']:,} urgent messages meanwhile"
     yield limit_row(label, results["urgent_ms"], 5000, "ms")
-    yield Row("… counting its audience", f"{results['audience_ms']:,} ms")

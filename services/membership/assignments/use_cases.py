@@ -111,7 +111,7 @@ def _check(
     """Validate a new assignment, and fill in the fields derived from its member and task."""
     check_role(request)
     check_open_unit(tree, request.unit)
-    # An import gives a hidden member a post only in the row that creates them.
+    # An import gives a hidden member a post only in the row that creates or protects them.
     member = lock_eligible_member(
         session,
         tree,

@@ -56,9 +56,10 @@ class Background:
     def delete_step(self) -> bool:
         """Delete a batch of leftovers, or of an expired import. Returns False if there is none."""
         if upload := self._oldest(Import.has_leftovers | (Import.expires_at <= clock.now())):
+            vault = self._open_vault(upload)
             with self.database.transaction() as session:
                 if locked := session.get(Import, upload.id, with_for_update=True):
-                    delete_leftovers(session, locked)
+                    delete_leftovers(session, vault, locked)
         return upload is not None
 
     def _oldest(self, condition: ColumnElement[bool]) -> Import | None:

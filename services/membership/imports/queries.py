@@ -17,7 +17,7 @@ from infra.validation.schema import from_attributes
 from services.membership.import_files.items import MEMBER_KEYS
 from services.membership.import_files.reader import NO_TABLE
 from services.membership.imports import schemas
-from services.membership.imports.models import Details, Import, ImportRow
+from services.membership.imports.models import Details, Import, ImportRow, RowContent
 from services.membership.members.models import Member
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.vault import Vault
@@ -87,17 +87,15 @@ def list_rows(
     details = upload.read_details(vault)
     headers, columns = _headers(details), chosen_columns(details)
     rows = _page_of_rows(session, upload, query.status, query)
-    visible = _log_reading(session, caller, rows.items, purpose)
     items = []
-    for row in rows.items:
-        content = row.read_content(vault)
+    for row, member_id, content in _read_rows(session, vault, caller, rows.items, purpose):
         cells = dict(zip(headers, content["texts"], strict=False))
         values = fields_of_row(Row(row.number, content["texts"], cells), columns)
         items.append(
             schemas.ImportRowResponse(
                 number=row.number,
                 status=cast("schemas.RowStatus", row.status),
-                member_id=row.member_id if row.member_id in visible else None,
+                member_id=member_id,
                 values={field: text for field, text in values.items() if text},
                 fields=content["fields"],
                 problem=content["problem"],
@@ -112,10 +110,8 @@ def rejected_lines(
     """Return a page of the rejected rows as CSV, and the next cursor."""
     headers = _headers(upload.read_details(vault))
     rows = _page_of_rows(session, upload, "rejected", paging)
-    _log_reading(session, caller, rows.items, purpose)
     lines = [header_line(headers)] if paging.cursor is None else []
-    for row in rows.items:
-        content = row.read_content(vault)
+    for _, _, content in _read_rows(session, vault, caller, rows.items, purpose):
         lines.append(rejected_line(headers, content["texts"], content["problem"] or ""))
     return b"".join(lines), rows.next
 
@@ -134,10 +130,17 @@ def _page_of_rows(
     return page(session, statement, (ImportRow.position,), paging, ascending=True)
 
 
-def _log_reading(
-    session: Session, caller: Caller, rows: Sequence[ImportRow], purpose: str
-) -> set[UUID]:
-    """Log that the rows' members were read, and return those that the caller may see."""
+def _read_rows(
+    session: Session, vault: Vault, caller: Caller, rows: Sequence[ImportRow], purpose: str
+) -> list[tuple[ImportRow, UUID | None, RowContent]]:
+    """Log the reading, and return each row with its member and content, unless those are hidden."""
     ids = {row.member_id for row in rows if row.member_id}
-    log_access(session, who=caller.subject, members=ids, purpose=purpose, what="list")
-    return set(session.scalars(select(Member.id).where(Member.id.in_(ids), Member.is_visible())))
+    hidden = set(session.scalars(select(Member.id).where(Member.id.in_(ids), ~Member.is_visible())))
+    log_access(session, who=caller.subject, members=ids - hidden, purpose=purpose, what="list")
+    empty = RowContent(texts=[], values={}, fields=[], problem="The row cannot be shown.")
+    return [
+        (row, None, empty)
+        if row.member_id in hidden
+        else (row, row.member_id, row.read_content(vault))
+        for row in rows
+    ]

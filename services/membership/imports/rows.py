@@ -31,12 +31,22 @@ CHUNK_WEIGHT = 200
 WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
 """The work of applying a row, by its status in the preview. Other rows are not applied."""
 
+OUTDATED = "The register changed after the preview. Check the member, and import the row again."
+
 
 class Result(NamedTuple):
     status: str
     member_id: UUID | None
     fields: list[str]
     problem: str | None = None
+
+    def exceeds(self, row: ImportRow, previewed: RowContent) -> bool:
+        is_previewed = self.status == row.status and set(self.fields) <= set(previewed["fields"])
+        return self.status in WEIGHTS and not is_previewed
+
+    def as_outdated(self) -> "Result":
+        member_id = None if self.status == "created" else self.member_id
+        return Result("rejected", member_id, self.fields, OUTDATED)
 
 
 @dataclass(frozen=True)
@@ -87,18 +97,36 @@ class Chunk:
         # Otherwise each savepoint that is rolled back would expire them.
         for row in rows:
             self.session.expunge(row)
-        results, matched = self._store(contents, preview=False)
-        self._log(matched, "patch")
+        results = self._apply_as_previewed(rows, contents)
         changes = []
         for row, content, result in zip(rows, contents, results, strict=True):
             is_same = (content["fields"], content["problem"]) == (result.fields, result.problem)
             encrypted = row.content if is_same else self._encrypt(content, result)
-            about = {"status": result.status, "member_id": result.member_id, "content": encrypted}
+            member_id = result.member_id or row.member_id
+            about = {"status": result.status, "member_id": member_id, "content": encrypted}
             changes.append({"id": row.id, **about})
         update_all(self.session, ImportRow, changes, "status", "member_id", "content")
         counts.update(result.status for result in results)
         upload.count(counts)
         upload.rows_done = rows[-1].position
+
+    def _apply_as_previewed(
+        self, rows: Sequence[ImportRow], contents: Sequence[RowContent]
+    ) -> list[Result]:
+        """Apply the rows, but reject those that would now do more than their preview said."""
+        results: dict[int, Result] = {}
+        seen: set[UUID] = set()
+        while left := [n for n in range(len(rows)) if n not in results]:
+            with self.session.begin_nested() as savepoint:
+                stored, matched = self._store([contents[n] for n in left], preview=False)
+                seen |= matched
+                new = dict(zip(left, stored, strict=True))
+                if outdated := [n for n in left if new[n].exceeds(rows[n], contents[n])]:
+                    savepoint.rollback()
+                    new = {n: new[n].as_outdated() for n in outdated}
+            results |= new
+        self._log(seen, "patch")
+        return [results[n] for n in range(len(rows))]
 
     def _next_rows(self) -> list[ImportRow]:
         is_next = self.upload.has_row() & (ImportRow.position > self.upload.rows_done)
@@ -168,7 +196,9 @@ def _result_of(register: RegisterImport, outcome: Outcome[Member]) -> Result:
     if outcome.created:
         # The id can be derived from the personal number, so a preview must not show it.
         return Result("created", None if register.preview else outcome.id, [])
-    if (member and member.is_hidden) or (problem and [PROTECTED] in problem.errors.values()):
+    # A member whom the row changed was visible before it.
+    is_hidden = member is not None and member.is_hidden and not outcome.changed
+    if is_hidden or (problem and [PROTECTED] in problem.errors.values()):
         return Result("rejected", None, [], "The row cannot be registered. Remove it.")
     member_id = outcome.id if member else None
     if problem is not None:

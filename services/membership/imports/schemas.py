@@ -129,7 +129,7 @@ class ImportResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ImportColumn:
-    """A column with its proposed or chosen field, and its values in the first rows."""
+    """A column with its proposed or chosen field, and its first values while the file is kept."""
 
     name: str
     field: str | None

@@ -165,12 +165,13 @@ def stop_import(session: Session, upload: Import, status: str) -> None:
     upload.counts = dict(session.execute(counts.group_by(ImportRow.status)).all())
 
 
-def delete_leftovers(session: Session, upload: Import) -> None:
+def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
     """Delete a batch of what the import no longer needs. An expired one goes with its last row."""
     is_expired = upload.expires_at <= clock.now()
     if is_expired:
         upload.status, upload.rows_listed, upload.counts = "cancelled", 0, {}
     if not upload.needs_file:
+        _delete_examples(vault, upload)
         pieces = select(ImportPiece.id).filter_by(import_id=upload.id).limit(100)
         if ids := session.scalars(pieces).all():
             session.execute(delete(ImportPiece).where(ImportPiece.id.in_(ids)))
@@ -186,14 +187,27 @@ def delete_leftovers(session: Session, upload: Import) -> None:
         session.delete(upload)
 
 
+def _delete_examples(vault: Vault, upload: Import) -> None:
+    """They are the file's first rows, which an erasure would not find."""
+    table = upload.read_details(vault).get("table")
+    if table and any(column["examples"] for column in table["columns"]):
+        columns = [column | {"examples": []} for column in table["columns"]]
+        upload.update_details(vault, table=table | {"columns": columns})
+
+
 def export_import_rows(
     session: Session, vault: Vault, member_id: UUID
 ) -> list[Mapping[str, object]]:
+    """Leave out the cells of rejected rows. They can be another person's, with a wrong number."""
     query = (
         select(ImportRow, Import.created_at).join(Import).where(ImportRow.member_id == member_id)
     )
     return [
-        {"at": at, "status": row.status, "cells": row.read_content(vault)["texts"]}
+        {
+            "at": at,
+            "status": row.status,
+            "cells": [] if row.status == "rejected" else row.read_content(vault)["texts"],
+        }
         for row, at in session.execute(query.order_by(ImportRow.id))
     ]
 

@@ -75,7 +75,7 @@ class RegisterImport:
     def _appoint(
         self, outcome: Outcome[Member], member: Member, row: RegisterRow
     ) -> Outcome[Member]:
-        if member.is_hidden and not outcome.created:
+        if member.is_hidden and not (outcome.created or outcome.changed):
             raise invalid("protected", PROTECTED)
         if not (requests := missing_posts(self.session, self.tree, member, row)):
             return outcome

@@ -28,6 +28,9 @@ from services.membership.import_files import reader
 from services.membership.import_files.member_rows import restore_row
 from services.membership.imports import background, queries, rows, schemas, use_cases
 from services.membership.imports.models import Import, ImportPiece, ImportRow
+from services.membership.lifecycle.updates import update_member
+from services.membership.members.models import Member
+from services.membership.members.schemas import MemberPatch
 from services.membership.personal_data.access_log import Access
 from services.membership.personal_data.vault import Vault
 from services.membership.register.schemas import RegisterRow
@@ -200,6 +203,29 @@ def test_row_is_compared_again_when_it_is_applied(database: Database, vault: Vau
     assert (upload.apply().statuses, count_members(database)) == (["unchanged"], 1)
 
 
+def test_row_does_no_more_than_its_preview_said(any_database: Database, vault: Vault) -> None:
+    database = any_database
+    member_id = seed_member(database, vault, member_number="71", name="Åsa Ek")
+    lines = line("71", paid="2030-12-31"), line("72", left="2025-01-01"), line("73")
+    upload = Upload(database, vault, *lines).preview()
+    assert upload.statuses == ["changed", "created", "created"]
+    with database.transaction() as session:
+        update_member(session, member_id, MemberPatch(name="Åsa Ek Öberg"), vault)
+    other_id = seed_member(database, vault, member_number="72", name="Åsa Ek")
+    before = count_members(database)
+
+    assert upload.apply().statuses == ["rejected", "rejected", "created"]
+
+    assert [(row.member_id, row.problem) for row in upload.rows[:2]] == [
+        (member_id, rows.OUTDATED),
+        (other_id, rows.OUTDATED),
+    ]
+    with database.read_only() as session:
+        assert vault.decrypt(session.get_one(Member, member_id).personal)["name"] == "Åsa Ek Öberg"
+        assert session.get_one(Member, other_id).status == "member"
+    assert count_members(database) == before + 1
+
+
 def test_second_row_for_a_member_is_rejected(database: Database, vault: Vault) -> None:
     member_id = seed_member(database, vault, member_number="1")
     content = f"id;Medlemsnr;Betald till\n;1;2030-01-01\n;8;\n{member_id};;2031-01-01".encode()
@@ -292,6 +318,47 @@ def test_preview_shows_protected_identity_as_unknown_person(
     assert "protected" not in row.problem
     own = Upload(database, vault, line("1"), caller=replace(OPERATOR, unit="1280"))
     assert own.preview().statuses == ["unchanged"]
+
+
+@pytest.mark.parametrize("unit", ["SE", "skane"])
+def test_row_of_member_who_becomes_protected_is_hidden(
+    database: Database, vault: Vault, unit: str
+) -> None:
+    member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
+    caller = replace(OPERATOR, unit=unit)
+    upload = Upload(database, vault, line("1", paid="2030-01-01"), caller=caller).preview()
+    with database.transaction() as session:
+        session.get_one(Member, member_id).protected = True
+
+    assert [(row.member_id, row.values) for row in upload.rows] == [(None, {})]
+    assert [(row.status, row.values) for row in upload.apply().rows] == [("rejected", {})]
+    with upload.open() as (session, stored):
+        lines, _ = queries.rejected_lines(session, vault, caller, stored, Paging(), "Test")
+    assert (b"Ek" in lines, count_members(database)) == (False, 1)
+
+
+@pytest.mark.parametrize("post", ["", "ordf"])
+def test_head_offices_file_protects_a_member(database: Database, vault: Vault, post: str) -> None:
+    member_id = seed_member(database, vault, member_number="1")
+    upload = Upload(database, vault, content=f"Medlemsnr;protected;Uppdrag\n1;ja;{post}".encode())
+
+    assert upload.preview().statuses == upload.apply().statuses == ["changed"]
+    with database.read_only() as session:
+        assert session.get_one(Member, member_id).protected
+
+
+def test_export_has_no_row_of_another_person(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
+    Upload(database, vault, line("1", name="Bo Berg")).preview()
+    with database.read_only() as session:
+        (row,) = use_cases.export_import_rows(session, vault, member_id)
+    assert (row["status"], row["cells"]) == ("rejected", [])
+
+
+def test_examples_are_deleted_with_the_file(database: Database, vault: Vault) -> None:
+    upload = Upload(database, vault, line("1")).preview()
+    assert (upload.stored(), upload.table.columns[1].examples) == ([1, 1], ["Åsa Ek"])
+    assert (upload.apply().stored(), upload.table.columns[1].examples) == ([0, 1], [])
 
 
 def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault: Vault) -> None:

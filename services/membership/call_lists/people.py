@@ -19,6 +19,7 @@ from services.membership.member_calls.queries import latest_calls
 from services.membership.members.member_view import MemberView
 from services.membership.members.models import Member
 from services.membership.members.officers import Names
+from services.membership.members.queries import is_hidden_role
 from services.membership.mentorships.models import Mentorship
 from services.membership.personal_data.actors import Acted
 from services.membership.personal_data.contacts import ContactResponse, contact_of
@@ -136,9 +137,10 @@ def _first_tasks(session: Session, ids: Collection[UUID]) -> dict[UUID, schemas.
 
 def _mentorships(session: Session, ids: Collection[UUID]) -> dict[UUID, schemas.OpenMentorship]:
     query = select(Mentorship).where(Mentorship.mentee_id.in_(ids), Mentorship.ended_on.is_(None))
+    is_shown = ~is_hidden_role(Mentorship.mentor_id, Mentorship.unit)
     return {
         each.mentee_id: from_attributes(schemas.OpenMentorship, each)
-        for each in session.scalars(query)
+        for each in session.scalars(query.where(is_shown))
     }
 
 

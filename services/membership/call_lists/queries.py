@@ -36,6 +36,7 @@ from services.membership.journeys.new_members import NO_DUE_DAY, OWED_MONTHS, is
 from services.membership.member_calls.models import DAYS_TO_NEXT_CALL, MemberCall
 from services.membership.member_calls.queries import has_talked, is_latest_call
 from services.membership.members.models import Member
+from services.membership.members.queries import is_hidden_role
 from services.membership.mentorships.models import Mentorship
 from services.membership.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.prospects.to_contact import is_to_contact
@@ -69,7 +70,8 @@ def count_people(session: Session, tree: Tree, unit: str) -> CallCounts:
 def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, str, int]]:
     """Return the mentors of these units, those with the fewest mentees first."""
     is_mentee = Mentorship.mentor_id == Assignment.member_id, Mentorship.ended_on.is_(None)
-    mentees = select(func.count()).where(*is_mentee).scalar_subquery().label("mentees")
+    is_shown = ~is_hidden_role(Mentorship.mentee_id, Mentorship.unit)
+    mentees = select(func.count()).where(*is_mentee, is_shown).scalar_subquery().label("mentees")
     query = (
         select(Assignment.member_id, func.min(Assignment.unit).label("unit"), mentees)
         .join(Member, Member.id == Assignment.member_id)

@@ -16,7 +16,7 @@ from services.membership.search.schemas import MAX_FOUND, PersonSearchRequest, S
 
 
 class CallListRoutes(PersonalDataRoutesBase):
-    @route("GET", "/call-list", "membership:read")
+    @route("GET", "/call-list", CONTACTS_SCOPE)
     def list_people_to_call(
         self, query: schemas.CallListQuery, headers: OptionalPurpose
     ) -> Page[schemas.PersonToCall]:

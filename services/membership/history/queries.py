@@ -50,7 +50,9 @@ def task_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEnt
                     on=on, kind=kind, word=post.role, title=post.title, unit=post.unit
                 )
     mentors = select(Mentorship).where(Mentorship.mentee_id.in_(ids)).order_by(Mentorship.id)
-    for each in session.scalars(mentors):
+    # A mentorship is undone by ending it on the day that it started.
+    stands = Mentorship.ended_on.is_distinct_from(Mentorship.started_on)
+    for each in session.scalars(mentors.where(stands)):
         yield HistoryEntry(on=each.started_on, kind="got_mentor", unit=each.unit)
 
 

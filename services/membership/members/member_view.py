@@ -9,6 +9,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra import context
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.checks import Reaches
 from services.membership.dependencies import MembershipRoutesBase
@@ -20,7 +21,7 @@ from services.membership.members.revisions import check_revision, revision_of
 from services.membership.members.schemas import MemberResponse, Revised, ShownMemberResponse
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.contacts import ContactResponse, contact_of
-from services.membership.personal_data.scopes import PERSONAL_SCOPE
+from services.membership.personal_data.scopes import CARING_SCOPES, PERSONAL_SCOPE
 from services.membership.personal_data.vault import Vault
 
 Response = TypeVar("Response", bound=MemberResponse)
@@ -32,6 +33,8 @@ def describe_member(cls: type[Response], member: Member, **others: Any) -> Respo
     Sensitive fields are emptied if the member's identity is hidden from the caller.
     """
     hidden = hidden_values() if member.is_hidden else {}
+    if CARING_SCOPES.isdisjoint(context.current().scopes):
+        hidden["reason"] = None
     return from_attributes(cls, member, revision=revision_of(member), **others, **hidden)
 
 

@@ -37,7 +37,7 @@ from services.membership.members.schemas import (
 )
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.schemas import OptionalPurpose
-from services.membership.personal_data.scopes import PERSONAL_SCOPE
+from services.membership.personal_data.scopes import CARING_SCOPES, PERSONAL_SCOPE
 from services.membership.personal_data.unions import list_in_union
 
 
@@ -162,7 +162,10 @@ class MemberRoutes(PersonalDataRoutesBase):
     def list_lapsing_members(
         self, query: LapsingQuery, headers: OptionalPurpose
     ) -> Page[LapsingResponse]:
-        """List members of a unit and its descendants whose fee has expired or expires soon."""
+        """List members of a unit and its descendants whose fee has expired or expires soon.
+
+        `call` is null without the scope `membership:contacts` or `membership:welcome`.
+        """
         with self.open_view(headers.purpose, query.scope) as view:
             tree = self.authorise_unit(view.session, query.unit)
             read = partial(list_lapsing, view.session, tree)
@@ -170,7 +173,8 @@ class MemberRoutes(PersonalDataRoutesBase):
             contacts = view.contacts(
                 [member.id for member in page.items], partial(self.caller.reaches, tree)
             )
-            calls = latest_calls(view.session, contacts.keys())
+            sees_calls = CARING_SCOPES & self.caller.scopes
+            calls = latest_calls(view.session, contacts.keys()) if sees_calls else {}
             items = [
                 from_attributes(
                     LapsingResponse, member, contact=contacts[member.id], call=calls.get(member.id)

@@ -102,7 +102,10 @@ class MemberRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberResponse:
-    """A member without personal data."""
+    """A member without personal data.
+
+    `reason` is null without the scope `membership:contacts` or `membership:welcome`.
+    """
 
     id: UUID
     unit: UnitCode

@@ -11,6 +11,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
+from services.membership.history.queries import task_history
 from services.membership.mentorships.models import Mentorship
 from services.membership.mentorships.queries import list_mentorships, lock_open_mentorships
 from services.membership.mentorships.schemas import MentorshipRequest, MentorshipsQuery
@@ -58,6 +59,17 @@ def errors(database: Database, request: MentorshipRequest) -> dict[str, list[str
 def invalid_fields(database: Database, request: MentorshipRequest) -> set[str]:
     """Assert that the request is rejected, and return the names of the invalid fields."""
     return set(errors(database, request))
+
+
+@pytest.mark.parametrize(("ended_on", "kinds"), [(LATER, ["got_mentor"]), (STARTED, [])])
+def test_history_leaves_out_undone_mentorship(
+    database: Database, vault: Vault, ended_on: date, kinds: list[str]
+) -> None:
+    request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
+    end(database, create_mentorship(database, request)[0], ended_on)
+
+    with database.read_only() as session:
+        assert [each.kind for each in task_history(session, [request.mentee_id])] == kinds
 
 
 def test_mentorship_events_contain_no_member_ids(database: Database, vault: Vault) -> None:

@@ -68,6 +68,25 @@ def test_member_profile_follows_scopes_and_is_logged_once(
     assert readings(membership, member) == [(role, "read")]
 
 
+@pytest.mark.parametrize(("role", "sees"), [("study_organiser", False), ("welcome_officer", True)])
+def test_older_routes_show_no_more_than_the_profile(
+    membership: Running, role: str, sees: bool
+) -> None:
+    leaver = post_member(membership, left_on="2025-01-02", reason="exclusion")
+    called, _ = (post_member(membership, paid_until="2025-12-31") for _ in range(2))
+    call = {"called_on": "2026-01-02", "answer": "wants_to_leave"}
+    assert post(membership, f"/members/{called['id']}/calls", call)[0] == 201
+    token = token_of(role, "1280", scopes_of([role]))
+
+    for path, secret in (
+        ("/members", "exclusion"),
+        (f"/members/{leaver['id']}", "exclusion"),
+        ("/lapsing", "wants_to_leave"),
+        ("/call-list?list=fees", "do_not_call"),
+    ):
+        assert (secret in membership.call("GET", "membership", path, None, token).text) == sees
+
+
 def test_protected_identity_has_a_profile_only_in_own_unit(membership: Running) -> None:
     mentee, mentor = post_member(membership), post_member(membership, name="Dold Persson")
     term = {"unit": "1280", "started_on": "2025-01-02"}

@@ -133,6 +133,24 @@ def test_unit_above_cannot_give_protected_member_a_role(
         assert (status, list(problem["errors"])) == (422, [field])
 
 
+@pytest.mark.parametrize(("unit", "code", "count"), [("skane", "1277", 0), ("1278", "1278", 1)])
+def test_calls_show_protected_mentor_and_mentee_only_in_own_unit(
+    membership: Running, unit: str, code: str, count: int
+) -> None:
+    branch = Branch(membership, code)
+    protected, other = branch.join(protected=True), branch.join(joined_on=TODAY)
+    for mentor in (protected, other):
+        branch.assign(mentor, "mentor")
+    branch.send("POST", "/mentorships", branch.pair(protected, other))
+    branch.send("POST", "/mentorships", branch.pair(other, protected))
+
+    called = send_from(membership, unit, f"/call-list?unit={code}&list=newcomers").json()["items"]
+    mentors = send_from(membership, unit, f"/members/{branch.join()}/mentors").json()["mentors"]
+
+    assert [bool(each["member"]["mentorship"]) for each in called] == [bool(count)]
+    assert [each["mentees"] for each in mentors if each["member_id"] == other] == [count]
+
+
 def test_unit_above_ends_posts_and_its_own_roles_without_names(membership: Running) -> None:
     branch = Branch(membership, "1273")
     member = branch.join()

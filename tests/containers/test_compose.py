@@ -3,6 +3,7 @@
 import os
 import ssl
 import subprocess
+from base64 import b64encode
 from collections.abc import Iterator
 from pathlib import Path
 from uuid import uuid4
@@ -182,6 +183,26 @@ def test_welcome_message_is_kept_in_the_mailbox_volume(site: Site, caller: Calle
     joined.raise_for_status()
     read = ("exec", "-T", "mail", "sh", "-c", "cat /var/lib/samtal/mailbox/new/* || true")
     eventually(lambda: "kim@party.example" in site.compose(*read), "the message is there", 180)
+
+
+def test_member_is_imported_and_then_exported_from_all_services(site: Site, caller: Caller) -> None:
+    def wait_for(status: str) -> None:
+        eventually(lambda: caller.get(path).json()["status"] == status, f"it is {status}", 180)
+
+    member_id = uuid4()
+    content = f"id,name,phone,unit,joined_on\n{member_id},Bo Ek,0701740605,0180,2020-01-01".encode()
+    upload = {"unit": "SE", "name": "members.csv", "size": len(content)}
+    path = f"/membership/imports/{caller.post('/membership/imports', upload).json()['id']}"
+    caller.post(f"{path}/parts", {"offset": 0, "content": b64encode(content).decode()})
+    wait_for("read")
+    caller.post(f"{path}/preview", {"fields": ["id", "name", "phone", "unit", "joined_on"]})
+    wait_for("previewed")
+    caller.post(f"{path}/apply", {})
+    wait_for("applied")
+    address = f"{caller.gateway}/membership/members/{member_id}/export"
+    export = site.http.get(address, headers={"X-Purpose": "Request"}, timeout=60)
+    assert export.ok, export.text
+    assert set(SERVICES) <= set(export.json())
 
 
 def test_each_port_of_the_gateway_reaches_its_service(site: Site) -> None:

@@ -146,12 +146,12 @@ def blocks(tree: Tree, record: Record, unit: str, *, is_import: bool = False) ->
     blocks a request. The person can then be registered twice, and appears in the list of possible
     duplicates.
 
-    A party-wide import is the exception. Its file has every member, so it would otherwise store an
-    unprotected copy of each protected identity.
+    An import by a unit above is the exception. Its file has every member, so it would otherwise
+    store an unprotected copy of each protected identity.
     """
     caller = context.current().unit
     is_hidden = record.protected and caller not in (None, record.unit)
-    if is_hidden and not (is_import and caller == ROOT):
+    if is_hidden and not is_import:
         return False
     if (top := caller_unit()) and not tree.within(record.unit, top):
         return False

@@ -90,7 +90,7 @@ def test_duplicate_check_hides_protected_member_from_party_token(
 
 
 @pytest.mark.parametrize("is_erased", [False, True])
-def test_only_party_wide_import_refuses_protected_person(
+def test_only_import_from_above_refuses_protected_person(
     membership: Running, is_erased: bool
 ) -> None:
     body = numbered(**EXCLUDED)
@@ -98,6 +98,7 @@ def test_only_party_wide_import_refuses_protected_person(
     if is_erased:
         assert post(membership, f"/members/{body['id']}/erase", {}, token=MALMO)[0] == 200
 
+    assert by_update(membership, body, token_of("skane", "skane", EVERYTHING)) == "refused"
     assert by_update(membership, body, None) == "refused"
     assert by_batch(membership, body, None, update=True, dry_run=True) == "stored"
     assert by_join(membership, body, None) == "stored"

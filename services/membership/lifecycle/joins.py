@@ -41,6 +41,7 @@ from services.membership.personal_data.name_index import index_names
 from services.membership.personal_data.normalisation import birth_date_of
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.joins import claim_prospect, lock_prospects, mark_joined
+from services.membership.prospects.person_ids import ids_of_prospects_alone
 from services.membership.vocabulary.use_cases import check_known_words, known_words
 
 JOINING = "Registering a member"
@@ -96,9 +97,13 @@ def join_all(
     def check(join: Join) -> None:
         _check(tree, join.request)
         check_known_words(words, join.request)
+        # Other services know people by id alone, so the member would get the prospect's history.
+        if join.id in taken and join.id != join.request.prospect_id:
+            raise invalid("id", "This id is in use. Send a new one.")
         claim_prospect(prospects, join.request.prospect_id, join.id)
 
     joins, known = _assign_ids(session, requests, vault, way)
+    taken = ids_of_prospects_alone(session, [each.id for each in requests if each.id])
     return create_all(
         joins,
         check=check,

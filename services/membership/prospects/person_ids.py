@@ -22,3 +22,11 @@ def without_members(session: Session, prospect_ids: Collection[UUID]) -> list[UU
     """
     members = session.scalars(select(Member.id).where(Member.id.in_(prospect_ids)))
     return sorted(set(prospect_ids) - set(members))
+
+
+def ids_of_prospects_alone(session: Session, ids: Collection[UUID]) -> set[UUID]:
+    """Return those of the ids that a prospect has, and no member."""
+    if not ids:
+        return set()
+    is_member = select(Member.id).where(Member.id == Prospect.id).exists()
+    return set(session.scalars(select(Prospect.id).where(Prospect.id.in_(ids), ~is_member)))

@@ -236,6 +236,14 @@ def test_prospect_with_a_members_id_opens_and_erases_nothing(site: System) -> No
     assert titles(fetch(site, f"/members/{member_id}/history")["entries"]) == ["Hemligt"]
 
 
+def test_member_cannot_take_a_prospects_id(site: System) -> None:
+    body = {"name": "Bo Ek", "unit": "0180", "source": "digital", "joined_on": "2024-05-06"}
+
+    answer = site.call("POST", "membership", "/members", {**body, "id": new_prospect(site)})
+
+    assert (answer.status_code, [*answer.json()["errors"]]) == (422, ["id"])
+
+
 def test_member_sees_who_read_and_chair_who_exported(site: System) -> None:
     membership = site.running["membership"]
     member, chair = post_member(membership, unit="1283"), post_member(membership, name="Olle Ord")

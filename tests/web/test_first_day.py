@@ -136,7 +136,8 @@ def import_register(page: Page, home: Path) -> None:
     page.goto("/members/import")
     follow(page, "register.xlsx")
     expect(page.get_by_role("main")).to_contain_text("Nya: 4. Ändrade: 1. Avslutade: 0.")
-    expect(row_of(page, "Avvisade", "Stina Stavfel")).to_contain_text("Mlamö")
+    fault = "Kommun eller förening: MlamöIngen enhet heter så. Menar du Malmö (1280)?"
+    expect(row_of(page, "Avvisade", "Stina Stavfel")).to_contain_text(fault)
     check(page)
     take_picture(page, "preview")
     click(page, "Läs in")

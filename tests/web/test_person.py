@@ -93,7 +93,7 @@ def test_register_keeper_corrects_moves_merges_ends_and_erases(
     long_ago = str(today() - timedelta(days=900))
     add_member(embedded, HOME, "Omar Provberg", phone="+46701740656")
     add_member(embedded, NEW_HOME, "Omar Prowberg", email="omar.provberg@example.org")
-    add_member(embedded, HOME, "Greta Gammal", joined_on=long_ago)
+    add_member(embedded, HOME, "Greta Gammal", joined_on=long_ago, member_number="131507")
     add_member(embedded, HOME, "Gösta Gammal", joined_on=long_ago)
     with new_page(browser, embedded, **DESK) as page:
         sign_in(page, embedded, "registrar", DISTRICT, home="1380")
@@ -114,8 +114,8 @@ def test_register_keeper_corrects_moves_merges_ends_and_erases(
         omar = page.url
 
         # The death is first recorded for the wrong one of the couple.
-        for name in ("Greta Gammal", "Gösta Gammal"):
-            open_member(page, name, name)
+        for name, search in {"Greta Gammal": "131507", "Gösta Gammal": "gösta gammal"}.items():
+            open_member(page, name, search)
             manage(page, "Avsluta medlemskapet")
             end_membership(page, "Avliden")
             expect(page.locator("main")).to_contain_text("Avled")

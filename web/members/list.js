@@ -18,7 +18,9 @@ import { compareTexts } from "../texts/formats.js";
 /** @typedef {{items: Member[], next?: string | null, truncated?: boolean}} Rows */
 
 const PAGE_ROWS = 50;
-const PERSONAL_NUMBER = /^(19|20)\d{6}-?\d{4}$/;
+/** Ten digits without a hyphen are a telephone number. */
+const PERSONAL_NUMBER = /^((19|20)\d{6}-?|\d{6}-)\d{4}$/;
+const MEMBER_NUMBER = /^([a-z]+-?)?\d{1,8}$/i;
 
 /** People can read these in their access log, so they are Swedish in both languages. */
 export const PURPOSES = {
@@ -119,10 +121,16 @@ export class MemberList {
     });
   }
 
+  /** Returns the search text as a personal or member number, if it is one that the user may search for. */
+  #numberQuery() {
+    if (!this.may("membership:personal")) return null;
+    if (PERSONAL_NUMBER.test(this.text)) return { personal_number: this.text };
+    return MEMBER_NUMBER.test(this.text) ? { member_number: this.text } : null;
+  }
+
   /** Null means that the text cannot be searched for. @returns {Promise<Rows | null>} */
   async #search() {
-    const isNumber = PERSONAL_NUMBER.test(this.text) && this.may("membership:personal");
-    const details = isNumber ? { personal_number: this.text } : personQuery(this.text);
+    const details = this.#numberQuery() ?? personQuery(this.text);
     if (!details || !("name" in details || this.may("membership:contacts"))) return null;
     try {
       const body = { ...details, unit: this.unit.code };

@@ -50,7 +50,7 @@ function describe(reader, field, value) {
   if (ID.test(text)) return "";
   if (DAY.test(text)) return formatDate(text, { dateStyle: "medium" }, region);
   if (INSTANT.test(text)) return formatDate(text, { dateStyle: "medium", timeStyle: "short" }, region);
-  if (field.endsWith("unit")) return units[text] ?? text;
+  if (field.endsWith("unit") || field === "identified_by") return units[text] ?? text;
   return (WITH_WORDS.test(field) && wordFor(text, language)) || text;
 }
 

@@ -11,6 +11,7 @@ import { loadOnce, part } from "../../parts/loading.js";
 import { compareTexts } from "../../texts/formats.js";
 import { t } from "../../texts/text.js";
 import { cancelButton, fieldName, pathOf } from "./imports.js";
+import { translated } from "./sentences.js";
 
 /** @typedef {Membership["ImportTableResponse"]} Found */
 
@@ -127,8 +128,8 @@ export function columnsStep(upload, show) {
       const sheet = table.sheet ? t("import.sheet_is", { sheet: table.sheet }) : "";
       // The page names the sheet itself, in the reader's language.
       const others = table.notes.filter((note) => note !== `Sheet “${table.sheet}” is read.`);
-      const notes = html`<ul class="ds-alert import-notes" data-color="info" lang="en">
-        ${others.map((note) => html`<li>${note}</li>`)}</ul>`;
+      const notes = html`<ul class="ds-alert import-notes" data-color="info">
+        ${others.map((note) => html`<li>${translated(note)}</li>`)}</ul>`;
       return card(
         { title: t("import.columns"), actions: button(label, change) },
         html`<p class="soft">${sheet} ${t("import.columns_about", { row: table.header_row ?? 1 })}</p>

@@ -14,6 +14,7 @@ import { Table } from "../../parts/table.js";
 import { formatDay, formatNumber } from "../../texts/formats.js";
 import { t } from "../../texts/text.js";
 import { cancelButton, fieldName, PURPOSE, pathOf, problemAlert } from "./imports.js";
+import { faultsOf } from "./sentences.js";
 
 /** @typedef {Membership["ImportRowResponse"]} Row */
 
@@ -29,11 +30,10 @@ function personCell({ values, member_id }) {
 }
 
 /** @param {Row} row */
-function detailsCell({ status, values, fields, problem }) {
+function detailsCell({ status, values, fields }) {
   const shown = status === "created" || status === "unchanged" ? MAIN_FIELDS.filter((each) => values[each]) : fields;
   const pairs = shown.map((field) => `${fieldName(field)}: ${values[field] || "–"}`);
-  return html`<span class="anywhere">${pairs.join(" · ")}</span>
-    ${problem ? html`<small class="detail" lang="en">${problem}</small>` : nothing}`;
+  return html`<span class="anywhere">${pairs.join(" · ")}</span>`;
 }
 
 /**
@@ -72,7 +72,9 @@ function rowsCard(upload) {
     columns: [
       { label: t("import.person"), cell: personCell },
       { label: t("import.row"), cell: (row) => row.number },
-      { label: t(status === "rejected" ? "import.fault" : "import.details"), cell: detailsCell },
+      status === "rejected"
+        ? { label: t("import.fault"), cell: faultsOf }
+        : { label: t("import.details"), cell: detailsCell },
     ],
     empty: empty(t("import.no_rows")),
   });

@@ -6,7 +6,7 @@
 import { get } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
 import { addressOf } from "../../frame/address.js";
-import { html } from "../../parts/html.js";
+import { html, nothing } from "../../parts/html.js";
 import { card, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { unitName } from "../../parts/unit_name.js";
@@ -66,6 +66,7 @@ export const assignmentName = ({ title, role }) => title ?? t(`role.${role}`);
 
 /** @type {(member: Member, scopes: string[]) => Content} */
 export function assignmentsCard({ assignments, left_on: leftOn }, scopes) {
+  if (leftOn && !assignments.length) return nothing;
   const entries = assignments.map((each) => {
     const from = formatDay(each.started_on);
     const period = each.ended_on ? `${from} – ${formatDay(each.ended_on)}` : t("person.since", { day: from });
@@ -74,7 +75,7 @@ export function assignmentsCard({ assignments, left_on: leftOn }, scopes) {
   const canAppoint = !leftOn && scopes.includes("membership:appoint");
   const actions = canAppoint && html`<a href=${addressOf("/posts")}>${t("person.appoint")}</a>`;
   const none = html`<p class="soft">${t("person.no_assignments")}</p>`;
-  return card({ title: t("calls.tasks"), actions }, entries.length ? rows(entries) : none);
+  return card({ title: t("person.assignments"), actions }, entries.length ? rows(entries) : none);
 }
 
 /** Starts to load a member's courses, and returns the function that draws them. @param {string} id */

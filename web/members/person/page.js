@@ -42,7 +42,7 @@ function heading(member, session) {
   return {
     title: nameOf(member),
     tabTitle: t("person.member"),
-    subtitle: t(member.left_on ? "person.former_in" : "person.member_in", values),
+    subtitle: t(member.left_on ? "person.former_in" : member.moved_on ? "person.moved_in" : "person.member_in", values),
     back: { label: t("members.title"), address: addressOf("/members") },
     actions: headingButtons(session, memberActions(member, session), member.left_on ? null : member.to_call),
   };

@@ -9,6 +9,7 @@ import { html, nothing } from "../parts/html.js";
 import { button, card, empty, page, tabs } from "../parts/layout.js";
 import { part } from "../parts/loading.js";
 import { Table } from "../parts/table.js";
+import { placeName } from "../posts/holders.js";
 import { compareTexts } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { columnsOf, unitLabel } from "./columns.js";
@@ -106,7 +107,7 @@ function heading(list) {
   const add = button(t("members.new"), () => registerMember(list), { variant: "primary", icon: "plus" });
   return {
     title: t("members.title"),
-    subtitle: count === undefined ? list.unit.name : t("members.in_unit", { count, unit: list.unit.name }),
+    subtitle: count === undefined ? list.unit.name : t("members.in_unit", { count, unit: placeName(list.unit) }),
     actions: list.may("membership:join") && html`${list.may("membership:write") ? forRegistrar : nothing}${add}`,
   };
 }

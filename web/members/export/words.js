@@ -98,7 +98,7 @@ const LABELS = {
   changed_at: ["Ändrat", "Changed"],
   choice: ["Val", "Choice"],
   city: ["Ort", "City"],
-  competences: ["Kompetenser", "Competences"],
+  competences: ["Kunskaper", "Competences"],
   completed_on: ["Genomförd", "Completed"],
   confirmed: ["Bekräftad", "Confirmed"],
   consent_at: ["Samtycke", "Consent"],

@@ -1,6 +1,7 @@
 """Takes the pictures of docs/screens.md, at desk and phone width. Start `make run` first."""
 
 import base64
+import re
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from uuid import UUID, uuid4
@@ -62,11 +63,16 @@ def first_row(page: Page, address: str) -> str:
     return str(page.locator("tbody th a").first.get_attribute("href"))
 
 
-def first_person(kind: str) -> str:
+def newcomer_with_history(page: Page) -> str:
+    page.goto("/members?list=new")
+    rows = page.get_by_role("row").filter(has_text=re.compile("Klar|Första"))
+    return str(rows.locator("th a").first.get_attribute("href"))
+
+
+def first_prospect() -> str:
     client = Client(config.load(), ("membership:read",))
-    status = {"members": "member", "prospects": "asked"}[kind]
-    person = next(client.pages("membership", f"/{kind}", unit=BRANCH, status=status))
-    return f"/{kind}/{person['id']}"
+    prospect = next(client.pages("membership", "/prospects", unit=BRANCH, status="asked"))
+    return f"/prospects/{prospect['id']}"
 
 
 def consultation_link() -> str:
@@ -98,8 +104,8 @@ def take_all(browser: Browser) -> None:
         for name in ("tasks", "mentors", "nominations"):
             take(page, f"posts-{name}", f"/posts/{name}")
         take(page, "duplicates", "/members/duplicates")
-        take(page, "member", first_person("members"))
-        take(page, "prospect", first_person("prospects"))
+        take(page, "member", newcomer_with_history(page))
+        take(page, "prospect", first_prospect())
         take(page, "posts-log", "/posts/log")
         take(page, "phones", "/doors/phones")
         take(page, "mailbox", "/mailbox")

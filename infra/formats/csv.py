@@ -17,13 +17,14 @@ SEPARATOR = re.compile(r"[,;|\t\r\n\"]")
 FORMULA = re.compile(r"(?<![\s,;|\"])([\s,;|\"]*+)([=+\-@＝＋－＠])")
 
 
-def lines(rows: Iterable[Sequence[Any]]) -> bytes:
+def lines(rows: Iterable[Sequence[Any]], delimiter: str = ",") -> bytes:
     """Return the rows as CSV. None becomes an empty cell, and lists are joined with `|`.
 
     Formulas get a leading apostrophe, so that spreadsheets show them as text.
     """
     text = io.StringIO()
-    csv.writer(text).writerows([_cell(value) for value in row] for row in rows)
+    writer = csv.writer(text, delimiter=delimiter)
+    writer.writerows([_cell(value) for value in row] for row in rows)
     return text.getvalue().encode()
 
 

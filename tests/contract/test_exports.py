@@ -85,7 +85,8 @@ def test_every_csv_export_has_matching_workbook_and_documentation(given: Given, 
         (service, path)
         for service in SERVICES
         for path in api.system.call("GET", service, "/openapi.json").json()["paths"]
-        if path.endswith(".csv")
+        # An import's files are for uploading, not for analysis.
+        if path.endswith(".csv") and not path.startswith("/imports/")
     ]
     assert set(routes) == set(re.findall(r"^\| (\w+) \| `(\S+)` \|", GUIDE, re.MULTILINE))
     for service, path in routes:

@@ -107,12 +107,15 @@ def list_rows(
 def rejected_lines(
     session: Session, vault: Vault, caller: Caller, upload: Import, paging: Paging, purpose: str
 ) -> tuple[bytes, str | None]:
-    """Return a page of the rejected rows as CSV, and the next cursor."""
+    """Return a page of the rejected rows as CSV, and the next cursor.
+
+    The delimiter is a semicolon, which is what a Swedish Excel expects.
+    """
     headers = _headers(upload.read_details(vault))
     rows = _page_of_rows(session, upload, "rejected", paging)
-    lines = [header_line(headers)] if paging.cursor is None else []
+    lines = [header_line(headers, ";")] if paging.cursor is None else []
     for _, _, content in _read_rows(session, vault, caller, rows.items, purpose):
-        lines.append(rejected_line(headers, content["texts"], content["problem"] or ""))
+        lines.append(rejected_line(headers, content["texts"], content["problem"] or "", ";"))
     return b"".join(lines), rows.next
 
 

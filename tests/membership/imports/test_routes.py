@@ -48,7 +48,7 @@ def test_sample_file_is_previewed_and_applied(membership: Running) -> None:
     stored = read(membership, f"/../members/{amir['member_id']}").json()["personal"]
     assert (stored["street"], stored["language"]) == ("Provvägen 2", "en")
     rejected = read(membership, f"/{import_id}/rejected.csv").content.decode("utf-8-sig")
-    (row,) = csv.DictReader(rejected.splitlines())
+    (row,) = csv.DictReader(rejected.splitlines(), delimiter=";")
     assert (row["Medlemsnr"], row["problem"]) == ("EX-6", "email: Not an e-mail address.")
 
 

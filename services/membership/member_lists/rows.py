@@ -49,18 +49,15 @@ def describe_members(
 
 
 def _next_step() -> Case[str | None]:
-    """A member who has come further is not sent back to a step that they skipped."""
+    """The first step that is not done, as on the member's page."""
     return case(
         (Member.status != "member", null()),
         (is_on_list("unpaid"), "fee"),
         (Member.joined_on < clock.add_months(clock.today(), -OWED_MONTHS), null()),
+        (~has_talked(), "welcome_call"),
+        (Journey.introduction_completed_on.is_(None), "introduction"),
+        (Journey.education_completed_on.is_(None), "education"),
+        (Journey.first_activity_on.is_(None), "first_activity"),
         (exists().where(Assignment.member_id == Member.id, ~Assignment.voided), "done"),
-        (Journey.education_completed_on.is_not(None), _after_education()),
-        (Journey.introduction_completed_on.is_not(None), "education"),
-        (has_talked(), "introduction"),
-        else_="welcome_call",
+        else_="first_task",
     )
-
-
-def _after_education() -> Case[str]:
-    return case((Journey.first_activity_on.is_(None), "first_activity"), else_="first_task")

@@ -17,11 +17,14 @@ from infra.organisation.units import load_tree
 from services.membership.assignments.models import Assignment
 from services.membership.correspondence.audience import count_audience, list_audience
 from services.membership.journeys.models import Journey
+from services.membership.member_calls.schemas import MemberCallRequest
+from services.membership.member_calls.use_cases import record_call
 from services.membership.member_lists.export import export_rows
 from services.membership.member_lists.name_order import name_key
 from services.membership.member_lists.queries import count_lists, list_ids
 from services.membership.member_lists.rows import describe_members
 from services.membership.member_lists.schemas import MemberFilters, MemberListQuery
+from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 from services.membership.tasks.consents import TaskConsent
 from tests.membership.factories.members import leave, seed_member
@@ -81,19 +84,20 @@ def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) 
     assert [row.next_step for row in rows] == ["fee", "welcome_call", None]
 
 
-def test_next_step_follows_furthest_step_taken(database: Database, vault: Vault) -> None:
+def test_next_step_is_the_first_that_is_not_done(database: Database, vault: Vault) -> None:
     today = clock.today()
-    ids = [seed_member(database, vault, joined_on=today) for _ in range(4)]
+    ids = [seed_member(database, vault, joined_on=today) for _ in range(6)]
+    days = ("introduction_completed_on", "education_completed_on", "first_activity_on")
     with database.transaction() as session:
-        session.add(Journey(member_id=ids[0], introduction_completed_on=today))
-        session.add(Journey(member_id=ids[1], education_completed_on=today))
-        session.add(
-            Journey(member_id=ids[2], education_completed_on=today, first_activity_on=today)
-        )
-        session.add(task_of(ids[3]))
+        for done, member_id in enumerate(ids[1:]):
+            call = MemberCallRequest(called_on=today, answer="reached")
+            record_call(session, session.get_one(Member, member_id), call)
+            session.merge(Journey(member_id=member_id, **dict.fromkeys(days[:done], today)))
+        session.add_all([task_of(ids[0]), task_of(ids[5])])
         rows = describe_members(session, load_tree(session), vault, ids, with_details=False)
 
-    assert [row.next_step for row in rows] == ["education", "first_activity", "first_task", "done"]
+    steps = ["welcome_call", "introduction", "education", "first_activity", "first_task", "done"]
+    assert [row.next_step for row in rows] == steps
 
 
 def test_names_sort_in_swedish_order() -> None:

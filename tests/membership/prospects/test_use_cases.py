@@ -346,6 +346,9 @@ def test_recruitment_contact_stores_only_expected_columns(database: Database, va
     del named["id"], named["sender"], named["recorded_at"]
     assert named == {
         "voided": False,
+        "who": "",
+        "who_posts": None,
+        "who_unit": None,
         "prospect_id": prospect.id,
         "unit": "1280",
         "asked_on": SPRING,

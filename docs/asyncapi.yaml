@@ -2676,8 +2676,8 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `imported`,
-      `first`, `days_since_joined`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `first`,
+      `days_since_joined`.
   training.follow_posts.membership.assignment_started.v1:
     action: receive
     channel:
@@ -2686,7 +2686,7 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: training
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `imported`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`.
   access.follow_posts.membership.assignment_voided.v1:
     action: receive
     channel:
@@ -2704,8 +2704,8 @@ operations:
     - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `imported`,
-      `first`, `days_since_joined`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `first`,
+      `days_since_joined`.
   training.follow_posts.membership.assignment_voided.v1:
     action: receive
     channel:

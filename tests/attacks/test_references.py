@@ -101,6 +101,7 @@ def attacker(given: Given) -> Given:
 
 
 @pytest.mark.long
+@pytest.mark.timeout(1800)
 @BOTH_WAYS
 def test_district_token_cannot_read_or_change_another_district(
     given: Given, attacker: Given, api: Api

@@ -48,6 +48,7 @@ function describe(reader, field, value) {
   const text = String(value);
   const region = language === "sv" ? "sv-SE" : "en-GB";
   if (ID.test(text)) return "";
+  if (field === "who" && text.startsWith("service:")) return "Samtal";
   if (DAY.test(text)) return formatDate(text, { dateStyle: "medium" }, region);
   if (INSTANT.test(text)) return formatDate(text, { dateStyle: "medium", timeStyle: "short" }, region);
   if (field.endsWith("unit") || field === "identified_by") return units[text] ?? text;
@@ -64,7 +65,9 @@ const pairs = (reader, row) =>
 /** Puts a person's details first, and an answer's text in place of its number. @param {Row} row @returns {Row} */
 function simplified({ personal, options, option, ...others }) {
   const answer = Array.isArray(options) ? { option: options[Number(option)] } : {};
-  return { ...(isRow(personal) ? personal : {}), ...others, ...answer };
+  // Mail states its purpose for operators, in English.
+  const purpose = others.what === "mail" ? { purpose: null } : {};
+  return { ...(isRow(personal) ? personal : {}), ...others, ...answer, ...purpose };
 }
 
 /** @type {(reader: Reader, row: Row) => string} */

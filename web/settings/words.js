@@ -26,11 +26,8 @@ async function readWords(kind) {
   return topics.filter((topic) => !topic.alias_of).map(({ word }) => ({ word, label: capitalise(word) }));
 }
 
-/**
- * @param {Kind} kind
- * @param {Word[]} known
- */
-function addWord(kind, known) {
+/** @param {Kind} kind */
+function addWord(kind) {
   return openForm({
     title: t(`words.${kind}.add`),
     submit: t("words.add"),
@@ -44,6 +41,7 @@ function addWord(kind, known) {
     save: async (values) => {
       const label = capitalise(values.text("word").normalize().replace(/\s+/g, " "));
       const word = label.toLowerCase();
+      const known = await readWords(kind);
       if (known.some((each) => [each.word, each.label.toLowerCase()].includes(word)))
         throw new Invalid({ word: t("words.exists") });
       if (kind === "topic") await post("/campaign/topics", { body: { words: [word] } });
@@ -59,7 +57,7 @@ function addWord(kind, known) {
  */
 function wordCard(kind, words) {
   const title = t(`words.${kind}`);
-  const add = button(t("words.add"), () => addWord(kind, words.value ?? []), { icon: "plus", about: title });
+  const add = button(t("words.add"), () => addWord(kind), { icon: "plus", about: title });
   /** @param {Word[]} all */
   const list = (all) => {
     const labels = all.map((each) => each.label).sort(compareTexts);

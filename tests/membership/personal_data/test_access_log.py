@@ -317,5 +317,6 @@ def test_registering_existing_prospect_again_is_logged(membership: Running) -> N
 
     assert again.json()["id"] == prospect_id
     # The access log route only serves members, so create a member with the prospect's id.
-    log = log_of(membership, post_with_personal_data(membership, id=prospect_id))
+    member = post_with_personal_data(membership, id=prospect_id, prospect_id=prospect_id)
+    log = log_of(membership, member)
     assert [(row["who"], row["what"]) for row in log] == [("bo", "duplicate")]

@@ -18,8 +18,8 @@ const SOURCES = /** @type {const} */ (["recruiter", "conversation", "activity", 
 export async function registerMember(list) {
   const unit = list.canSortByName ? list.unit : await pickUnit(t("members.new_where"), list.unit);
   if (!unit) return;
-  const homes = [unit, ...(unit === list.unit ? (list.children.value ?? []) : [])];
-  const units = homes.map(({ code, name }) => ({ value: code, label: name }));
+  const homes = () => [unit, ...(unit === list.unit ? (list.children.value ?? []) : [])];
+  const units = () => homes().map(({ code, name }) => ({ value: code, label: name }));
   const sources = SOURCES.map((value) => ({ value, label: t(`members.source.${value}`) }));
   const earliest = list.may("membership:write") ? {} : { min: addDays(today(), -RECENT_DAYS) };
   const id = newId();
@@ -35,7 +35,7 @@ export async function registerMember(list) {
       ${fields.input("email", t("calls.email"), { ...optional("email"), type: "email" })}
       ${fields.input("phone", t("calls.phone"), { ...optional("phone"), type: "tel" })}
       ${list.may("membership:personal") ? fields.input("personal_number", t("members.personal_number"), optional("personal_number")) : nothing}
-      ${fields.select("unit", t("members.column.unit"), units, { value: list.query().unit, invalid: t("members.invalid.unit") })}
+      ${fields.select("unit", t("members.column.unit"), units(), { value: list.query().unit, invalid: t("members.invalid.unit") })}
       ${fields.input("joined_on", t("members.column.joined"), { type: "date", value: today(), max: today(), ...earliest })}
       ${fields.select("source", t("members.new_source"), sources)}
       <p class="soft">${t("members.new_about")}</p>`,

@@ -304,8 +304,8 @@ def open_mail(site: Site, person: Person) -> list[str]:
         messages = [message_from_bytes(each.read_bytes(), policy=policy.default) for each in files]
         theirs = [each.get_body(("plain",)) for each in messages if each["To"] == person.email]
         texts = " ".join(body.get_content() for body in theirs if body)
-        found = re.findall(r"#([kpr])=([\w-]{20,})", texts)
-        return found if len(found) == 6 else []
+        links = re.findall(r"#([kpr])=([\w-]{20,})", texts)
+        return links if len(links) == 6 else []
 
     keys = eventually(all_keys, "four unsubscribe links and two answer links have come")
     latest = dict(keys)

@@ -123,10 +123,10 @@ def test_each_service_has_same_secrets_as_in_compose() -> None:
         assert running == compose_secrets(name) <= made_secrets()
         assert migrating == running - OWN_SECRETS
         for container in pod_containers(name):
-            given = {one["mountPath"] for one in container["volumeMounts"] if one["name"] != "tmp"}
+            paths = {one["mountPath"] for one in container["volumeMounts"] if one["name"] != "tmp"}
             env = [one["value"] for one in container["env"] if "value" in one]
             values = [*RESOURCES["ConfigMap samtal"]["data"].values(), *env]
-            assert given == {path for path in values if path.startswith("/run/secrets/")}
+            assert paths == {path for path in values if path.startswith("/run/secrets/")}
 
 
 def compose_environment(name: str) -> dict[str, str]:

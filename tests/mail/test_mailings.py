@@ -204,8 +204,8 @@ def test_result_says_when_the_mail_server_is_down(session: Session) -> None:
 
 
 def test_mailing_cannot_take_the_id_of_a_reminder(mail: MailSystem) -> None:
-    taken = automatic_id(uuid4(), f"reminder {clock.today()}")
-    body = {"id": str(taken), "unit": "2514", "subject": "Hej", "text": "Hej"}
+    reminder_id = automatic_id(uuid4(), f"reminder {clock.today()}")
+    body = {"id": str(reminder_id), "unit": "2514", "subject": "Hej", "text": "Hej"}
     assert mail.call("POST", "mail", "/mailings", body).status_code == 409
 
 

@@ -190,12 +190,12 @@ def fill_free_places(
     seated = session.scalars(waiting.limit(_free_places(session, activity))).all()
     for signup in seated:
         signup.status = "signed_up"
-    given = [
+    assigned = [
         from_attributes(SeatAssigned, each, signup_id=each.id)
         for each in seated
         if each not in restored
     ]
-    outbox.append(session, *given, *map(_recorded, restored))
+    outbox.append(session, *assigned, *map(_recorded, restored))
 
 
 def update_signups(session: Session, activity: Activity) -> None:

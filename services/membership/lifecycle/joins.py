@@ -98,12 +98,12 @@ def join_all(
         _check(tree, join.request)
         check_known_words(words, join.request)
         # Other services know people by id alone, so the member would get the prospect's history.
-        if join.id in taken and join.id != join.request.prospect_id:
+        if join.id in prospect_ids and join.id != join.request.prospect_id:
             raise invalid("id", "This id is in use. Send a new one.")
         claim_prospect(prospects, join.request.prospect_id, join.id)
 
     joins, known = _assign_ids(session, requests, vault, way)
-    taken = ids_of_prospects_alone(session, [each.id for each in requests if each.id])
+    prospect_ids = ids_of_prospects_alone(session, [each.id for each in requests if each.id])
     return create_all(
         joins,
         check=check,

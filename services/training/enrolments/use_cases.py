@@ -141,9 +141,9 @@ def fill_free_places(
     for enrolment in enrolments:
         enrolment.state = "enrolled"
     _offer_places(session, course_session, enrolments)
-    given = [each for each in enrolments if each not in restored and each.member_id is not None]
+    seated = [each for each in enrolments if each not in restored and each.member_id is not None]
     outbox.append(
-        session, *(from_attributes(SeatAssigned, each, enrolment_id=each.id) for each in given)
+        session, *(from_attributes(SeatAssigned, each, enrolment_id=each.id) for each in seated)
     )
     _publish_recorded(session, course_session, restored)
 

@@ -50,7 +50,7 @@ def test_protected_member_appears_only_in_own_unit(
     membership: Running, people: dict[str, str], unit: str, count: int
 ) -> None:
     listed = send(membership, "/member-list?unit=1280&order=name", NAMES, unit)
-    found = send(membership, "/member-list/search", NAMES, unit, {"name": "provgren"})
+    search = send(membership, "/member-list/search", NAMES, unit, {"name": "provgren"})
     counts = send(membership, "/member-list/counts?unit=1280", NAMES, unit).json()
     export = send(membership, "/member-list.xlsx?unit=1280", "membership:export", unit)
     _, *sheet = cells(export.content)
@@ -58,7 +58,7 @@ def test_protected_member_appears_only_in_own_unit(
         membership, f"/member-list?unit=1280&order=name&cursor={people['Vera']}", NAMES, unit
     )
 
-    assert len(names(listed)) == len(names(found)) == counts["all"] == len(sheet) == count
+    assert len(names(listed)) == len(names(search)) == counts["all"] == len(sheet) == count
     assert after.status_code == (200 if unit == "1280" else 422)
 
 

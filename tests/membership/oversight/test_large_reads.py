@@ -35,7 +35,7 @@ def notices(database: Database) -> list[Row]:
     return [data for name, data in published_events(database) if name == "reading_limit_passed"]
 
 
-def told(database: Database) -> set[UUID]:
+def notified(database: Database) -> set[UUID]:
     return set(map(UUID, notices(database)[-1]["chair_ids"]))
 
 
@@ -89,7 +89,7 @@ def test_another_system_is_reported_to_the_nearest_chairs(database: Database, va
     officer(database, vault, "chair", "SE")
     with context.working_on(context.NOTHING.of("crm", "1280")):
         read(database)
-    assert told(database) == chairs
+    assert notified(database) == chairs
 
 
 def test_chair_is_reported_to_the_unit_above(database: Database, vault: Vault) -> None:
@@ -97,19 +97,19 @@ def test_chair_is_reported_to_the_unit_above(database: Database, vault: Vault) -
     above = officer(database, vault, "chair", "SE")
     with acting(reader, "1280", "chair"):
         read(database)
-    assert told(database) == {above}
+    assert notified(database) == {above}
 
 
 def test_party_chair_is_reported_to_peers_or_themselves(database: Database, vault: Vault) -> None:
     first = officer(database, vault, "chair", "SE")
     with acting(first, "SE", "chair"):
         read(database)
-    assert told(database) == {first}
+    assert notified(database) == {first}
 
     with acting(officer(database, vault, "chair", "SE"), "SE", "chair"):
         read(database)
     assert len(notices(database)) == 2
-    assert told(database) == {first}
+    assert notified(database) == {first}
 
 
 def test_switching_between_units_does_not_avoid_the_limit(database: Database, vault: Vault) -> None:
@@ -119,7 +119,7 @@ def test_switching_between_units_does_not_avoid_the_limit(database: Database, va
         read(database, PEOPLE[:300])
     with acting(reader, "1280", "registrar"):
         read(database, PEOPLE[300:])
-    assert (notices(database)[0]["unit"], told(database)) == ("skane", {chair})
+    assert (notices(database)[0]["unit"], notified(database)) == ("skane", {chair})
 
 
 def test_reader_cannot_choose_a_lower_chair(database: Database, vault: Vault) -> None:
@@ -129,7 +129,7 @@ def test_reader_cannot_choose_a_lower_chair(database: Database, vault: Vault) ->
     create_assignment(database, assignment_request(reader, role="chair", unit="skane"))
     with acting(reader, "1280", "registrar"):
         read(database)
-    assert told(database) == {above}
+    assert notified(database) == {above}
 
 
 def test_reading_that_commits_late_is_still_counted(small_postgresql: Database) -> None:

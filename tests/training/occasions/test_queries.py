@@ -84,8 +84,8 @@ def test_welcome_is_the_nearest_always_open_introduction(session: Session, tree:
         for unit in ("skane", "SE")
     )
     change_course(session, nearest, CourseChange(link="https://example.se/intro"))
-    found = queries.digital_introduction(session, tree, "1280")
-    assert found is not None
-    details = queries.details_of(session, tree, found)
+    introduction = queries.digital_introduction(session, tree, "1280")
+    assert introduction is not None
+    details = queries.details_of(session, tree, introduction)
     assert (details.id, details.starts_on) == (nearest.id, None)
     assert details.link == "https://example.se/intro"

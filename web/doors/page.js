@@ -4,9 +4,8 @@
 /** @import { Area } from "./status.js" */
 import { get } from "../api/client.js";
 import { addressOf, addressWith } from "../frame/address.js";
-import { loadStyles } from "../frame/drawing.js";
 import { html, nothing } from "../parts/html.js";
-import { bar, button, card, empty, page, tabs } from "../parts/layout.js";
+import { bar, button, card, empty, tabs } from "../parts/layout.js";
 import { load, loadPages, part, reloadAll } from "../parts/loading.js";
 import { phoneName } from "../parts/phone_name.js";
 import { Table } from "../parts/table.js";
@@ -16,15 +15,15 @@ import { t } from "../texts/text.js";
 import { openAreaForm } from "./area_form.js";
 import { Evening } from "./evening.js";
 import { figures } from "./figures.js";
+import { sectionPage } from "./sections.js";
 import { areaLink, reopen, statusTag, takeBack } from "./status.js";
-
-await loadStyles(new URL("doors.css", import.meta.url));
 
 const STATUSES = /** @type {const} */ (["free", "assigned", "done"]);
 const REFRESH_MS = 20_000;
 
 /** @type {Screen} */
-export default function doors({ unit, query }) {
+export default function doors(context) {
+  const { unit, query } = context;
   const status = STATUSES.find((each) => each === query.get("status"));
   const totals = load(() => get("/campaign/areas/progress", { query: { unit: unit.code } }));
   const areas = loadPages((cursor) => get("/campaign/areas", { query: { unit: unit.code, status, cursor } }));
@@ -44,8 +43,10 @@ export default function doors({ unit, query }) {
       evening.button(isFirst ? "secondary" : "primary", sums),
     ];
     const list = part(areas, ({ items, more }) => table.view(items, { more, total: sums?.[status ?? "areas"] }));
-    return page(
-      { title: t("doors.title"), subtitle: unit.name, actions },
+    return sectionPage(
+      context,
+      "areas",
+      actions,
       html`${sums?.areas ? totalsCard(sums) : nothing} ${evening.view(sums)}
         ${card({ title: t("doors.areas") }, html`${sums?.areas === 0 ? nothing : statusTabs(status, sums)}${list}`)}`,
     );

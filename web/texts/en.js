@@ -1003,6 +1003,12 @@ export default {
   "meetings.years": "Years",
 
   // /doors
+  "doors.section.areas": "Areas",
+  "doors.section.results": "Results",
+  "doors.section.topics": "Topics",
+  "doors.section.campaigns": "Campaigns",
+  "doors.section.workplaces": "Workplaces",
+  "doors.section.union": "Union contacts",
   "doors.title": "Doors",
   "doors.about.assigned": "{phone} has the area until {time}.",
   "doors.about.done": "All doors are done. The area is handed out again in the next round.",

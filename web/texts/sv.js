@@ -1001,6 +1001,12 @@ export default {
   "meetings.years": "År",
 
   // /doors
+  "doors.section.areas": "Områden",
+  "doors.section.results": "Resultat",
+  "doors.section.topics": "Ämnen",
+  "doors.section.campaigns": "Kampanjer",
+  "doors.section.workplaces": "Arbetsplatser",
+  "doors.section.union": "Fackliga kontakter",
   "doors.title": "Samtalskampanj",
   "doors.about.assigned": "{phone} har området till {time}.",
   "doors.about.done": "Alla dörrar är knackade. Området delas ut igen i nästa omgång.",

@@ -74,7 +74,7 @@ export function accountMenu(session) {
   const me = session.method && load(() => get("/membership/me", {}));
   const locked = session.posts.filter((post) => !post.is_open).length;
   const person = () => html`
-    <a class="entry person" href="/me" aria-current=${location.pathname === "/me" ? "page" : nothing}>
+    <a class="entry person" href="/me" aria-current=${/^\/me(\/|$)/.test(location.pathname) ? "page" : nothing}>
       ${icon("circle-user")}
       <span><b>${me?.value?.name ?? t("me.title")}</b><small>${roleNames(postsIn(session, session.unit.code))}</small>
         ${locked ? html`<small>${t("locked.count", { count: locked })}</small>` : nothing}</span>

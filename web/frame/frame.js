@@ -1,9 +1,10 @@
-/** What surrounds a screen: the menu for officers, or a plain header for everybody else. */
+/** What surrounds a screen: the menu for officers or for members, or a plain header for everybody else. */
 
 /** @import { Content, OfficerRoute, Session, Unit } from "./types.js" */
 import { dialogs, openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
+import { tabs } from "../parts/layout.js";
 import { load } from "../parts/loading.js";
 import { notice } from "../parts/notice.js";
 import { pickUnit } from "../parts/pickers.js";
@@ -17,21 +18,18 @@ import { canOpen, IS_DEMO } from "./session.js";
 
 const GROUPS = /** @type {const} */ ([undefined, "people", "activity", "organisation"]);
 
-/** @type {(view: () => Content, more?: Content) => () => Content} */
-export const publicFrame = (view, more) => () =>
+/** @type {(view: () => Content) => () => Content} */
+export const publicFrame = (view) => () =>
   html`
   <div class="public">
     <header>
       <span class="brand">${mark()}${organisation.place ? nameIn(organisation.place) : (organisation.name ?? "Samtal")}</span>
-      ${languageButton()}${more}
+      ${languageButton()}
     </header>
     <main tabindex="-1">${view()}</main>
     ${notice()}
   </div>
   ${dialogs()}`;
-
-/** For a member without an open post. @param {() => Content} view */
-export const memberFrame = (view) => publicFrame(view, signOutButton());
 
 /**
  * Returns the session's menu entries. Their counts start to load.
@@ -50,7 +48,21 @@ function menuEntries(session, unit, current) {
 
 /** @typedef {ReturnType<typeof menuEntries>[number]} Entry */
 
-/** @param {Entry} entry */
+/** The entries of a member's own pages. @param {OfficerRoute} current */
+const ownEntries = (current) =>
+  ROUTES.flatMap((route) =>
+    route.scope === "me" && route.ownIcon
+      ? [{ icon: route.ownIcon, path: route.path, title: t(route.title), isCurrent: route === current }]
+      : [],
+  );
+
+/** An officer's menu is taken, so their own pages are tabs. @param {OfficerRoute} current */
+function ownTabs(current) {
+  const entries = ownEntries(current).map(({ title, path, isCurrent }) => ({ label: title, address: path, isCurrent }));
+  return current.scope === "me" ? tabs(t("me.title"), entries) : nothing;
+}
+
+/** @param {ReturnType<typeof ownEntries>[number] & Partial<Pick<Entry, "count">>} entry */
 const link = (entry) => html`
   <a class="entry" href=${addressOf(entry.path)} aria-current=${entry.isCurrent ? "page" : nothing}>
     ${icon(entry.icon)}<span>${entry.title}</span>
@@ -124,9 +136,28 @@ export function officerFrame(session, unit, route) {
         ${account()}
       </header>
       <div class="column">
-        <main id="content" tabindex="-1">${view()}</main>
+        <main id="content" tabindex="-1">${ownTabs(route)}${view()}</main>
         <div class="bottom">${notice()}${shortcuts(entries, account)}</div>
       </div>
     </div>
     ${dialogs()}`;
 }
+
+/** For a member without an open post. @type {(route: OfficerRoute, view: () => Content) => () => Content} */
+export const memberFrame = (route, view) => () =>
+  html`
+  <div class="office own">
+    <header class="side">
+      <a class="ds-skip-link" href="#content" @click=${skipToContent}>${t("frame.skip")}</a>
+      <a class="brand" href="/me">${mark()}<span>${t("me.title")}</span></a>
+      <nav class="menu" aria-label=${t("frame.menu")}>${ownEntries(route).map(link)}</nav>
+      <div class="account">${languageButton()}${signOutButton()}</div>
+    </header>
+    <div class="column">
+      <main id="content" tabindex="-1">${view()}</main>
+      <div class="bottom">
+        ${notice()}<nav class="shortcuts" aria-label=${t("frame.shortcuts")}>${ownEntries(route).map(link)}</nav>
+      </div>
+    </div>
+  </div>
+  ${dialogs()}`;

@@ -56,9 +56,8 @@ async function openSignedIn(route, context) {
   const noAccess = () => html`${deadEnd(t("frame.no_access"))}${lockedPosts(session)}`;
   if (!session.unit.code) {
     if (route.path === "/") return location.replace("/me");
-    return show(
-      memberFrame(canOpen(session, route) ? screen.default({ ...context, session, unit: session.unit }) : noAccess),
-    );
+    const view = canOpen(session, route) ? screen.default({ ...context, session, unit: session.unit }) : noAccess;
+    return show(memberFrame(route, view));
   }
   const unit = await chooseUnit(session, code);
   const frame = officerFrame(session, unit ?? session.unit, route);

@@ -49,6 +49,8 @@ interface Address {
 export interface OfficerRoute extends Address {
   scope: string;
   isPartyWide?: boolean;
+  /** Puts the screen in the menu of a member's own pages. */
+  ownIcon?: IconName;
   menu?: {
     icon: IconName;
     group?: "people" | "activity" | "organisation";

@@ -1,53 +1,27 @@
-/** A member's own page: their details and posts, how they sign in, and who has read their data. */
+/** A member's first page: their next step, what happens near them, and what the party asks. */
 
-/** @import { Screen, Session } from "../frame/types.js" */
+/** @import { Screen } from "../frame/types.js" */
+/** @import { Card } from "./cards.js" */
 import { get } from "../api/client.js";
-import { lockedPosts, roleName } from "../frame/account.js";
-import { exportOwnData } from "../members/rights.js";
-import { html, nothing } from "../parts/html.js";
-import { button, card, facts, page, rows, tag } from "../parts/layout.js";
-import { load, part } from "../parts/loading.js";
-import { formatDay, formatPhone } from "../texts/formats.js";
+import { lockedPosts } from "../frame/account.js";
+import { html } from "../parts/html.js";
+import { page } from "../parts/layout.js";
+import { load } from "../parts/loading.js";
 import { t } from "../texts/text.js";
-import { readersCard } from "./readers.js";
-import { passkeysCard, sessionsCard } from "./sign_ins.js";
-
-/** @param {Membership["MeResponse"]} me */
-const details = (me) => html`
-  ${facts([
-    [t("me.name"), me.name],
-    [t("me.email"), me.email],
-    [t("me.phone"), me.phone && formatPhone(me.phone)],
-    [t("me.unit"), me.unit_name],
-    [t("me.joined"), formatDay(me.joined_on)],
-  ])}
-  <p class="soft">${t("me.correct")}</p>
-  <div class="buttons">${button(t("rights.own"), exportOwnData, { icon: "download" })}</div>`;
-
-/** @param {Session} session */
-function postsCard({ posts }) {
-  const entries = posts.map((post) => ({
-    title: roleName(post.role),
-    about: post.unit_name,
-    end: post.is_open ? null : tag(t("me.locked"), "warning"),
-  }));
-  return posts.length ? card({ title: t("me.posts") }, rows(entries)) : nothing;
-}
+import { columns } from "./cards.js";
 
 /** @type {Screen} */
-export default function me({ session }) {
+export default function home({ session }) {
   const own = load(() => get("/membership/me", {}));
-  const [passkeys, sessions, readers] = [passkeysCard(session), sessionsCard(), readersCard()];
+  /** @type {Card[]} */
+  const first = [];
+  /** @type {Card[]} */
+  const second = [];
   return () => {
     const name = own.value?.name?.split(" ")[0];
     return page(
       { title: name ? t("me.hello", { name }) : t("me.title"), tabTitle: t("me.title") },
-      html`${lockedPosts(session)}
-        <div class="columns wide">
-          <div class="stack">${card({ title: t("me.details") }, part(own, details))}${postsCard(session)}</div>
-          <div class="stack">${passkeys()}${sessions()}</div>
-        </div>
-        ${readers()}`,
+      html`${lockedPosts(session)}${columns(first, second)}`,
     );
   };
 }

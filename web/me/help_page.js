@@ -1,0 +1,16 @@
+/** What a member can do for the party. */
+
+/** @import { Screen } from "../frame/types.js" */
+/** @import { Card } from "./cards.js" */
+import { page } from "../parts/layout.js";
+import { t } from "../texts/text.js";
+import { columns } from "./cards.js";
+
+/** @type {Screen} */
+export default function help() {
+  /** @type {Card[]} */
+  const first = [];
+  /** @type {Card[]} */
+  const second = [];
+  return () => page({ title: t("me.help"), subtitle: t("me.help_about") }, columns(first, second));
+}

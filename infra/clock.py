@@ -1,7 +1,7 @@
 """Instants are in UTC; calendar days are days in Stockholm."""
 
 from calendar import monthrange
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
 
 STOCKHOLM = ZoneInfo("Europe/Stockholm")
@@ -17,6 +17,11 @@ def today() -> date:
 
 def day_of(instant: datetime) -> date:
     return instant.astimezone(STOCKHOLM).date()
+
+
+def are_whole_days(start: datetime, end: datetime) -> bool:
+    """Whether both instants are midnight in Stockholm."""
+    return start.astimezone(STOCKHOLM).time() == end.astimezone(STOCKHOLM).time() == time()
 
 
 def add_months(day: date, months: int) -> date:

@@ -99,6 +99,13 @@ def local(instant: datetime) -> datetime:
     return in_stockholm if first == second else instant
 
 
+def period(starts_at: datetime, ends_at: datetime) -> tuple[date, date]:
+    """Return an entry's `starts` and `ends`: dates for whole days, and otherwise local times."""
+    if clock.are_whole_days(starts_at, ends_at):
+        return clock.day_of(starts_at), clock.day_of(ends_at)
+    return local(starts_at), local(ends_at)
+
+
 def _escapable(text: str | None) -> str | None:
     """Normalise all line breaks to LF.
 

@@ -29,7 +29,8 @@ class Activity(Replayable):
     `held_on` is the start date in Stockholm, unless the attendance report gives another date.
     `members` and `guests` are attendee counts. `signatures` is the number of petition signatures.
 
-    `entry_id` links the activity to an entry in the yearly plan.
+    `entry_id` links the activity to an entry in the yearly plan, and `template_id` to its material.
+    The dates of a series have the id of the first one as their `series_id`.
 
     For door-knocking, `areas` lists the areas to assign to volunteers. `campaign_id` is the
     campaign that the visits count towards.
@@ -55,6 +56,8 @@ class Activity(Replayable):
     held_on: Mapped[date]
     limit: Mapped[int | None]
     entry_id: Mapped[UUID | None]
+    template_id: Mapped[UUID | None]
+    series_id: Mapped[UUID | None]
     leader_group: Mapped[str | None] = mapped_column(String(20))
     partners: Mapped[list[str]] = mapped_column(JSON)
     other_partners: Mapped[list[str]] = mapped_column(JSON)
@@ -74,6 +77,10 @@ class Activity(Replayable):
     @property
     def leader(self) -> dict[str, str] | None:
         return None if self.leader_group is None else {"group": self.leader_group}
+
+    @property
+    def all_day(self) -> bool:
+        return clock.are_whole_days(self.starts_at, self.ends_at)
 
     @property
     def calendar_uid(self) -> str:

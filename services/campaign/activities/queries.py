@@ -60,7 +60,7 @@ def list_activities(session: Session, tree: Tree, query: ActivitiesQuery) -> Pag
     statement = select(Activity).where(
         is_organised_by(tree, query),
         Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
-        *matches(Activity, query, "kind", "status"),
+        *matches(Activity, query, "kind", "status", "series_id"),
     )
     if query.stage is None:
         return page(session, statement, (Activity.held_on, Activity.id), query, ascending=True)

@@ -82,7 +82,7 @@ class ActivityRequest:
     Activities are open to the public, except decision meetings and those with a `closed_reason`.
 
     Sign-ups beyond `limit` go on a waiting list. For a hybrid activity, the limit applies only to
-    in-person participants.
+    in-person participants. An activity of whole days starts and ends at midnight in Stockholm.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -99,6 +99,7 @@ class ActivityRequest:
     closed_reason: Annotated[str | None, ImpersonalText()] = None
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = None
     entry_id: UUID | None = None
+    template_id: UUID | None = None
     leader: ActivityLeader | None = None
     partners: Partners = field(default_factory=list)
     other_partners: OtherPartners = field(default_factory=list)
@@ -110,6 +111,8 @@ class ActivityRequest:
 class ActivityResponse(ActivityRequest):
     id: UUID
     activity_id: Annotated[UUID, Id(attribute="id", dump_only=True)]
+    series_id: UUID | None
+    all_day: bool
     held_on: date
     open: bool
     status: Annotated[str, Word(*STATUSES)]
@@ -161,6 +164,7 @@ class OpenActivity:
     place: str | None
     starts_at: datetime
     ends_at: datetime
+    all_day: bool
     organiser: Organiser | None
 
 
@@ -183,7 +187,7 @@ class ActivitiesExportQuery(DaysQuery, OrganiserQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class ActivitiesQuery(ActivitiesExportQuery, Paging):
-    pass
+    series_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -218,12 +222,13 @@ class AttendanceRequest:
     """The attendance to record for an activity.
 
     The people listed in `members` and `prospects` are added to the attendees already recorded.
-    `guests` is the total number of guests, including prospects, and replaces the previous number.
-    `signatures` is the number of people who signed a petition.
+    Those in `absent` are removed. `guests` is the total number of guests, including prospects, and
+    replaces the previous number. `signatures` is the number of people who signed a petition.
     """
 
     members: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
     prospects: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    absent: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
     guests: Annotated[int | None, Count(0, MAX_GUESTS)] = None
     signatures: Annotated[int | None, Count(0, MAX_SIGNATURES)] = None
     held_on: Annotated[date | None, Day(FIRST_DAY)] = None

@@ -33,6 +33,7 @@ REQUEST_FIELDS = (
     "closed_reason",
     "limit",
     "entry_id",
+    "template_id",
     "leader_group",
     "partners",
     "other_partners",
@@ -46,13 +47,16 @@ PUBLISHED_FIELDS = {"mode", "open", "held_on"}
 MOVING_FIELDS = {"starts_at", "ends_at", "place", "link", "mode"}
 
 
-def plan_activity(session: Session, tree: Tree, request: ActivityRequest) -> tuple[Activity, bool]:
+def plan_activity(
+    session: Session, tree: Tree, request: ActivityRequest, series_id: UUID | None = None
+) -> tuple[Activity, bool]:
     """Plan an activity. Activities other than decision meetings are public by default."""
     activity = Activity(**_columns(request), status="planned", members=0, guests=0, version=1)
     if request.open is None:
         activity.open = request.kind != "decision_meeting"
     activity.held_on = clock.day_of(request.starts_at)
-    activity.digest = digest(activity, REQUEST_FIELDS)
+    activity.series_id = series_id
+    activity.digest = digest(activity, (*REQUEST_FIELDS, "series_id"))
     stored, is_new = create_one(
         session,
         activity,

@@ -5,7 +5,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.formats.ical import Occasion, local
+from infra.formats.ical import Occasion, period
 from infra.organisation.tree import Tree
 from services.campaign.activities.models import Activity
 from services.campaign.wheel.adaptations import adaptations_for_unit, apply_adaptations
@@ -89,11 +89,12 @@ def _activities(
     if len(activities) > MAX_ENTRIES:
         yield _omission(f"omitted-{unit}@activity.samtal", "mötena", activities[-1].held_on)
     for activity in reversed(activities[:MAX_ENTRIES]):
+        starts, ends = period(activity.starts_at, activity.ends_at)
         yield Occasion(
             uid=activity.calendar_uid,
             title=activity.title,
-            starts=local(activity.starts_at),
-            ends=local(activity.ends_at),
+            starts=starts,
+            ends=ends,
             sequence=activity.version,
             cancelled=activity.status == "cancelled",
             about=_how_to_take_part(tree, activity, site),

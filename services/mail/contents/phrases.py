@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from infra import clock
 from infra.correspondence.languages import Language
@@ -50,6 +50,10 @@ class Phrases:
     def format_when(self, occasion: OccasionDetails) -> str:
         if occasion.starts_at is None or occasion.ends_at is None:
             return self.format_day(occasion.starts_on) if occasion.starts_on else self.any_time
+        if clock.are_whole_days(occasion.starts_at, occasion.ends_at):
+            first = self.format_day(clock.day_of(occasion.starts_at))
+            last = self.format_day(clock.day_of(occasion.ends_at) - timedelta(days=1))
+            return first if first == last else f"{first} {self.until} {last}"
         start = self.format_instant(occasion.starts_at)
         end = occasion.ends_at.astimezone(clock.STOCKHOLM)
         if clock.day_of(occasion.starts_at) == end.date():

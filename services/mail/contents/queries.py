@@ -158,7 +158,7 @@ def calendar_entry(
         return None
     starts, ends = occasion.starts_on, occasion.starts_on + timedelta(days=1)
     if occasion.starts_at and occasion.ends_at:
-        starts, ends = ical.local(occasion.starts_at), ical.local(occasion.ends_at)
+        starts, ends = ical.period(occasion.starts_at, occasion.ends_at)
     return ical.Occasion(
         uid=occasion.uid,
         title=occasion.title,

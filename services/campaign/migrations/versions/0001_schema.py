@@ -67,6 +67,8 @@ def upgrade() -> None:
         sa.Column("held_on", sa.Date, nullable=False),
         sa.Column("limit", sa.Integer),
         sa.Column("entry_id", sa.Uuid),
+        sa.Column("template_id", sa.Uuid),
+        sa.Column("series_id", sa.Uuid),
         sa.Column("leader_group", sa.String(20)),
         sa.Column("partners", sa.JSON, nullable=False),
         sa.Column("other_partners", sa.JSON, nullable=False),
@@ -90,6 +92,7 @@ def upgrade() -> None:
     op.create_index("activity_by_unit", "activity", ["unit", "held_on", "id"])
     op.create_index("activity_by_kind", "activity", ["kind", "held_on", "id"])
     op.create_index("activity_by_entry", "activity", ["entry_id"])
+    op.create_index("activity_by_series", "activity", ["series_id"])
     op.create_index("activity_by_start", "activity", ["unit", "starts_at", "id"])
     activity_kind = op.create_table(
         "activity_kind",

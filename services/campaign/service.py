@@ -16,6 +16,7 @@ from services.campaign.member_events.handlers import MemberHandlers
 from services.campaign.occasions.routes import OccasionRoutes
 from services.campaign.policy_inputs.routes import PolicyInputRoutes
 from services.campaign.privacy.routes import PrivacyRoutes
+from services.campaign.series.routes import SeriesRoutes
 from services.campaign.signups.routes import SignupRoutes
 from services.campaign.templates.routes import TemplateRoutes
 from services.campaign.topics.routes import TopicRoutes
@@ -28,6 +29,7 @@ from services.campaign.workplaces.routes import WorkplaceRoutes
 
 class CampaignService(
     ActivityRoutes,
+    SeriesRoutes,
     SignupRoutes,
     AreaAssignmentJobs,
     AreaRoutes,

@@ -26,6 +26,7 @@ INSTANT = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z|\d{8}T\d{6}Z")
 REFERENCES: dict[str, Callable[[Given], object]] = {
     **{name: IN_PATHS[name] for name in IN_PATHS if name.endswith("_id")},
     "about_id": partial(Given.activity, open=False, closed_reason="Styrelsen"),
+    "absent": Given.member,
     "area_id": lambda given: given.visited["area_id"],
     "areas": Given.area,
     "assignment_id": lambda given: given.visited["id"],
@@ -40,6 +41,7 @@ REFERENCES: dict[str, Callable[[Given], object]] = {
     "prospects": Given.prospect,
     "required": Given.course,
     "second": Given.member,
+    "series_id": Given.activity,
     "task_id": Given.task,
     "unit": lambda given: given.home,
     "units": lambda given: given.home,
@@ -52,6 +54,8 @@ NO_REFERENCES = {
 }
 
 OPEN = {
+    "membership POST /names/search: members": "people of other units are left out",
+    "membership POST /names/search: prospects": "people of other units are left out",
     "campaign POST /activities/{activity_id}/attendance: members": "members go where they like",
     "campaign POST /activities/{activity_id}/signups: activity_id": "the activity is open to all",
     "training POST /sessions/{session_id}/enrolments: session_id": "the session is open to all",

@@ -635,6 +635,7 @@ def _activity(given: Given) -> Body:
         "open": True,
         "limit": 1000,
         "entry_id": given.entry_id,
+        "template_id": given.template_id,
         "leader": {"group": "parliament"},
         "partners": ["lo"],
         "other_partners": ["Idrottsföreningen"],
@@ -642,7 +643,7 @@ def _activity(given: Given) -> Body:
 
 
 def _activity_change(given: Given) -> Body:
-    fixed = ("id", "unit", "kind")
+    fixed = ("id", "unit", "kind", "template_id")
     changed = {name: value for name, value in _activity(given).items() if name not in fixed}
     return {**changed, "title": "Valvecka", "ends_at": f"{TOMORROW}T20:00:00Z"}
 
@@ -977,6 +978,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "membership POST /members": _member,
     "membership POST /members/batch": lambda given: {"items": [_member(given)]},
     "membership POST /members/search": lambda given: {"name": "Öberg", "unit": given.home},
+    "membership POST /names/search": lambda given: {"members": [given.member_id]},
     "membership POST /member-list/search": lambda given: {"name": "Öberg", "unit": given.home},
     "membership POST /call-list/search": lambda given: {"name": "Öberg", "unit": given.home},
     "membership POST /prospects/search": lambda given: {"name": "Öberg", "unit": given.home},
@@ -1091,6 +1093,11 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     },
     "campaign POST /activities": _activity,
     "campaign PATCH /activities/{activity_id}": _activity_change,
+    "campaign POST /activities/series": lambda given: (
+        _activity(given) | {"every": "week", "count": 2}
+    ),
+    "campaign PATCH /activities/{activity_id}/series": _activity_change,
+    "campaign POST /activities/{activity_id}/series/cancel": lambda _: {"reason": "weather"},
     "campaign POST /activities/{activity_id}/signups": _signup,
     "campaign POST /activities/{activity_id}/signups/{signup_id}/cancel": lambda _: {},
     "campaign POST /activities/{activity_id}/attendance": _attendance,

@@ -1735,6 +1735,7 @@ export default {
   "templates.hint": "Text between {% if first_name %} and {% endif %} appears only when there is a value.",
   "templates.variable.details": "Time, place and link",
   "templates.variable.first_name": "The first name, if it is known",
+  "templates.variable.signup_link": "The link with which the member signs up",
   "templates.variable.introduction_link": "The link to the digital introduction",
   "templates.variable.subject": "The sender's subject",
   "templates.variable.text": "The sender's text",

@@ -1730,6 +1730,7 @@ export default {
   "templates.hint": "Text mellan {% if first_name %} och {% endif %} visas bara när värdet finns.",
   "templates.variable.details": "Tid, plats och länk",
   "templates.variable.first_name": "Förnamnet, om det är känt",
+  "templates.variable.signup_link": "Länken där medlemmen anmäler sig",
   "templates.variable.introduction_link": "Länken till den digitala introduktionen",
   "templates.variable.subject": "Avsändarens ämne",
   "templates.variable.text": "Avsändarens text",

@@ -1,6 +1,7 @@
 """Records the attendance of activities: members by id, guests as a number."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
 from uuid import UUID
 
 from sqlalchemy import ForeignKey, delete, select, update
@@ -17,6 +18,7 @@ from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.schemas import AttendanceRequest
 from services.campaign.activities.use_cases import publish_activity
+from services.campaign.members.former_members import resolve_member_ids
 from services.campaign.members.known_members import resolve_known_members
 
 
@@ -34,17 +36,28 @@ class ProspectAttendance(Base):
     prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
 
 
+@dataclass(frozen=True)
+class Attendees:
+    """The ids of the people who attended. The counts of the activity also include erased people."""
+
+    members: list[UUID]
+    prospects: list[UUID]
+
+
 def record_attendance(session: Session, activity: Activity, request: AttendanceRequest) -> None:
     """Record attendees and the guest count, and mark the activity as held.
 
-    The caller must have locked the activity. Repeated calls add attendees but replace the guest
-    count.
+    The caller must have locked the activity. Repeated calls add or remove attendees, and replace
+    the guest count.
     """
     if request.signatures is not None:
         if activity.kind != "petition":
             raise invalid("signatures", "Only a petition has signatures. Leave the field out.")
         activity.signatures = request.signatures
+    if not {*request.members, *request.prospects}.isdisjoint(request.absent):
+        raise invalid("absent", "A person is both present and absent. Name them only once.")
     is_first = activity.hold(request.held_on)
+    removed = _remove_attendees(session, activity, request.absent)
     ids_by_field = {f"members.{index}": each for index, each in enumerate(request.members)}
     members = set(resolve_known_members(session, ids_by_field).values()) - {None}
     rows = [{"activity_id": activity.id, "member_id": member_id} for member_id in members]
@@ -55,11 +68,24 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     ]
     insert_ignore(session, ProspectAttendance, prospects, "prospect_id")
     guests = activity.guests if request.guests is None else request.guests
-    if is_first or new_members or guests != activity.guests:
-        activity.members += len(new_members)
+    if is_first or new_members or removed or guests != activity.guests:
+        activity.members += len(new_members) - len(removed)
         activity.guests = guests
         publish_activity(session, activity, corrected=not is_first)
+        _publish_attendees(session, AttendanceVoided, activity, removed)
         _publish_attendees(session, ActivityAttended, activity, new_members)
+
+
+def _remove_attendees(session: Session, activity: Activity, ids: list[UUID]) -> Sequence[UUID]:
+    """Delete the attendance of these people, and return the members among them who had one."""
+    if not ids:
+        return []
+    prospects = delete(ProspectAttendance).filter_by(activity_id=activity.id)
+    session.execute(prospects.where(ProspectAttendance.prospect_id.in_(ids)))
+    member_ids = set(resolve_member_ids(session, set(ids)).values()) - {None}
+    members = delete(Attendance).filter_by(activity_id=activity.id)
+    members = members.where(Attendance.member_id.in_(member_ids))
+    return session.scalars(members.returning(Attendance.member_id)).all()
 
 
 def void_attendance(session: Session, activity: Activity) -> None:
@@ -91,13 +117,10 @@ def _publish_attendees(
     outbox.append(session, *events)
 
 
-def attended_ids(session: Session, activity: Activity) -> set[UUID]:
-    """The ids of the members and prospects who attended."""
-    members = select(Attendance.member_id).where(Attendance.activity_id == activity.id)
-    prospects = select(ProspectAttendance.prospect_id).where(
-        ProspectAttendance.activity_id == activity.id
-    )
-    return {*session.scalars(members), *session.scalars(prospects)}
+def get_attendees(session: Session, activity: Activity) -> Attendees:
+    members = select(Attendance.member_id).filter_by(activity_id=activity.id)
+    prospects = select(ProspectAttendance.prospect_id).filter_by(activity_id=activity.id)
+    return Attendees(sorted(session.scalars(members)), sorted(session.scalars(prospects)))
 
 
 def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:

@@ -1,5 +1,8 @@
 """The party-wide list of activity kinds."""
 
+from dataclasses import dataclass
+from typing import Annotated
+
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -8,7 +11,14 @@ from infra.database.paging import Page, page
 from infra.errors import Conflict, invalid
 from infra.validation.query_strings import Paging
 from services.campaign.activities.models import ActivityKind
-from services.campaign.activities.schemas import ActivityKindRequest
+from services.campaign.activities.schemas import KindWord
+from services.campaign.fields import ImpersonalText
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityKindRequest:
+    word: KindWord
+    label: Annotated[str, ImpersonalText(high=100)]
 
 
 def add_kind(session: Session, request: ActivityKindRequest) -> tuple[ActivityKind, bool]:

@@ -9,8 +9,13 @@ from infra.service import Service
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.activities import queries, schemas, use_cases
-from services.campaign.activities.attendance import record_attendance, void_attendance
-from services.campaign.activities.kinds import add_kind, list_kinds
+from services.campaign.activities.attendance import (
+    Attendees,
+    get_attendees,
+    record_attendance,
+    void_attendance,
+)
+from services.campaign.activities.kinds import ActivityKindRequest, add_kind, list_kinds
 from services.campaign.activities.models import Activity, ActivityKind
 from services.campaign.activities.signups import (
     SignupCounts,
@@ -18,13 +23,16 @@ from services.campaign.activities.signups import (
     count_waiting,
 )
 from services.campaign.activities.stages import StageCounts, count_stages
+from services.campaign.templates.queries import check_template
 
 
 class ActivityRoutes(Service):
     @route("POST", "/activities", "campaign:write", response=schemas.ActivityResponse)
     def plan_activity(self, body: schemas.ActivityRequest) -> Created[Activity]:
         """Plan an activity."""
-        return self.create(use_cases.plan_activity, body)
+        with self.transaction_in(body.unit) as (session, tree):
+            check_template(session, tree, body.template_id, body.unit)
+            return Created(*use_cases.plan_activity(session, tree, body))
 
     @route("GET", "/activities", "campaign:read")
     def list_activities(self, query: schemas.ActivitiesQuery) -> Page[schemas.ListedActivity]:
@@ -120,6 +128,12 @@ class ActivityRoutes(Service):
             use_cases.change_activity(session, self.units.tree(session), activity, body)
         return activity
 
+    @route("GET", "/activities/<uuid:activity_id>/attendance", "campaign:read")
+    def get_attendance(self, activity_id: UUID) -> Attendees:
+        """Show which members and prospects attended an activity."""
+        with self.database.read_only() as session:
+            return get_attendees(session, self.get_reachable(session, Activity, activity_id))
+
     @route(
         "POST",
         "/activities/<uuid:activity_id>/attendance",
@@ -187,14 +201,14 @@ class ActivityRoutes(Service):
             activity.evaluate(body.grade, body.worked, body.improve)
         return activity
 
-    @route("GET", "/activity-kinds", "campaign:read", response=schemas.ActivityKindRequest)
+    @route("GET", "/activity-kinds", "campaign:read", response=ActivityKindRequest)
     def list_activity_kinds(self, query: Paging) -> Page[ActivityKind]:
         """List the kinds of activity."""
         with self.database.read_only() as session:
             return list_kinds(session, query)
 
-    @route("POST", "/activity-kinds", "campaign:write", response=schemas.ActivityKindRequest)
-    def add_activity_kind(self, body: schemas.ActivityKindRequest) -> Created[ActivityKind]:
+    @route("POST", "/activity-kinds", "campaign:write", response=ActivityKindRequest)
+    def add_activity_kind(self, body: ActivityKindRequest) -> Created[ActivityKind]:
         """Add a kind of activity for the whole party."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)

@@ -242,11 +242,5 @@ class ActivityEvaluationRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityKindRequest:
-    word: KindWord
-    label: Annotated[str, ImpersonalText(high=100)]
-
-
-@dataclass(frozen=True, kw_only=True)
 class ActivityUndoRequest:
     pass

@@ -46,11 +46,6 @@ class SignupResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ListedSignup(SignupResponse):
-    attended: bool
-
-
-@dataclass(frozen=True, kw_only=True)
 class SignupsQuery(Paging):
     status: Annotated[str | None, Word(*SIGNUP_STATUSES)] = None
 

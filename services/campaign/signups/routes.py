@@ -6,9 +6,7 @@ from infra.database.paging import Page
 from infra.errors import Forbidden
 from infra.http import Created, route
 from infra.service import Service
-from infra.validation.schema import from_attributes
 from services.campaign.activities import queries, signup_schemas
-from services.campaign.activities.attendance import attended_ids
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.signups import cancel_signup, get_signup, list_signups, sign_up
 from services.campaign.members.known_members import units_of_members
@@ -36,23 +34,13 @@ class SignupRoutes(Service):
         "GET",
         "/activities/<uuid:activity_id>/signups",
         "campaign:read",
-        response=signup_schemas.ListedSignup,
+        response=signup_schemas.SignupResponse,
     )
-    def list_signups(
-        self, activity_id: UUID, query: signup_schemas.SignupsQuery
-    ) -> Page[signup_schemas.ListedSignup]:
-        """List an activity's sign-ups in sign-up order, with each person's attendance."""
+    def list_signups(self, activity_id: UUID, query: signup_schemas.SignupsQuery) -> Page[Signup]:
+        """List an activity's sign-ups in sign-up order."""
         with self.database.read_only() as session:
             activity = self.get_reachable(session, Activity, activity_id)
-            page = list_signups(session, activity, query)
-            attended = attended_ids(session, activity)
-        items = []
-        for signup in page.items:
-            has_attended = not attended.isdisjoint((signup.member_id, signup.prospect_id))
-            items.append(
-                from_attributes(signup_schemas.ListedSignup, signup, attended=has_attended)
-            )
-        return Page(items, page.next)
+            return list_signups(session, activity, query)
 
     @route(
         "POST",

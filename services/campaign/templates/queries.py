@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import agrees, is_related, matches
-from infra.errors import NotFound
+from infra.errors import NotFound, invalid
 from infra.organisation.tree import Tree
 from services.campaign.templates.models import Template, TemplateVersion
 from services.campaign.templates.schemas import TemplatesQuery
@@ -20,6 +20,15 @@ def get_version(session: Session, template_id: UUID, version: int) -> TemplateVe
     if template_version is None:
         raise NotFound("There is no such version of the template.")
     return template_version
+
+
+def check_template(session: Session, tree: Tree, template_id: UUID | None, unit: str) -> None:
+    """Raise Invalid unless the unit can use the template. None passes."""
+    if template_id is None:
+        return
+    template = session.get(Template, template_id)
+    if template is None or not template.is_visible_to(tree, unit):
+        raise invalid("template_id", "The unit has no such template. `GET /templates` lists them.")
 
 
 def list_versions(session: Session, template_id: UUID) -> list[Any]:

@@ -80,9 +80,7 @@ class ContentReader:
     def _welcome(self, unit: str) -> Content:
         meeting = self.lookups.welcome_occasion("campaign", unit)
         introduction = self.lookups.welcome_occasion("training", unit)
-        values = (self._describe("campaign", meeting) if meeting else {}) | {
-            "unit": self._name(unit)
-        }
+        values = (self._announce(meeting) if meeting else {}) | {"unit": self._name(unit)}
         if introduction is None or introduction.link is None:
             return Content(values)
         values["introduction_link"] = introduction.link
@@ -106,10 +104,11 @@ class ContentReader:
         occasion, kind = self.lookups.occasion(source, about_id), message.kind
         if is_outdated(kind, occasion):
             return {}
+        if kind == "meeting":
+            return dict.fromkeys(ids, Content(self._announce(occasion) | self.own_words(message)))
         values = self._describe(source, occasion)
-        if kind in ("meeting", "course"):
-            offered_id = occasion.id if kind == "course" else None
-            return dict.fromkeys(ids, Content(values | self.own_words(message), None, offered_id))
+        if kind == "course":
+            return dict.fromkeys(ids, Content(values | self.own_words(message), None, occasion.id))
         participants = self.lookups.participants(source, about_id)
         contents: Contents = {}
         if kind in FOR_WAITING:
@@ -122,6 +121,11 @@ class ContentReader:
             seated = Content(values, None if kind == "reminder" else entry)
             contents |= dict.fromkeys(participants.seated, seated)
         return {each: contents[each] for each in ids if each in contents}
+
+    def _announce(self, meeting: OccasionDetails) -> dict[str, str]:
+        """Describe a meeting to people who have not signed up, so without its link."""
+        values = self._describe("campaign", replace(meeting, link=None))
+        return values | {"signup_link": f"{self.site}/me/calendar"}
 
     def _describe(self, source: str, occasion: OccasionDetails) -> dict[str, str]:
         has_page = source == "campaign" and occasion.open

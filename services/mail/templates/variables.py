@@ -9,6 +9,7 @@ _SWEDISH = {
     "subject": "Höstens program",
     "text": "Här står det som avsändaren har skrivit.",
     "introduction_link": "https://party.example/introduktion",
+    "signup_link": "https://party.example/me/calendar",
     "answer_link": "https://party.example/svara",
     "closes": "söndag 31 januari 2027 kl. 18.00",
 }
@@ -37,7 +38,7 @@ VARIABLES = {
     "moved": _OCCASION,
     "cancelled": _OCCASION,
     "reminder": _OCCASION,
-    "meeting": (*_OCCASION, "text"),
+    "meeting": (*_OCCASION, "text", "signup_link"),
     "course": (*_OCCASION, "text"),
     "consultation": _QUESTION,
     "panel": _QUESTION,

@@ -1,3 +1,4 @@
+from functools import partial
 from uuid import UUID
 
 from infra.http import route
@@ -6,6 +7,7 @@ from services.membership.members.models import Member
 from services.membership.personal_data.schemas import RequiredPurpose
 from services.membership.personal_data.scopes import NAMES_SCOPE
 from services.membership.profiles import queries, schemas
+from services.membership.profiles.names import read_names
 from services.membership.prospects.queries import get_prospect
 
 
@@ -23,6 +25,16 @@ class ProfileRoutes(PersonalDataRoutesBase):
             member = self.get_reachable(view.session, Member, member_id)
             tree = self.unit_tree(view.session)
             return queries.describe_member_profile(view, vault, tree, self.caller, member)
+
+    @route("POST", "/names/search", NAMES_SCOPE)
+    def search_names(
+        self, body: schemas.NamesRequest, headers: RequiredPurpose
+    ) -> schemas.NamesResponse:
+        """Read the names of members and prospects by their ids. The access log records each one."""
+        vault = self.open_vault()
+        with self.open_view(headers.purpose, NAMES_SCOPE) as view:
+            reaches = partial(self.caller.reaches, self.unit_tree(view.session))
+            return read_names(view, vault, reaches, body)
 
     @route("GET", "/prospects/<uuid:prospect_id>/profile", NAMES_SCOPE)
     def get_prospect_profile(

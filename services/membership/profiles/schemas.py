@@ -1,7 +1,9 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Annotated
 from uuid import UUID
+
+from marshmallow.validate import Length
 
 from infra.validation.fields import UnitCode, Word
 from services.membership.assignments.events import Role
@@ -10,6 +12,27 @@ from services.membership.members.events import LEAVE_REASONS, Source
 from services.membership.members.models import STATUSES
 from services.membership.members.schemas import PersonalResponse
 from services.membership.prospects.schemas import ProspectResponse
+
+MAX_NAMES = 500
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamesRequest:
+    members: Annotated[list[UUID], Length(max=MAX_NAMES)] = field(default_factory=list)
+    prospects: Annotated[list[UUID], Length(max=MAX_NAMES)] = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamedPerson:
+    id: UUID
+    name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamesResponse:
+    """People who are unknown, erased, protected or outside the caller's units are left out."""
+
+    items: list[NamedPerson]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -100,7 +100,7 @@ def test_cancelling_signup_promotes_next_on_waiting_list(campaign: Running) -> N
     assert (first[1]["status"], waiting["status"]) == ("signed_up", "waiting")
     assert cancelled == [(200, {**first[1], "status": "cancelled"})] * 2
     expected = [cancelled[0][1], {**waiting, "status": "signed_up"}]
-    assert listed["items"] == [{**signup, "attended": False} for signup in expected]
+    assert listed["items"] == expected
     assert get(campaign, f"{path}/signups?status=waiting")[1]["items"] == []
 
 

@@ -9,10 +9,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Conflict
+from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
 from services.campaign.activities.attendance import (
-    attended_ids,
+    Attendees,
+    get_attendees,
     reassign_attendance,
     void_attendance,
 )
@@ -45,7 +46,25 @@ def test_voided_attendance_is_published_once_with_its_day(session: Session) -> N
     assert events == [("activity_reopened", "2026-05-31"), ("attendance_voided", "2026-05-31")]
     assert (activity.status, activity.held_on) == ("planned", date(2026, 5, 29))
     assert (activity.members, activity.guests, activity.grade) == (0, 0, None)
-    assert attended_ids(session, activity) == set()
+    assert get_attendees(session, activity) == Attendees([], [])
+
+
+@frozen
+def test_absent_people_are_removed_and_voided_once(session: Session) -> None:
+    activity, guest = make_activity(session, **past_times()), uuid4()
+    attend(session, activity, ANNA, BO, guests=3, prospects=[guest])
+    earlier = len(published_events(session))
+
+    for _ in range(2):
+        attend(session, activity, absent=[ANNA, guest, uuid4()])
+
+    (held, counts), (voided, person) = published_events(session)[earlier:]
+    assert (held, counts["members"], counts["corrected"]) == ("activity_held", 1, True)
+    assert (voided, person["member_id"]) == ("attendance_voided", str(ANNA))
+    assert get_attendees(session, activity) == Attendees([BO], [])
+    with pytest.raises(Invalid) as error:
+        attend(session, activity, BO, absent=[BO])
+    assert list(error.value.errors) == ["absent"]
 
 
 @frozen

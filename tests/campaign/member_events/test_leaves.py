@@ -16,7 +16,7 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.events.event import Event
 from infra.organisation.departures import JoinedData, LeftData
-from services.campaign.activities.attendance import attended_ids
+from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.models import Signup
 from services.campaign.member_events.schemas import JoinedProspectData
 from services.campaign.member_events.use_cases import (
@@ -120,7 +120,7 @@ def test_backdated_departure_does_not_cancel_past_signups(
     monkeypatch.setattr(clock, "now", lambda: activity.ends_at + timedelta(days=1))
     deliver(session, LEFT)
     attend(session, activity, ANNA)
-    assert (signup.status, attended_ids(session, activity)) == ("signed_up", {ANNA})
+    assert (signup.status, get_attendees(session, activity).members) == ("signed_up", [ANNA])
 
 
 def test_signups_are_restored_when_departure_is_voided(

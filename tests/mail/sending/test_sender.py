@@ -167,6 +167,15 @@ def test_waiting_list_hears_of_move_without_link(office: Office, smtp) -> None:
     assert ("video.example" in second.text, second.calendar) == (False, None)
 
 
+def test_invitation_leads_to_signup_and_hides_link(office: Office, smtp) -> None:
+    invited = office.person()
+    office.write("meeting")
+    office.send()
+    (invitation,) = smtp.received(invited.email)
+    assert "/me/calendar" in invitation.text
+    assert "video.example" not in invitation.text
+
+
 def test_cancellation_that_was_undone_is_not_sent(office: Office) -> None:
     person = office.person()
     office.others.details = meeting(is_cancelled=True)

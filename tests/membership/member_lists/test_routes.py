@@ -45,6 +45,17 @@ def people(membership: Running) -> dict[str, str]:
     return {name: member["id"] for name, member in people.items()}
 
 
+@pytest.mark.parametrize(
+    ("unit", "expected"), [("1280", {"Bo", "Vera"}), ("skane", {"Bo"}), ("0180", set())]
+)
+def test_names_by_id_leave_out_protected_and_foreign_members(
+    membership: Running, people: dict[str, str], unit: str, expected: set[str]
+) -> None:
+    body = {"members": [people["Bo"], people["Vera"], str(uuid4())]}
+    response = send(membership, "/names/search", NAMES, unit, body)
+    assert set(names(response)) == {f"{name} Provgren" for name in expected}
+
+
 @pytest.mark.parametrize(("unit", "count"), [("1280", 3), ("skane", 2), ("SE", 2)])
 def test_protected_member_appears_only_in_own_unit(
     membership: Running, people: dict[str, str], unit: str, count: int

@@ -1,0 +1,1 @@
+"""Activities that repeat. Each date is an activity of its own."""

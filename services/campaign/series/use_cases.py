@@ -1,0 +1,123 @@
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+from typing import Any
+from uuid import uuid5
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.idempotent_create import ID_IN_USE
+from infra.errors import Conflict, invalid
+from infra.organisation.tree import Tree
+from infra.validation.schema import from_attributes, provided_fields
+from services.campaign.activities.models import Activity
+from services.campaign.activities.schemas import (
+    LAST_INSTANT,
+    ActivityChange,
+    ActivityLeader,
+    ActivityRequest,
+)
+from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
+from services.campaign.members.former_members import lock_merges
+from services.campaign.series.dates import Hours, nth_day
+from services.campaign.series.schemas import SeriesRequest
+
+TIMES = ("starts_at", "ends_at")
+GROUPS = (TIMES, ("mode", "place", "link"), ("open", "closed_reason"))
+"""Fields that depend on each other. A date keeps all of a group, or none."""
+
+
+def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[Activity, bool]:
+    """Plan all dates of a series, and return the first. Its id is also the id of the series."""
+    first = from_attributes(ActivityRequest, request)
+    stored, is_new = plan_activity(session, tree, first, request.id)
+    dates = select(func.count()).where(Activity.series_id == request.id)
+    if not is_new and session.scalar(dates) != request.count:
+        raise Conflict(ID_IN_USE)
+    hours, first_day = Hours.between(first.starts_at, first.ends_at), clock.day_of(first.starts_at)
+    for number in range(1, request.count):
+        times: dict[str, Any] = hours.on(nth_day(first_day, request.every, number))
+        if times["ends_at"] > LAST_INSTANT:
+            raise invalid("count", "The series goes on after 2099. Use fewer dates.")
+        later = replace(first, id=uuid5(request.id, str(number)), **times)
+        plan_activity(session, tree, later, request.id)
+    return stored, is_new
+
+
+def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
+    """Lock the activity and its whole series. Return the planned dates after it, earliest first."""
+    lock_merges(session)
+    query = select(Activity).where(
+        Activity.series_id == activity.series_id
+        if activity.series_id
+        else Activity.id == activity.id
+    )
+    query = query.order_by(Activity.id).with_for_update().execution_options(populate_existing=True)
+    dates = sorted(session.scalars(query), key=lambda each: each.starts_at)
+    later = [each for each in dates if each.starts_at >= activity.starts_at and each != activity]
+    return [each for each in later if each.status == "planned"]
+
+
+def change_series(session: Session, tree: Tree, first: Activity, request: ActivityChange) -> None:
+    """Change an activity and the later dates of its series.
+
+    A later date keeps a value in which it differs from most dates, such as a day that was moved.
+    """
+    later = lock_later_dates(session, first)
+    groups = {_group_of(name) for name in dict(provided_fields(request))}
+    followers = {group: _followers(first, later, partial(_values, group)) for group in groups}
+    before, old_day = {group: _values(group, first) for group in groups}, first.held_on
+    change_activity(session, tree, first, request)
+    shift = first.held_on - old_day
+    changed = [each for each in groups if _values(each, first) != before[each]]
+    if shift and TIMES not in changed:
+        changed.append(TIMES)
+    for activity in later:
+        values: dict[str, Any] = {}
+        for group in changed:
+            if activity in followers[group]:
+                values |= _new_values(group, first, activity, shift)
+        change_activity(session, tree, activity, replace(ActivityChange(), **values))
+
+
+def _group_of(name: str) -> tuple[str, ...]:
+    return next((group for group in GROUPS if name in group), (name,))
+
+
+def _values(group: tuple[str, ...], activity: Activity) -> str:
+    """Return a text that is equal for dates with the same values, or the same weekday and hours."""
+    if group == TIMES:
+        hours = Hours.between(activity.starts_at, activity.ends_at)
+        return repr((activity.held_on.weekday(), hours.start.isoformat(), hours.length))
+    return repr([getattr(activity, name) for name in group])
+
+
+def _followers(
+    first: Activity, later: Sequence[Activity], values_of: Callable[[Activity], str]
+) -> list[Activity]:
+    """Return the later dates that have the usual values. In a tie, the earliest date's count."""
+    [(usual, _)] = Counter(map(values_of, (first, *later))).most_common(1)
+    return [each for each in later if values_of(each) == usual]
+
+
+def _new_values(
+    group: tuple[str, ...], first: Activity, activity: Activity, shift: timedelta
+) -> dict[str, Any]:
+    if group == ("leader",):
+        return {"leader": first.leader_group and ActivityLeader(group=first.leader_group)}
+    if group != TIMES:
+        return {name: getattr(first, name) for name in group}
+    times = Hours.between(first.starts_at, first.ends_at).on(activity.held_on + shift)
+    if times["ends_at"] > LAST_INSTANT:
+        raise invalid("starts_at", "The series would go on after 2099. Use an earlier day.")
+    return times
+
+
+def cancel_series(session: Session, first: Activity, reason: str) -> None:
+    """Cancel an activity and the later dates of its series that are still planned."""
+    for activity in (first, *lock_later_dates(session, first)):
+        cancel_activity(session, activity, reason)

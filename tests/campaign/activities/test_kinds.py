@@ -7,8 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Conflict
 from infra.validation.query_strings import Paging
-from services.campaign.activities.kinds import add_kind, list_kinds
-from services.campaign.activities.schemas import ActivityKindRequest
+from services.campaign.activities.kinds import ActivityKindRequest, add_kind, list_kinds
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.outbox import published_events
 

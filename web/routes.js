@@ -106,6 +106,12 @@ export const ROUTES = [
     screen: () => import("./doors/page.js"),
   },
   {
+    path: "/doors/import",
+    title: "districts.page",
+    scope: "campaign:write",
+    screen: () => import("./doors/import/page.js"),
+  },
+  {
     path: "/doors/phones",
     title: "phones.title",
     scope: "access:invite",

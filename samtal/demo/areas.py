@@ -43,6 +43,9 @@ ASSIGNED_DAYS = 60
 TRIED_CORNER = (13.752, 56.152)
 """The longitude and latitude of the south-west corner of the tried branch's town centre."""
 
+DISTRICT_RING = [[422600, 6222700], [424300, 6222700], [423600, 6223400], [422600, 6222700]]
+"""In SWEREF 99 TM, just south of the tried branch's other areas."""
+
 COLUMNS = 4
 WIDTH_DEGREES, HEIGHT_DEGREES = 0.007, 0.004
 GAP = 1.15
@@ -63,6 +66,31 @@ def generate(plan: Plan) -> Iterator[Fact]:
             up, right = divmod(number, COLUMNS)
             ring = _ring(west + right * GAP * WIDTH_DEGREES, south + up * GAP * HEIGHT_DEGREES)
             yield _fact(plan, branch, area, ring)
+        if branch.is_tried and more:
+            yield _imported(plan, branch)
+
+
+def _imported(plan: Plan, branch: Branch) -> Fact:
+    """An invented election district, and an area whose floors differ."""
+    district = {
+        "id": plan.id("election district", branch.code),
+        "unit": branch.code,
+        "name": "Valdistrikt Provby",
+        "households": 120,
+        "geometry": {"type": "Polygon", "coordinates": [DISTRICT_RING]},
+    }
+    area = {
+        "id": plan.id("area", branch.code, "uneven"),
+        "unit": branch.code,
+        "name": "Gamla stan",
+        "entrances": [{"label": "Mallgränd 1", "floors": 3, "doors_by_floor": [1, 3, 2]}],
+        "mode": "visits",
+    }
+    steps: list[Step] = [
+        Request("campaign", "/areas", area),
+        Request("campaign", "/election-districts", district),
+    ]
+    return Fact(plan.imported_on, steps, [])
 
 
 def _fact(plan: Plan, branch: Branch, area: Area, ring: list[list[float]]) -> Fact:

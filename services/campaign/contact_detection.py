@@ -17,6 +17,7 @@ PERSONAL_NUMBER = re.compile(
 )
 
 UUID_PATTERN = re.compile(r"\b[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}\b", re.IGNORECASE)
+FLAT_RANGE = re.compile(r"\blgh\.? ?\d{4} ?[-\u2013] ?\d{4}(?![ -]*\d)", re.IGNORECASE)
 MIN_PHONE_DIGITS = 7
 
 MAX_INVALID_PHONES = 200
@@ -30,8 +31,8 @@ def find_contact_details(text: str) -> str | None:
     """
     if EMAIL.search(text):
         return "an e-mail address"
-    # The digits of a UUID can look like a telephone number.
-    rest = UUID_PATTERN.sub(" ", text)
+    # The digits of a UUID, or of flats such as "lgh 0901-0904", can look like a telephone number.
+    rest = FLAT_RANGE.sub(" ", UUID_PATTERN.sub(" ", text))
     if sum(character.isdigit() for character in rest) < MIN_PHONE_DIGITS:
         return None
     if any(luhn.is_valid(born + last) for born, last in PERSONAL_NUMBER.findall(rest)):

@@ -10,6 +10,7 @@ from services.campaign.consultations.jobs import ConsultationJob
 from services.campaign.consultations.routes import ConsultationRoutes
 from services.campaign.conversation_counts.routes import ConversationCountRoutes
 from services.campaign.conversations.routes import ConversationRoutes
+from services.campaign.election_districts.routes import ElectionDistrictRoutes
 from services.campaign.guides.routes import GuideRoutes
 from services.campaign.hand_outs.routes import HandOutRoutes
 from services.campaign.member_events.handlers import MemberHandlers
@@ -33,6 +34,7 @@ class CampaignService(
     SignupRoutes,
     AreaAssignmentJobs,
     AreaRoutes,
+    ElectionDistrictRoutes,
     CalendarRoutes,
     CampaignRoutes,
     ConferenceRoutes,

@@ -755,6 +755,17 @@ def _area(given: Given) -> Body:
     }
 
 
+def _election_district(given: Given) -> Body:
+    ring = [[374000, 6163000], [375000, 6163000], [375000, 6164000], [374000, 6163000]]
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "name": "Möllevången N",
+        "households": 800,
+        "geometry": {"type": "Polygon", "coordinates": [ring]},
+    }
+
+
 def _area_assignment(_: Given) -> Body:
     return {"id": str(uuid4()), "assignee": "test", "until": SOON, "mode": "visits"}
 
@@ -1142,6 +1153,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     },
     "campaign POST /conferences/{activity_id}/attendance": lambda given: {"units": [given.branch]},
     "campaign POST /areas": _area,
+    "campaign POST /election-districts": _election_district,
     "campaign PATCH /areas/{area_id}": lambda given: {
         "name": "Herrgården",
         "polygon": _area(given)["polygon"],

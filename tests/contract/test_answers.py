@@ -56,6 +56,7 @@ OTHERS: dict[str, dict[str, Any]] = {
     "campaign POST /wheels/{wheel_id}/next": {"years": 2},
     "campaign POST /activities/{activity_id}/signups": {"remote": True},
     "campaign POST /activities/{activity_id}/cancel": {"reason": "other"},
+    "campaign POST /election-districts": {"name": "Ett annat"},
     "campaign POST /areas": {"name": "Ett annat"},
     "campaign POST /areas/{area_id}/assignments": {"assignee": "v-2"},
     "campaign POST /areas/hand-out": {"mode": "tally"},

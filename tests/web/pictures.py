@@ -107,6 +107,7 @@ def take_all(browser: Browser) -> None:
         take(page, "member", newcomer_with_history(page))
         take(page, "prospect", first_prospect())
         take(page, "posts-log", "/posts/log")
+        take(page, "doors-import", "/doors/import")
         take(page, "phones", "/doors/phones")
         take(page, "mailbox", "/mailbox")
         take(page, "new-mailing", "/mailings/new")

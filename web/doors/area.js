@@ -17,6 +17,8 @@ import { formatInstant, formatNumber } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { openAreaForm } from "./area_form.js";
 import { figures } from "./figures.js";
+import { describeFloors } from "./floors.js";
+import { openAddressForm } from "./import/addresses.js";
 import { beginRound, formatNear, reopen, statusTag, takeBack } from "./status.js";
 
 await loadStyles(new URL("doors.css", import.meta.url));
@@ -89,17 +91,19 @@ function roundCard(area) {
 }
 
 /** @param {Area} area */
-function doorsCard({ entrances, households, mode, polygon }) {
-  const addresses = entrances.map(({ label, floors, doors }) => ({
-    title: label,
-    about: `${t("doors.floor_count", { count: floors })}, ${t("doors.per_floor_count", { count: doors })}`,
-  }));
+function doorsCard(area) {
+  const { entrances, households, mode, polygon } = area;
+  const addresses = entrances.map((entrance) => ({ title: entrance.label, about: describeFloors(entrance) }));
   const details = facts([
     [t("doors.households"), formatNumber(households)],
     [t("doors.mode"), t(`doors.mode.${mode}`)],
     [t("doors.border"), polygon && t("doors.has_border")],
   ]);
-  return card({ title: t("doors.doors") }, html`${details}${addresses.length ? rows(addresses) : nothing}`);
+  const importButton = button(t("addresses.title"), () => openAddressForm(area.unit, area));
+  const withoutAddresses = area.assignment
+    ? nothing
+    : html`<p class="soft">${t("addresses.missing")}</p><div class="buttons">${importButton}</div>`;
+  return card({ title: t("doors.doors") }, html`${details}${addresses.length ? rows(addresses) : withoutAddresses}`);
 }
 
 /** @param {Campaign["AreaDoneResponse"]} area */

@@ -10,6 +10,7 @@ import { difference, openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { button } from "../parts/layout.js";
 import { t } from "../texts/text.js";
+import { readEntrance, writeDoors } from "./floors.js";
 
 const hasMap = document.querySelector("meta[name=map-tiles]") !== null;
 
@@ -62,6 +63,7 @@ class Draft {
     return html`
       ${f.input("name", t("doors.name"), name)}
       ${isNumber ? f.input("households", t("doors.households"), households) : this.indexes().map((index) => this.entranceFields(f, index))}
+      ${isNumber ? nothing : html`<p class="soft">${t("doors.per_floor_hint")}</p>`}
       <div class="buttons">${this.doorButtons()}</div>
       ${isNumber ? nothing : f.checkbox("mode", t("doors.by_door"), mode)}
       ${hasMap ? this.borderField(f) : nothing}`;
@@ -74,12 +76,12 @@ class Draft {
    * @param {number} index
    */
   entranceFields(f, index) {
-    const { label, floors, doors } = this.area?.entrances[index] ?? {};
+    const { label, floors, ...doors } = this.area?.entrances[index] ?? {};
     const count = { type: "number", min: 1, max: 50 };
     return html`<div class="entrance" role="group" aria-label=${t("doors.entrance_number", { number: index + 1 })}>
       ${f.input(`entrances.${index}.label`, t("doors.address"), { value: label, maxLength: 100, invalid: t("doors.invalid_text") })}
       ${f.input(`entrances.${index}.floors`, t("doors.floors"), { ...count, value: floors })}
-      ${f.input(`entrances.${index}.doors`, t("doors.per_floor"), { ...count, value: doors })}
+      ${f.input(`entrances.${index}.doors`, t("doors.per_floor"), { value: writeDoors(doors) })}
     </div>`;
   }
 
@@ -126,11 +128,12 @@ class Draft {
    */
   readDoors(values) {
     if (this.isNumber) return { households: values.number("households") };
-    const entrances = this.indexes().map((index) => ({
-      label: values.text(`entrances.${index}.label`),
-      floors: values.number(`entrances.${index}.floors`),
-      doors: values.number(`entrances.${index}.doors`),
-    }));
+    const entrances = this.indexes().map((index) => {
+      const [label, floors, doors] = ["label", "floors", "doors"].map((name) => `entrances.${index}.${name}`);
+      const entrance = readEntrance(values.text(label), values.number(floors), values.text(doors));
+      if (!entrance) throw new Invalid({ [doors]: t("doors.invalid_doors") });
+      return entrance;
+    });
     return { entrances, mode: values.isTicked("mode") ? "visits" : "tally" };
   }
 

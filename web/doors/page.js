@@ -36,6 +36,7 @@ export default function doors(context) {
     const isFirst = sums?.areas === 0 && !evening.isOn;
     const actions = [
       button(t("phones.link"), addressOf("/doors/phones"), { variant: "tertiary" }),
+      button(t("districts.page"), addressOf("/doors/import"), { variant: "tertiary" }),
       button(t("doors.new_area"), () => openAreaForm(unit.code), {
         icon: "plus",
         variant: isFirst ? "primary" : "secondary",

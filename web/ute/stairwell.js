@@ -21,16 +21,22 @@ const floorOf = (door) => Math.floor(placeOf(door) / 100);
 const range = (length) => Array.from({ length }, (_, index) => index + 1);
 
 /**
+ * The doors on each floor of an entrance. A floor can have none.
+ * @param {Campaign["Entrance"]} entrance
+ * @param {number} number
+ */
+const floorsOf = ({ floors, doors, doors_by_floor }, number) =>
+  range(floors).map((floor) =>
+    range(doors_by_floor?.[floor - 1] ?? doors ?? 0).map((door) => `${number}.${floor}.${door}`),
+  );
+
+/**
  * The number of doors, and of the next ones that the server lists: those nobody has visited in this round, and
  * those to come back to. Other tools may have listed households that are no door of an entrance.
  * @param {Campaign["HeldAreaResponse"]} held
  */
 export function doorsLeft({ doors, round, entrances }) {
-  const all = new Set(
-    entrances.flatMap((entrance, index) =>
-      range(entrance.floors).flatMap((floor) => range(entrance.doors).map((door) => `${index + 1}.${floor}.${door}`)),
-    ),
-  );
+  const all = new Set(entrances.flatMap((entrance, index) => floorsOf(entrance, index + 1).flat()));
   const listed = doors.filter((door) => all.has(door.household));
   return {
     households: all.size,
@@ -71,11 +77,12 @@ export function entrance(area, onSelect, onFloorDone) {
   const selected = selectedDoor(area);
   if (!selected) return html`<p role="status">${t("stairwell.all_done")}</p>`;
   const [number, floor] = partsOf(selected);
-  const { label, floors, doors } = area.entrances[number - 1];
+  const { label } = area.entrances[number - 1];
+  const floors = floorsOf(area.entrances[number - 1], number).filter((doors) => doors.length);
   const openOnFloor = area.open.filter((door) => floorOf(door) === floorOf(selected));
-  const rows = range(floors).map(
-    (each) => html`<li><span>${t("stairwell.floor", { floor: each })}</span>
-      ${range(doors).map((door) => doorButton(area, `${number}.${each}.${door}`, onSelect))}</li>`,
+  const rows = floors.map(
+    (doors) => html`<li><span>${t("stairwell.floor", { floor: partsOf(doors[0])[1] })}</span>
+      ${doors.map((door) => doorButton(area, door, onSelect))}</li>`,
   );
   const wholeFloor = html`<button class="quiet" @click=${() => onFloorDone(openOnFloor)}
     >${t("stairwell.whole_floor", { floor })}</button>`;
@@ -91,10 +98,10 @@ export function entrance(area, onSelect, onFloorDone) {
  */
 function entrancePicker(area, number, onSelect) {
   /** @param {{target: HTMLSelectElement}} event */
-  const choose = ({ target }) =>
-    onSelect(
-      [...area.open, ...area.later].find((door) => door.startsWith(`${target.value}.`)) ?? `${target.value}.1.1`,
-    );
+  const choose = ({ target }) => {
+    const doors = floorsOf(area.entrances[target.selectedIndex], target.selectedIndex + 1).flat();
+    onSelect([...area.open, ...area.later].find((door) => doors.includes(door)) ?? doors[0]);
+  };
   const options = area.entrances.map(
     ({ label }, index) => html`<option value=${index + 1} .selected=${index + 1 === number}>${label}</option>`,
   );

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import asdict
+from typing import Any
 
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
@@ -25,8 +26,16 @@ def door_references(entrances: Sequence[Entrance]) -> list[str]:
     return [
         f"{number}.{floor}.{door}"
         for number, entrance in enumerate(entrances, start=1)
-        for floor in range(1, entrance.floors + 1)
-        for door in range(1, entrance.doors + 1)
+        for floor, doors in enumerate(entrance.floor_doors, start=1)
+        for door in range(1, doors + 1)
+    ]
+
+
+def to_stored(entrances: Sequence[Entrance]) -> list[dict[str, Any]]:
+    """Return the entrances as JSON, each with either `doors` or `doors_by_floor`."""
+    return [
+        {name: value for name, value in asdict(entrance).items() if value is not None}
+        for entrance in entrances
     ]
 
 
@@ -36,7 +45,7 @@ def count_households(entrances: Sequence[Entrance], households: int | None) -> i
     Without `households`, each door counts as one household. Raises Invalid if there are more doors
     than households, or too many doors.
     """
-    doors = sum(entrance.floors * entrance.doors for entrance in entrances)
+    doors = sum(sum(entrance.floor_doors) for entrance in entrances)
     if doors > MAX_HOUSEHOLDS:
         message = f"Have {doors:,} doors. Create several areas of at most {MAX_HOUSEHOLDS:,}."
         raise invalid("entrances", message)
@@ -68,7 +77,7 @@ def change_entrances(
         area.households = count_households(entrances, households)
         _remove_doors(session, area)
         add_doors(session, area, entrances)
-    area.entrances = [asdict(entrance) for entrance in entrances]
+    area.entrances = to_stored(entrances)
 
 
 def _remove_doors(session: Session, area: Area) -> None:

@@ -58,9 +58,8 @@ def _check_point(name: str, point: Any) -> None:
         raise invalid("polygon", f"{name} is not a pair of numbers.")
     for degrees, (axis, (low, high)) in zip(point, BOUNDS.items(), strict=True):
         if not low <= degrees <= high:
-            raise invalid(
-                "polygon", f"{name} is not in Sweden: the {axis} is not {low:g} to {high:g}."
-            )
+            problem = f"{name} is not in Sweden: the {axis} is not {low:g} to {high:g}."
+            raise invalid("polygon", f"{problem} Send SWEREF 99 to `POST /election-districts`.")
 
 
 def _check_ring(number: int, ring: list[Any]) -> None:

@@ -54,12 +54,26 @@ class GeoPolygon:
 class Entrance:
     """A building entrance.
 
-    `floors` is the number of floors, and `doors` is the number of doors per floor.
+    `floors` is the number of floors, and `doors` is the number of doors per floor. If the floors
+    differ, send `doors_by_floor` instead of `doors`, from the lowest floor.
     """
 
     label: Annotated[str, ImpersonalText(high=100)]
     floors: Annotated[int, Count(1, MAX_FLOORS)]
-    doors: Annotated[int, Count(1, MAX_DOORS_PER_FLOOR)]
+    doors: Annotated[int | None, Count(1, MAX_DOORS_PER_FLOOR)] = None
+    doors_by_floor: Annotated[
+        list[Annotated[int, Count(0, MAX_DOORS_PER_FLOOR)]] | None, Length(1, MAX_FLOORS)
+    ] = None
+
+    def __post_init__(self) -> None:
+        if (self.doors is None) == (self.doors_by_floor is None):
+            raise ValidationError("Send either this or `doors_by_floor`.", "doors")
+        if len(self.floor_doors) != self.floors or not any(self.floor_doors):
+            raise ValidationError("Send a number for each floor, not all 0.", "doors_by_floor")
+
+    @property
+    def floor_doors(self) -> list[int]:
+        return self.doors_by_floor or [self.doors or 0] * self.floors
 
 
 Entrances = Annotated[list[Entrance], Length(max=MAX_ENTRANCES)]

@@ -12,7 +12,12 @@ from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
 from infra.validation.schema import provided_fields
-from services.campaign.areas.entrances import add_doors, change_entrances, count_households
+from services.campaign.areas.entrances import (
+    add_doors,
+    change_entrances,
+    count_households,
+    to_stored,
+)
 from services.campaign.areas.models import REQUEST_FIELDS, Area, AreaAssignment, Household
 from services.campaign.areas.polygons import find_overlap, read_polygon
 from services.campaign.areas.queries import assigned_conflict, current_assignment
@@ -30,7 +35,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
         name=request.name,
         **_map_columns(request.polygon, polygon),
         households=households,
-        entrances=[asdict(entrance) for entrance in request.entrances],
+        entrances=to_stored(request.entrances),
         exclusive=request.exclusive,
         campaign_id=request.campaign_id,
         mode=request.mode,

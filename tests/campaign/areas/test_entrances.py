@@ -1,6 +1,6 @@
 """Tests for areas defined by building entrances, where each door is a household."""
 
-from dataclasses import asdict, replace
+from dataclasses import replace
 from typing import Any
 from uuid import UUID
 
@@ -50,6 +50,31 @@ def test_each_door_is_counted_as_one_household(database: Database) -> None:
 
     assert (new, replay[1], area.households) == (True, False, 5)
     assert next_doors(database, area.id) == ["1.1.1", "1.2.1", "2.1.1", "2.1.2", "2.1.3"]
+
+
+def test_floors_can_differ_in_their_doors(database: Database) -> None:
+    entrance = {"label": "12 A, lgh 0901-0904", "floors": 3, "doors_by_floor": [0, 2, 1]}
+
+    area, _ = submit_area(database, households=None, entrances=[load(Entrance, entrance)])
+
+    assert (area.households, area.entrances) == (3, [entrance])
+    assert next_doors(database, area.id) == ["1.2.1", "1.2.2", "1.3.1"]
+
+
+@pytest.mark.parametrize(
+    ("values", "field"),
+    [
+        ({}, "doors"),
+        ({"doors": 1, "doors_by_floor": [1, 1]}, "doors"),
+        ({"doors_by_floor": [1]}, "doors_by_floor"),
+        ({"doors_by_floor": [0, 0]}, "doors_by_floor"),
+        ({"doors": 1, "label": "lgh 0701-740605"}, "label"),
+    ],
+)
+def test_invalid_entrance_names_its_field(values: dict[str, Any], field: str) -> None:
+    with pytest.raises(Invalid) as refused:
+        load(Entrance, {"label": "12 A", "floors": 2, **values})
+    assert set(refused.value.errors) == {field}
 
 
 def test_volunteer_gets_all_doors_of_large_area(
@@ -102,7 +127,9 @@ def test_doors_cannot_change_once_area_is_assigned_or_visited(
     release(database, area_id)
     with pytest.raises(Conflict, match="other labels"):
         change(*TWO)
-    assert change(replace(low, label="12 C")).entrances == [asdict(replace(low, label="12 C"))]
+    assert change(replace(low, label="12 C")).entrances == [
+        {"label": "12 C", "floors": 1, "doors": 2}
+    ]
     assert next_doors(database, area_id) == ["1.1.1"]
 
 

@@ -1,0 +1,1 @@
+"""Election districts from Valmyndigheten, imported as areas."""

@@ -1,0 +1,127 @@
+"""Turns an election district's geometry into borders that areas can have."""
+
+from itertools import pairwise
+from typing import Any
+
+import shapely
+from pyproj import Transformer
+from shapely import Polygon
+
+from infra.errors import invalid
+from services.campaign.areas.polygons import BOUNDS, MAX_POINTS, square_metres
+from services.campaign.areas.schemas import GeoPolygon
+from services.campaign.election_districts.schemas import DistrictGeometry
+
+MAX_SOURCE_POINTS = 50_000
+MAX_RINGS = 200
+MAX_PARTS = 20
+MAX_CROSSINGS = 50
+"""Repairing a border that crosses itself more often would take too long."""
+
+MIN_SQUARE_METRES = 100
+"""The files have slivers, where two borders nearly meet. Smaller parts are left out."""
+
+DECIMALS = 6
+FIRST_TOLERANCE_DEGREES = 0.000_01
+MAX_TOLERANCE_DEGREES = 0.01
+
+SWEREF_BOUNDS = ((260_000, 930_000), (6_100_000, 7_700_000))
+"""Sweden in SWEREF 99 TM. RT 90, Web Mercator and the local zones of SWEREF 99 lie outside."""
+
+# Created at import. pyproj frees its context with the green thread that first used it.
+FROM_SWEREF = Transformer.from_crs("EPSG:3006", "EPSG:4326", always_xy=True)
+
+MALFORMED = "Is not a GeoJSON polygon. Send the feature's geometry as it is in the file."
+OTHER_PROJECTION = (
+    "Is not in Sweden, or has another projection. Use SWEREF 99 TM (EPSG:3006) or degrees."
+)
+TOO_DETAILED = "Has too many points, parts or holes. Simplify it, or draw the area by hand."
+
+
+def read_borders(geometry: DistrictGeometry) -> list[GeoPolygon]:
+    """Return a border in degrees for each part, largest first, simplified if need be.
+
+    Raises Invalid if the geometry is malformed, too detailed or in another projection.
+    """
+    shape = _to_degrees(shapely.MultiPolygon(_read_parts(geometry)))
+    parts = [border for part in shape.geoms for border in _repair(_simplify(part))]
+    if not parts:
+        raise invalid("geometry", f"Has no part of {MIN_SQUARE_METRES} square metres. Check it.")
+    if len(parts) > MAX_PARTS or max(shapely.get_num_coordinates(parts)) > MAX_POINTS:
+        raise invalid("geometry", TOO_DETAILED)
+    parts.sort(key=square_metres, reverse=True)
+    return [GeoPolygon(type="Polygon", coordinates=_rings_of(part)) for part in parts]
+
+
+def _read_parts(geometry: DistrictGeometry) -> list[Polygon]:
+    nested = [geometry.coordinates] if geometry.type == "Polygon" else geometry.coordinates
+    parts = [[_list_of(ring, 4) for ring in _list_of(part, 1)] for part in _list_of(nested, 1)]
+    rings = [ring for part in parts for ring in part]
+    if len(rings) > MAX_RINGS or sum(map(len, rings)) > MAX_SOURCE_POINTS:
+        raise invalid("geometry", TOO_DETAILED)
+    points = [[list(map(_read_point, ring)) for ring in part] for part in parts]
+    return [Polygon(outer, holes) for outer, *holes in points]
+
+
+def _list_of(value: Any, min_length: int) -> list[Any]:
+    if not isinstance(value, list) or len(value) < min_length:
+        raise invalid("geometry", MALFORMED)
+    return value
+
+
+def _read_point(value: Any) -> list[float]:
+    """Return a point without its height. The limit also refuses NaN."""
+    point = _list_of(value, 2)[:2]
+    if not all(type(number) in (int, float) and abs(number) < 1e9 for number in point):
+        raise invalid("geometry", MALFORMED)
+    return point
+
+
+def _to_degrees(shape: Any) -> Any:
+    if _is_within(shape, *SWEREF_BOUNDS):
+        shape = shapely.transform(shape, FROM_SWEREF.transform, interleaved=False)
+    if not _is_within(shape, *BOUNDS.values()):
+        error = invalid("geometry", OTHER_PROJECTION)
+        error.more["problem"] = "projection"
+        raise error
+    return shape
+
+
+def _is_within(shape: Any, across: tuple[float, float], up: tuple[float, float]) -> bool:
+    points = shapely.get_coordinates(shape)
+    (west, south), (east, north) = points.min(axis=0), points.max(axis=0)
+    return bool(across[0] <= west and east <= across[1] and up[0] <= south and north <= up[1])
+
+
+def _simplify(part: Polygon) -> Any:
+    """Return the part with few enough points. It may then cross itself."""
+    rings, tolerance = list(shapely.get_rings(part)), FIRST_TOLERANCE_DEGREES
+    # Repairs can add points, so leave room for some.
+    while sum(shapely.get_num_coordinates(rings)) > MAX_POINTS * 0.9:
+        if tolerance > MAX_TOLERANCE_DEGREES:
+            raise invalid("geometry", TOO_DETAILED)
+        lines = [shapely.LineString(ring) for ring in rings]
+        outer, *holes = shapely.simplify(lines, tolerance, preserve_topology=False)
+        rings = [outer, *(hole for hole in holes if len(hole.coords) >= 4)]
+        tolerance *= 2
+    if len(rings[0].coords) < 4:
+        return Polygon()
+    return Polygon(rings[0].coords, [hole.coords for hole in rings[1:]])
+
+
+def _repair(part: Polygon) -> list[Polygon]:
+    """Return the valid, rounded pieces of a part, without slivers."""
+    if not part.is_valid and _count_crossings(part) > MAX_CROSSINGS:
+        raise invalid("geometry", "Crosses itself many times. Draw the area by hand.")
+    valid = shapely.make_valid(part, method="structure", keep_collapsed=False)
+    pieces = shapely.get_parts(shapely.set_precision(valid, 10**-DECIMALS))
+    return [each for each in pieces if each.area and square_metres(each) >= MIN_SQUARE_METRES]
+
+
+def _count_crossings(part: Polygon) -> int:
+    edges = [shapely.LineString(ends) for ring in _rings_of(part) for ends in pairwise(ring)]
+    return len(shapely.STRtree(edges).query(edges, predicate="crosses")[0]) // 2
+
+
+def _rings_of(part: Polygon) -> list[list[Any]]:
+    return [shapely.get_coordinates(ring).tolist() for ring in shapely.get_rings(part)]

@@ -1145,17 +1145,21 @@ export default {
   "doors.zoom_out": "Zoom out",
 
   // /doors/phones
-  "addresses.about": "Paste a list of addresses, and it is divided into areas of a suitable size. Volunteers see their addresses on their phones.",
+  "addresses.about":
+    "Paste a list of addresses, and it is divided into areas of a suitable size. Volunteers see their addresses on their phones.",
   "addresses.bad_file": "Choose a text file of at most 1 MB. Save a spreadsheet as CSV, or paste its rows.",
-  "addresses.bad_line": "Line {line} can't be read. Write address; floors; doors per floor, with at most 50 floors and 50 doors on each.",
+  "addresses.bad_line":
+    "Line {line} can't be read. Write address; floors; doors per floor, with at most 50 floors and 50 doors on each.",
   "addresses.create": "Create areas",
-  "addresses.created": {one: "The addresses became {count} area.", other: "The addresses became {count} areas."},
+  "addresses.created": { one: "The addresses became {count} area.", other: "The addresses became {count} areas." },
   "addresses.file": "Take the list from a file",
   "addresses.heading": "Addresses",
   "addresses.line": "Line {line}:",
   "addresses.list": "Addresses, one per line",
-  "addresses.list_hint": "In walking order, without names. A house: “Villavägen 2”. Three floors with two doors: “Storgatan 4; 3; 2”. Floors that differ: “Storgatan 6; 3; 1 3 2”. A flat: “Storgatan 8 lgh 1101”.",
-  "addresses.missing": "Without addresses, a volunteer sees only the area's name. With a list, you can also divide the area.",
+  "addresses.list_hint":
+    "In walking order, without names. A house: “Villavägen 2”. Three floors with two doors: “Storgatan 4; 3; 2”. Floors that differ: “Storgatan 6; 3; 1 3 2”. A flat: “Storgatan 8 lgh 1101”.",
+  "addresses.missing":
+    "Without addresses, a volunteer sees only the area's name. With a list, you can also divide the area.",
   "addresses.name_hint": "Several areas are numbered.",
   "addresses.none": "Write at least one address.",
   "addresses.preview": "Entrances: {entrances}. Doors: {doors}. Areas: {areas}.",
@@ -1163,29 +1167,39 @@ export default {
   "addresses.title": "Import addresses",
   "addresses.too_long": "The list has more than {limit} lines. Import one part at a time.",
   "addresses.twice": "The address on line {line} is already in the list. Remove one of them.",
-  "districts.about": "Download the election districts as GeoJSON from val.se. Each district that you choose becomes an area.",
+  "districts.about":
+    "Download the election districts as GeoJSON from val.se. Each district that you choose becomes an area.",
   "districts.bad_border": "The district's border or name can't be used. Add the area by hand.",
-  "districts.choose_branch": "Election districts belong to a municipality. Switch to a branch in the menu to import them.",
+  "districts.choose_branch":
+    "Election districts belong to a municipality. Switch to a branch in the menu to import them.",
   "districts.code": "Code",
-  "districts.created": {one: "{count} area was created.", other: "{count} areas were created."},
+  "districts.created": { one: "{count} area was created.", other: "{count} areas were created." },
   "districts.doors": "Doors per district, roughly",
   "districts.doors_hint": "The file has no addresses. Open an area afterwards to import them, or to change the number.",
   "districts.file": "File from the Election Authority",
   "districts.file_hint": "For a county or the whole country. Unpack a zip file first.",
-  "districts.found": "Districts in the municipality: {own} of the file's {total}. A district in several parts becomes one area per part.",
+  "districts.found":
+    "Districts in the municipality: {own} of the file's {total}. A district in several parts becomes one area per part.",
   "districts.import": "Make areas of those chosen",
   "districts.in_unit": "Election districts in {name}",
-  "districts.no_districts": "The file has no election districts with a code and a name. Use the Election Authority's file as it is.",
-  "districts.none_here": "The file has no election districts in {name}. Download the file for your county or the whole country.",
-  "districts.not_geojson": "The file is not GeoJSON. Unpack the zip file, and choose the file that ends in .json or .geojson.",
+  "districts.no_districts":
+    "The file has no election districts with a code and a name. Use the Election Authority's file as it is.",
+  "districts.none_here":
+    "The file has no election districts in {name}. Download the file for your county or the whole country.",
+  "districts.not_geojson":
+    "The file is not GeoJSON. Unpack the zip file, and choose the file that ends in .json or .geojson.",
   "districts.page": "Import areas",
   "districts.progress": "Importing district {number} of {total} …",
-  "districts.projection": "The border has another projection, or lies outside Sweden. Use a file in SWEREF 99 TM or degrees.",
+  "districts.projection":
+    "The border has another projection, or lies outside Sweden. Use a file in SWEREF 99 TM or degrees.",
   "districts.read": "Show the districts",
-  "districts.refused": {one: "{count} district could not be imported. The list says why.", other: "{count} districts could not be imported. The list says why."},
+  "districts.refused": {
+    one: "{count} district could not be imported. The list says why.",
+    other: "{count} districts could not be imported. The list says why.",
+  },
   "districts.tick_all": "Choose all",
   "districts.tick_first": "Choose at least one district that is not yet an area.",
-  "districts.ticked": {one: "{count} district is chosen.", other: "{count} districts are chosen."},
+  "districts.ticked": { one: "{count} district is chosen.", other: "{count} districts are chosen." },
   "districts.title": "Election districts",
   "districts.too_large": "The file is larger than {limit} MB. Download the file for your county.",
 

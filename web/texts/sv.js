@@ -1143,16 +1143,19 @@ export default {
   "doors.zoom_out": "Längre bort",
 
   // /doors/phones
-  "addresses.about": "Klistra in en lista med adresser, så delas den upp i lagom stora områden. Volontären ser sina adresser i telefonen.",
+  "addresses.about":
+    "Klistra in en lista med adresser, så delas den upp i lagom stora områden. Volontären ser sina adresser i telefonen.",
   "addresses.bad_file": "Välj en textfil på högst 1 MB. Spara ett kalkylblad som CSV, eller klistra in dess rader.",
-  "addresses.bad_line": "Rad {line} går inte att läsa. Skriv adress; våningar; dörrar per våning, med högst 50 våningar och 50 dörrar på varje.",
+  "addresses.bad_line":
+    "Rad {line} går inte att läsa. Skriv adress; våningar; dörrar per våning, med högst 50 våningar och 50 dörrar på varje.",
   "addresses.create": "Skapa områden",
-  "addresses.created": {one: "Adresserna blev {count} område.", other: "Adresserna blev {count} områden."},
+  "addresses.created": { one: "Adresserna blev {count} område.", other: "Adresserna blev {count} områden." },
   "addresses.file": "Hämta listan från en fil",
   "addresses.heading": "Adresser",
   "addresses.line": "Rad {line}:",
   "addresses.list": "Adresser, en per rad",
-  "addresses.list_hint": "I gångordning och utan namn. Ett hus: ”Villavägen 2”. Tre våningar med två dörrar: ”Storgatan 4; 3; 2”. Olika våningar: ”Storgatan 6; 3; 1 3 2”. En lägenhet: ”Storgatan 8 lgh 1101”.",
+  "addresses.list_hint":
+    "I gångordning och utan namn. Ett hus: ”Villavägen 2”. Tre våningar med två dörrar: ”Storgatan 4; 3; 2”. Olika våningar: ”Storgatan 6; 3; 1 3 2”. En lägenhet: ”Storgatan 8 lgh 1101”.",
   "addresses.missing": "Utan adresser ser volontären bara områdets namn. Med en lista kan du också dela upp området.",
   "addresses.name_hint": "Blir det flera områden numreras de.",
   "addresses.none": "Skriv minst en adress.",
@@ -1165,25 +1168,32 @@ export default {
   "districts.bad_border": "Distriktets gräns eller namn går inte att använda. Lägg till området för hand.",
   "districts.choose_branch": "Valdistrikt hör till en kommun. Byt till en arbetarekommun i menyn för att läsa in dem.",
   "districts.code": "Kod",
-  "districts.created": {one: "{count} område är skapat.", other: "{count} områden är skapade."},
+  "districts.created": { one: "{count} område är skapat.", other: "{count} områden är skapade." },
   "districts.doors": "Dörrar per distrikt, ungefär",
-  "districts.doors_hint": "Filen har inga adresser. Öppna ett område efteråt för att läsa in dem, eller för att ändra antalet.",
+  "districts.doors_hint":
+    "Filen har inga adresser. Öppna ett område efteråt för att läsa in dem, eller för att ändra antalet.",
   "districts.file": "Fil från Valmyndigheten",
   "districts.file_hint": "För ett län eller hela landet. Packa upp en zip-fil först.",
-  "districts.found": "Distrikt i kommunen: {own} av filens {total}. Ett distrikt i flera delar blir ett område per del.",
+  "districts.found":
+    "Distrikt i kommunen: {own} av filens {total}. Ett distrikt i flera delar blir ett område per del.",
   "districts.import": "Gör områden av de valda",
   "districts.in_unit": "Valdistrikt i {name}",
   "districts.no_districts": "Filen har inga valdistrikt med kod och namn. Använd Valmyndighetens fil som den är.",
   "districts.none_here": "Filen har inga valdistrikt i {name}. Hämta filen för ert län eller för hela landet.",
-  "districts.not_geojson": "Filen är inte GeoJSON. Packa upp zip-filen, och välj filen som slutar på .json eller .geojson.",
+  "districts.not_geojson":
+    "Filen är inte GeoJSON. Packa upp zip-filen, och välj filen som slutar på .json eller .geojson.",
   "districts.page": "Läs in områden",
   "districts.progress": "Läser in distrikt {number} av {total} …",
-  "districts.projection": "Gränsen har en annan projektion, eller ligger utanför Sverige. Använd en fil i SWEREF 99 TM eller grader.",
+  "districts.projection":
+    "Gränsen har en annan projektion, eller ligger utanför Sverige. Använd en fil i SWEREF 99 TM eller grader.",
   "districts.read": "Visa distrikten",
-  "districts.refused": {one: "{count} distrikt gick inte att läsa in. Listan visar varför.", other: "{count} distrikt gick inte att läsa in. Listan visar varför."},
+  "districts.refused": {
+    one: "{count} distrikt gick inte att läsa in. Listan visar varför.",
+    other: "{count} distrikt gick inte att läsa in. Listan visar varför.",
+  },
   "districts.tick_all": "Välj alla",
   "districts.tick_first": "Välj minst ett distrikt som inte redan är ett område.",
-  "districts.ticked": {one: "{count} distrikt är valt.", other: "{count} distrikt är valda."},
+  "districts.ticked": { one: "{count} distrikt är valt.", other: "{count} distrikt är valda." },
   "districts.title": "Valdistrikt",
   "districts.too_large": "Filen är större än {limit} MB. Hämta filen för ert län.",
 

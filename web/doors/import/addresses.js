@@ -100,6 +100,7 @@ class Draft {
   /** @param {Values} values */
   async save(values) {
     const groups = divide(readAddresses(this.list), values.number("size"));
+    /** @type {Area["mode"]} */
     const mode = values.isTicked("mode") ? "visits" : "tally";
     await this.deleteCreated();
     try {

@@ -93,7 +93,8 @@ export class Districts {
   }
 
   /** A divided district has a number after its name. @type {(row: Row) => Area | undefined} */
-  #areaOf = (row) => this.areas.value?.find(({ name, exclusive }) => !exclusive && [row.name, `${row.name} 1`].includes(name));
+  #areaOf = (row) =>
+    this.areas.value?.find(({ name, exclusive }) => !exclusive && [row.name, `${row.name} 1`].includes(name));
 
   /** @param {Row} row */
   #areaCell(row) {

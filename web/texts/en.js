@@ -1156,8 +1156,11 @@ export default {
   "addresses.heading": "Addresses",
   "addresses.line": "Line {line}:",
   "addresses.list": "Addresses, one per line",
-  "addresses.list_hint":
-    "In walking order, without names. A house: “Villavägen 2”. Three floors with two doors: “Storgatan 4; 3; 2”. Floors that differ: “Storgatan 6; 3; 1 3 2”. A flat: “Storgatan 8 lgh 1101”.",
+  "addresses.list_hint": "In walking order, without names. For example:",
+  "addresses.example.house": "a house",
+  "addresses.example.even": "3 floors, 2 doors on each",
+  "addresses.example.uneven": "floors that differ",
+  "addresses.example.flat": "a flat",
   "addresses.missing":
     "Without addresses, a volunteer sees only the area's name. With a list, you can also divide the area.",
   "addresses.name_hint": "Several areas are numbered.",
@@ -1188,6 +1191,7 @@ export default {
     "The file has no election districts in {name}. Download the file for your county or the whole country.",
   "districts.not_geojson":
     "The file is not GeoJSON. Unpack the zip file, and choose the file that ends in .json or .geojson.",
+  "districts.other_file": "Choose another file",
   "districts.page": "Import areas",
   "districts.progress": "Importing district {number} of {total} …",
   "districts.projection":

@@ -1154,8 +1154,11 @@ export default {
   "addresses.heading": "Adresser",
   "addresses.line": "Rad {line}:",
   "addresses.list": "Adresser, en per rad",
-  "addresses.list_hint":
-    "I gångordning och utan namn. Ett hus: ”Villavägen 2”. Tre våningar med två dörrar: ”Storgatan 4; 3; 2”. Olika våningar: ”Storgatan 6; 3; 1 3 2”. En lägenhet: ”Storgatan 8 lgh 1101”.",
+  "addresses.list_hint": "I gångordning och utan namn. Till exempel:",
+  "addresses.example.house": "ett hus",
+  "addresses.example.even": "3 våningar, 2 dörrar på varje",
+  "addresses.example.uneven": "olika våningar",
+  "addresses.example.flat": "en lägenhet",
   "addresses.missing": "Utan adresser ser volontären bara områdets namn. Med en lista kan du också dela upp området.",
   "addresses.name_hint": "Blir det flera områden numreras de.",
   "addresses.none": "Skriv minst en adress.",
@@ -1182,6 +1185,7 @@ export default {
   "districts.none_here": "Filen har inga valdistrikt i {name}. Hämta filen för ert län eller för hela landet.",
   "districts.not_geojson":
     "Filen är inte GeoJSON. Packa upp zip-filen, och välj filen som slutar på .json eller .geojson.",
+  "districts.other_file": "Välj en annan fil",
   "districts.page": "Läs in områden",
   "districts.progress": "Läser in distrikt {number} av {total} …",
   "districts.projection":

@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, exists, select
+from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -64,12 +64,15 @@ def _lock_next_area(
 
     Areas in an earlier door-knocking round come first. Within a round, areas that have not been
     assigned yet come first. Remaining ties go to the area that was created first.
+
+    A whole election district has no addresses and is not exclusive. It comes last in its round.
     """
     in_round = exists().where(IN_CURRENT_ROUND)
+    is_whole_district = ~Area.exclusive & (func.json_array_length(Area.entrances) == 0)
     query = (
         select(Area)
         .where(is_eligible, area_status(request.assigned_at or clock.now()) == "free")
-        .order_by(Area.round, in_round, Area.created_at, Area.id)
+        .order_by(Area.round, is_whole_district, in_round, Area.created_at, Area.id)
         .limit(1)
         .execution_options(populate_existing=True)
     )

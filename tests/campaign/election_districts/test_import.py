@@ -14,7 +14,7 @@ from services.campaign.areas.polygons import read_polygon, square_metres
 from services.campaign.election_districts.borders import read_borders
 from services.campaign.election_districts.schemas import DistrictGeometry, DistrictRequest
 from services.campaign.election_districts.use_cases import import_district
-from tests.campaign.factories.areas import submit_area
+from tests.campaign.factories.areas import MINUTE, NOW, freeze_clock, hand_out, submit_area
 
 EAST, NORTH = 500_000, 6_200_000
 """A point on the central meridian of SWEREF 99 TM, which is 15 degrees east."""
@@ -101,3 +101,14 @@ def test_each_part_becomes_an_area_once(database: Database) -> None:
             ]
             assert (is_new, areas[0].id) == (is_first, request.id)
             assert areas[0].west > areas[1].east
+
+
+def test_whole_district_is_handed_out_after_other_areas(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    freeze_clock(monkeypatch, NOW - MINUTE)
+    district, _ = submit_area(database, exclusive=False)
+    freeze_clock(monkeypatch, NOW)
+    drawn, _ = submit_area(database)
+
+    assert [hand_out(database)[0].area_id for _ in range(2)] == [drawn.id, district.id]

@@ -17,6 +17,17 @@ import { deleteAreas } from "./districts.js";
 
 const USUAL_DOORS = 60;
 const MAX_BYTES = 1_000_000;
+const EXAMPLES = /** @type {const} */ ([
+  ["house", "Villavägen 2"],
+  ["even", "Storgatan 4; 3; 2"],
+  ["uneven", "Storgatan 6; 3; 1 3 2"],
+  ["flat", "Storgatan 8 lgh 1101"],
+]);
+
+const listHint = () => [
+  t("addresses.list_hint"),
+  EXAMPLES.map(([kind, line]) => html`<br><b class="nowrap">${line}</b> – ${t(`addresses.example.${kind}`)}`),
+];
 
 /**
  * Opens the form. With `area`, which has only a number of doors, that becomes the first of the areas.
@@ -67,7 +78,7 @@ class Draft {
     const size = { type: "number", min: 1, max: 1000, value: USUAL_DOORS };
     return html`
       ${f.input("name", t("doors.name"), name)}
-      ${f.textarea("list", t("addresses.list"), { rows: 7, hint: t("addresses.list_hint"), onChange: (list) => this.update({ list }) })}
+      ${f.textarea("list", t("addresses.list"), { rows: 7, hint: listHint(), onChange: (list) => this.update({ list }) })}
       ${f.input("file", t("addresses.file"), file)}
       ${f.input("size", t("addresses.size"), { ...size, onChange: (text) => this.update({ maxDoors: Number(text) }) })}
       ${f.checkbox("mode", t("doors.by_door"), { hint: t("doors.by_door_hint") })}

@@ -71,17 +71,23 @@ export class Districts {
     return html`<p>${t("districts.about")}</p>${this.fileForm.view()}`;
   }
 
+  /** Null until a file has been read. */
   listView() {
-    if (!this.#file) return nothing;
+    if (!this.#file) return null;
     const { total, own } = this.#file;
     const tickAll = () => {
       for (const row of own) this.table.selected.add(row.id);
       redraw();
     };
+    const closeFile = () => {
+      this.#file = null;
+      redraw();
+      document.querySelector("main")?.focus();
+    };
     return card(
       {
         title: t("districts.in_unit", { name: this.unit.name }),
-        actions: button(t("districts.tick_all"), tickAll, { variant: "tertiary" }),
+        actions: [button(t("districts.other_file"), closeFile, { variant: "tertiary" }), button(t("districts.tick_all"), tickAll)],
       },
       part(
         this.areas,
@@ -105,7 +111,6 @@ export class Districts {
 
   /** @param {File} file */
   async #read(file) {
-    this.#file = null;
     this.table.selected.clear();
     const { total, own } = await readDistricts(file, this.unit);
     this.#file = { total, own: own.map((district) => ({ ...district, id: newId() })) };

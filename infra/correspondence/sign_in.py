@@ -43,6 +43,7 @@ class Identity:
     member_id: UUID
     address_id: UUID | None
     name: str | None
+    unit: str
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -78,6 +78,13 @@ class Tree:
             codes.extend(self.subtree(child))
         return codes
 
+    def branch_units(self, code: str) -> list[str]:
+        """Return the unit's branch and the units below it, or only the unit if it has no branch."""
+        for above in self.path(code):
+            if (node := self._nodes.get(above)) and node.kind == "branch":
+                return self.subtree(above)
+        return [code]
+
     def open_kinds(self, code: str) -> Mapping[str, int]:
         """The number of open units in the subtree, by kind."""
         if code not in self._open_kinds:

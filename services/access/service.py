@@ -2,6 +2,7 @@ from infra.service.unit_handlers import UnitHandlers
 from services.access.codes.routes import CodeRoutes
 from services.access.consultation_links.routes import ConsultationLinkRoutes
 from services.access.demo_roles.routes import TrialRoutes
+from services.access.evenings.routes import EveningRoutes
 from services.access.invitations.jobs import InvitationJob
 from services.access.invitations.routes import InvitationRoutes
 from services.access.links.routes import LinkRoutes
@@ -25,6 +26,7 @@ class AccessService(
     InvitationJob,
     LinkRoutes,
     PhoneRoutes,
+    EveningRoutes,
     ConsultationLinkRoutes,
     TrialRoutes,
     OrganisationRoutes,

@@ -15,6 +15,8 @@ from services.campaign.guides.routes import GuideRoutes
 from services.campaign.hand_outs.routes import HandOutRoutes
 from services.campaign.member_events.handlers import MemberHandlers
 from services.campaign.occasions.routes import OccasionRoutes
+from services.campaign.own_conversations.routes import OwnConversationRoutes
+from services.campaign.own_meetings.routes import OwnMeetingRoutes
 from services.campaign.policy_inputs.routes import PolicyInputRoutes
 from services.campaign.privacy.routes import PrivacyRoutes
 from services.campaign.series.routes import SeriesRoutes
@@ -46,6 +48,8 @@ class CampaignService(
     HandOutRoutes,
     MemberHandlers,
     OccasionRoutes,
+    OwnConversationRoutes,
+    OwnMeetingRoutes,
     PolicyInputRoutes,
     PrivacyRoutes,
     SignupHandlers,

@@ -34,30 +34,40 @@ def open_session(session: Session, key: str, device_id: UUID) -> tuple[DeviceSes
     Returns the device session, the link and the secret for the session cookie. If the device
     already has a session for the link, that session is reused with a new secret.
     """
-    if len(key) == LENGTH:
-        code = use_code(session, key, device_id)
-        link, subject = get_row(session, Link, code.link_id, lock=True), code.subject
-        link.check_valid()
-    else:
+    if len(key) != LENGTH:
         link = find_link(session, key, lock=True)
-        subject = _subject_of(session, device_id)
+        device, secret = join_link(session, link, device_id)
+        return device, link, secret
+    code = use_code(session, key, device_id)
+    link = get_row(session, Link, code.link_id, lock=True)
+    link.check_valid()
+    known = session.get(DeviceSession, (device_id, link.id))
+    if known is None:
+        _check_browsers(session, link, code.subject)
+    device = known or _new_device(link, device_id, code.subject)
+    return device, link, _renew_secret(session, device)
+
+
+def join_link(session: Session, link: Link, device_id: UUID) -> tuple[DeviceSession, str]:
+    """Return the device's session for a link that the caller has locked, and its new secret."""
     device = session.get(DeviceSession, (device_id, link.id))
     if device is None:
-        if len(key) == LENGTH:
-            _check_browsers(session, link, subject)
-        else:
-            link.open()
-        device = DeviceSession(
-            id=new_id(),
-            device_id=device_id,
-            link_id=link.id,
-            subject=subject,
-            opened_at=clock.now(),
-        )
-        session.add(device)
+        link.open()
+        device = _new_device(link, device_id, _subject_of(session, device_id))
+    return device, _renew_secret(session, device)
+
+
+def _new_device(link: Link, device_id: UUID, subject: str) -> DeviceSession:
+    return DeviceSession(
+        id=new_id(), device_id=device_id, link_id=link.id, subject=subject, opened_at=clock.now()
+    )
+
+
+def _renew_secret(session: Session, device: DeviceSession) -> str:
     secret, device.used_at = new_key(), clock.now()
     device.digest = digest(secret)
-    return device, link, secret
+    session.add(device)
+    return secret
 
 
 def _check_browsers(session: Session, link: Link, subject: str) -> None:

@@ -51,7 +51,7 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
         prospect_id=request.prospect_id,
         remote=activity.mode == "remote" or bool(request.remote),
     )
-    is_full = signup.needs_place(activity.mode) and _free_places(session, activity) == 0
+    is_full = signup.needs_place(activity.mode) and free_places(session, activity) == 0
     signup.status = "waiting" if is_full else "signed_up"
     stored, is_new = create_one(
         session,
@@ -145,7 +145,7 @@ def _active_signups(activity: Activity) -> Select[Signup]:
     return select(Signup).where(Signup.activity_id == activity.id, Signup.status != "cancelled")
 
 
-def _free_places(session: Session, activity: Activity) -> int | None:
+def free_places(session: Session, activity: Activity) -> int | None:
     """Return the number of free seats, or None if the activity has no limit."""
     if activity.limit is None:
         return None
@@ -187,7 +187,7 @@ def fill_free_places(
     """
     session.flush()
     waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
-    seated = session.scalars(waiting.limit(_free_places(session, activity))).all()
+    seated = session.scalars(waiting.limit(free_places(session, activity))).all()
     for signup in seated:
         signup.status = "signed_up"
     assigned = [

@@ -34,6 +34,7 @@ from services.campaign.members.former_members import (
     store_merge,
 )
 from services.campaign.members.known_members import delete_known_members
+from services.campaign.own_meetings.models import MemberCalendar
 
 
 def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
@@ -50,6 +51,7 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
         restore_signups(session, changes.reinstated)
     if changes.rejoined:
         make_cancellations_final(session, changes.rejoined)
+        MemberCalendar.delete_all(session, changes.rejoined)
     for event in events:
         if isinstance(event.data, JoinedProspectData) and event.data.prospect_id:
             _follow_prospect(session, event.data.prospect_id, event.data.member_id)
@@ -81,6 +83,7 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
     replace_creators(session, member_ids, None)
+    MemberCalendar.delete_all(session, member_ids)
 
 
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
@@ -100,6 +103,7 @@ def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: in
     reassign_conversations(session, member_id, current_id)
     reassign_signups(session, member_id, current_id)
     replace_creators(session, {member_id}, current_id)
+    MemberCalendar.delete_all(session, {member_id})
     if has_left(session, current_id):
         _release(session, {current_id})
 

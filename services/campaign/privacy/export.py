@@ -12,6 +12,7 @@ from services.campaign.consultations.models import Answer, Consultation
 from services.campaign.conversations.models import Conversation, Participation
 from services.campaign.members.former_members import MemberDeparture
 from services.campaign.members.known_members import MemberUnit
+from services.campaign.own_meetings.models import MemberCalendar
 
 _ACTIVITIES = select(Activity.held_on, Activity.title, Activity.unit)
 
@@ -68,6 +69,7 @@ SECTIONS = {
     "calendars": Section(
         select(CalendarKey.made_at, CalendarKey.revoked_at, CalendarKey.unit), CalendarKey.creator
     ),
+    "own_calendar": Section(select(MemberCalendar.made_at), MemberCalendar.member_id),
     "units": Section(select(MemberUnit.since, MemberUnit.unit), MemberUnit.member_id),
     "departures": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
 }

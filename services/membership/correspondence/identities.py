@@ -35,15 +35,18 @@ def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
 def get_identities(
     session: Session, vault: Vault, request: IdentitiesRequest, who: str
 ) -> Identities:
-    query = select(Member.id, Member.email_mark, Member.personal).where(Member.status == "member")
+    query = select(Member.id, Member.email_mark, Member.personal, Member.unit)
     members = [
         Identity(
             member_id=member_id,
             address_id=address_id(member_id, mark) if mark else None,
             name=vault.decrypt(personal)["name"] if request.purpose else None,
+            unit=unit,
         )
-        for member_id, mark, personal in session.execute(
-            query.where(Member.id.in_(request.member_ids)).order_by(Member.id)
+        for member_id, mark, personal, unit in session.execute(
+            query.where(Member.status == "member", Member.id.in_(request.member_ids)).order_by(
+                Member.id
+            )
         )
     ]
     if request.purpose:

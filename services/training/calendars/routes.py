@@ -1,57 +1,50 @@
 from uuid import UUID
 
-from infra import clock
-from infra.database.queries import get_row
-from infra.formats.ical import CONTENT_TYPE, render
-from infra.http import Created, Raw, route
-from infra.service import Service
-from infra.validation.schema import from_attributes
-from services.training.calendars import schemas, use_cases
-from services.training.calendars.models import ParticipantCalendar
+from sqlalchemy.orm import Session
 
-CALENDAR_NAME = "Mina kurser"
+from infra import clock
+from infra.errors import Forbidden
+from infra.formats.ical import CONTENT_TYPE, render
+from infra.http import Raw, route
+from infra.organisation.own_calendars import OwnCalendar, OwnCalendarQuery, OwnCalendarRequest
+from infra.service import Service
+from services.training.calendars import use_cases
+from services.training.calendars.models import ParticipantCalendar
 
 
 class ParticipantCalendarRoutes(Service):
-    @route("POST", "/members/<uuid:member_id>/calendar", "training:write")
-    def create_participant_calendar(
-        self, member_id: UUID, body: schemas.ParticipantCalendarRequest
-    ) -> Created[schemas.ParticipantCalendarResponse]:
-        """Create a member's calendar feed. Its URL is returned only in the first response."""
-        with self.database.transaction() as session:
-            calendar, key = use_cases.create_calendar(
-                session, self.units.tree(session), self.caller.unit, member_id, body.id
-            )
-        path = f"/training/calendars/{calendar.id}/sessions.ics"
-        address = None if key is None else f"{path}?key={key}"
-        response = from_attributes(schemas.ParticipantCalendarResponse, calendar, address=address)
-        return Created(response, key is not None)
-
-    @route("GET", "/calendars/<uuid:calendar_id>/sessions.ics", "training:read", keyed=True)
-    def get_participant_calendar(
-        self, calendar_id: UUID, query: schemas.ParticipantCalendarQuery
-    ) -> Raw:
-        """Read a member's course sessions as iCalendar, using a token or the calendar's key."""
+    @route("GET", "/me/calendar", "me")
+    def get_own_calendar(self) -> OwnCalendar:
+        """Show whether the caller has an address for their courses."""
         with self.database.read_only() as session:
-            tree = self.units.tree(session)
-            calendar = get_row(session, ParticipantCalendar, calendar_id)
-            if query.key is None:
-                unit = self.caller.unit
-                use_cases.check_member_within(session, tree, calendar.member_id, unit)
-            else:
-                use_cases.check_key(session, tree, calendar, query.key)
-            entries = use_cases.calendar_entries(session, tree, calendar.member_id)
-        text = render(str(calendar_id), CALENDAR_NAME, clock.today(), entries)
-        return Raw.tagged(text, CONTENT_TYPE)
+            return ParticipantCalendar.describe(session, self._calendar_owner(session))
 
-    @route("POST", "/calendars/<uuid:calendar_id>/revoke", "training:write")
-    def revoke_participant_calendar(
-        self, calendar_id: UUID, body: schemas.RevokeCalendarRequest
-    ) -> schemas.ParticipantCalendarResponse:
-        """Revoke a calendar, so that its URL stops working."""
+    @route("POST", "/me/calendar", "me")
+    def create_own_calendar(self, body: OwnCalendarRequest) -> OwnCalendar:
+        """Create an address for the caller's courses. The former address stops working."""
         with self.database.transaction() as session:
-            calendar = get_row(session, ParticipantCalendar, calendar_id, lock=True)
-            tree, unit = self.units.tree(session), self.caller.unit
-            use_cases.check_member_within(session, tree, calendar.member_id, unit)
-            calendar.revoked_at = calendar.revoked_at or clock.now()
-        return from_attributes(schemas.ParticipantCalendarResponse, calendar, address=None)
+            return ParticipantCalendar.replace(session, self._calendar_owner(session), self.name)
+
+    @route("DELETE", "/me/calendar", "me")
+    def delete_own_calendar(self) -> OwnCalendar:
+        """Delete the address of the caller's courses."""
+        with self.database.transaction() as session:
+            use_cases.delete_calendars(session, [self._calendar_owner(session)])
+        return OwnCalendar()
+
+    @route("GET", "/me/calendar.ics", "me", keyed=True)
+    def export_own_calendar(self, query: OwnCalendarQuery) -> Raw:
+        """Get the course sessions in which a member has a seat, as iCalendar."""
+        with self.database.read_only() as session:
+            if query.key is None:
+                member_id = self._calendar_owner(session)
+            else:
+                member_id = use_cases.owner_of_key(session, query.key)
+            entries = use_cases.calendar_entries(session, self.units.tree(session), member_id)
+        return Raw.tagged(render("courses", "Mina kurser", clock.today(), entries), CONTENT_TYPE)
+
+    def _calendar_owner(self, session: Session) -> UUID:
+        member_id = self.caller.require_person().member_id
+        if not use_cases.is_current(session, member_id):
+            raise Forbidden("You have left the party. Join again to use these pages.")
+        return member_id

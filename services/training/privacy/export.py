@@ -48,10 +48,7 @@ SECTIONS = {
         ),
         Completion.member_id,
     ),
-    "calendars": Section(
-        select(ParticipantCalendar.made_at, ParticipantCalendar.revoked_at),
-        ParticipantCalendar.member_id,
-    ),
+    "own_calendar": Section(select(ParticipantCalendar.made_at), ParticipantCalendar.member_id),
     "posts": Section(
         select(ElectedPost.started_on, ElectedPost.ended_on, ElectedPost.unit),
         ElectedPost.member_id,

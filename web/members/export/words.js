@@ -30,6 +30,7 @@ const TITLES = {
   attendance: ["Närvaro", "Attendance"],
   audit: ["Logg över uppdrag, utdrag och nycklar", "Log of posts, exports and passkeys"],
   calendars: ["Kalenderlänkar", "Calendar links"],
+  own_calendar: ["Din kalenderlänk", "Your calendar link"],
   called: ["När du har ringt medlemmar", "When you called members"],
   calls: ["Samtal till dig", "Calls to you"],
   campaigns: ["Kampanjer", "Campaigns"],

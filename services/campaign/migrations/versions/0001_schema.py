@@ -362,6 +362,13 @@ def upgrade() -> None:
     )
     op.create_index("late_report_by_week", "late_report", ["week"])
     op.create_table(
+        "member_calendar",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("made_at", INSTANT, nullable=False),
+    )
+    op.create_index("member_calendar_by_digest", "member_calendar", ["digest"], unique=True)
+    op.create_table(
         "member_departure",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("revision", sa.Integer, nullable=False),

@@ -1,0 +1,1 @@
+"""The conversations that members report on their own pages."""

@@ -1,0 +1,93 @@
+from datetime import date, timedelta
+from uuid import UUID
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.paging import Page, page
+from infra.errors import Conflict, NotFound, invalid
+from infra.organisation.tree import Tree
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
+from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.queries import NEWEST_FIRST
+from services.campaign.conversations.schemas import ConversationRequest
+from services.campaign.conversations.use_cases import log_conversations
+from services.campaign.members.signed_in import SignedInMember
+from services.campaign.own_conversations.schemas import (
+    MAX_PER_DAY,
+    OwnConversation,
+    OwnConversationRequest,
+)
+from services.campaign.visits.void import void_conversation_at_door
+from services.campaign.volunteers.limits import lock_phone
+
+OPEN_DAYS = 14
+MAX_REPORTS_PER_DAY = 200
+"""Voided reports count too, so that a member cannot add and void reports endlessly."""
+
+
+def log_conversation(
+    session: Session, tree: Tree, member: SignedInMember, request: OwnConversationRequest
+) -> tuple[OwnConversation, bool]:
+    """Log a report in the member's unit, within the limits of a member."""
+    report = ConversationRequest(
+        **vars(request), unit=member.require_unit(), logged_by=str(member.id)
+    )
+    lock_phone(session, str(member.id))
+    [outcome] = log_conversations(
+        session, tree, [report], check_limits=lambda each: _check_limits(session, each)
+    )
+    stored, is_new = outcome.result()
+    return _describe(stored), is_new
+
+
+def _check_limits(session: Session, report: ConversationRequest) -> None:
+    if not _is_recent(report.held_on):
+        raise invalid("held_on", f"Use one of the last {OPEN_DAYS} days, or ask an officer.")
+    is_counted = Conversation.void_reason.is_distinct_from("mistake")
+    query = select(func.coalesce(func.sum(Conversation.count).filter(is_counted), 0), func.count())
+    conversations, reports = session.execute(
+        query.where(
+            Conversation.logged_by == report.logged_by,
+            Conversation.held_on == report.held_on,
+            Conversation.id != report.id,
+        )
+    ).one()
+    if conversations + report.count > MAX_PER_DAY or reports >= MAX_REPORTS_PER_DAY:
+        raise invalid(
+            "count",
+            f"A member can report {MAX_PER_DAY} conversations a day. "
+            "Ask an officer to report the rest.",
+        )
+
+
+def void_conversation(
+    session: Session, member: SignedInMember, conversation_id: UUID
+) -> OwnConversation:
+    conversation = session.get(Conversation, conversation_id)
+    if conversation is None or conversation.logged_by != str(member.id):
+        raise NotFound("You have no such report. Choose one from your list.")
+    if conversation.voided_at is None:
+        if not _is_recent(conversation.held_on):
+            raise Conflict(f"The report is older than {OPEN_DAYS} days. Ask an officer to void it.")
+        conversation = void_conversation_at_door(session, conversation_id, "mistake")
+    return _describe(conversation)
+
+
+def list_conversations(
+    session: Session, member: SignedInMember, query: Paging
+) -> Page[OwnConversation]:
+    statement = select(Conversation).filter_by(logged_by=str(member.id), voided_at=None)
+    reports = page(session, statement, NEWEST_FIRST, query)
+    return Page([_describe(each) for each in reports.items], reports.next)
+
+
+def _describe(conversation: Conversation) -> OwnConversation:
+    can_void = conversation.voided_at is None and _is_recent(conversation.held_on)
+    return from_attributes(OwnConversation, conversation, can_void=can_void)
+
+
+def _is_recent(day: date) -> bool:
+    return day >= clock.today() - timedelta(days=OPEN_DAYS)

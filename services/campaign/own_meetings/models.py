@@ -1,0 +1,6 @@
+from infra.database import Base
+from infra.organisation.own_calendars import OwnCalendarKey
+
+
+class MemberCalendar(OwnCalendarKey, Base):
+    __tablename__ = "member_calendar"

@@ -10,7 +10,7 @@ from sqlalchemy import LargeBinary, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Instant, upsert_all
+from infra.database import Base, Instant, upsert_all
 from infra.security.url_keys import digest, new_key
 from infra.validation.fields import Text
 
@@ -40,8 +40,10 @@ class OwnCalendar:
     address: Annotated[str | None, Text(high=500)] = None
 
 
-class OwnCalendarKey:
+class OwnCalendarKey(Base):
     """The columns of a member's only calendar key, which is stored as a hash."""
+
+    __abstract__ = True
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     digest: Mapped[bytes] = mapped_column(LargeBinary)

@@ -45,18 +45,23 @@ function linkView(link, evening) {
 }
 
 /**
- * Opens a session on this device, and then `/ute`. Returns a notice if the last evening's reports are in the way.
  * @param {string} secret A link's key, or a code.
+ * @param {Evening} evening
+ */
+export const openEvening = (secret, evening) => enterEvening(() => send("/access/sessions", { key: secret, id }), evening);
+
+/**
+ * Opens a session on this device, and then `/ute`. Returns a notice if the last evening's reports are in the way.
+ * @param {(deviceId: string) => Promise<Access["SessionResponse"]>} open
  * @param {Evening} evening
  * @returns {Promise<Notice>}
  */
-export async function openEvening(secret, evening) {
+export async function enterEvening(open, evening) {
   const count = evening ? await sendFirst() : 0;
   if (count) return { text: t("problem.send_first", { count, unit: evening?.unit_name ?? "" }) };
   await saveState("device", id);
   const before = await readState("session");
-  /** @type {Access["SessionResponse"]} */
-  const session = await send("/access/sessions", { key: secret, id });
+  const session = await open(id);
   await saveState("session", { ...session, difference: 0 });
   // It may name an area of the last unit.
   if (before?.unit !== session.unit) await saveState("today", null);

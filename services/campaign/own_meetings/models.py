@@ -1,6 +1,5 @@
-from infra.database import Base
 from infra.organisation.own_calendars import OwnCalendarKey
 
 
-class MemberCalendar(OwnCalendarKey, Base):
+class MemberCalendar(OwnCalendarKey):
     __tablename__ = "member_calendar"

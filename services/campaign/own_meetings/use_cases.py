@@ -19,7 +19,7 @@ NO_MEETING = "There is no such meeting for you. Choose one from your list."
 def sign_up(
     session: Session, tree: Tree, member: SignedInMember, request: OwnSignupRequest
 ) -> Signup:
-    """Sign a member up for an open activity, or for one of their units. A repeat changes nothing."""
+    """Sign a member up for an open activity, or one of their units. A repeat changes nothing."""
     units = tree.path(member.require_unit())
     if session.get(Activity, request.activity_id) is None:
         raise NotFound(NO_MEETING)

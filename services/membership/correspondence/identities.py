@@ -36,6 +36,7 @@ def get_identities(
     session: Session, vault: Vault, request: IdentitiesRequest, who: str
 ) -> Identities:
     query = select(Member.id, Member.email_mark, Member.personal, Member.unit)
+    query = query.where(Member.status == "member")
     members = [
         Identity(
             member_id=member_id,
@@ -44,7 +45,7 @@ def get_identities(
             unit=unit,
         )
         for member_id, mark, personal, unit in session.execute(
-            query.where(Member.status == "member", Member.id.in_(request.member_ids)).order_by(
+            query.where(Member.id.in_(request.member_ids)).order_by(
                 Member.id
             )
         )

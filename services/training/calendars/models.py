@@ -1,6 +1,5 @@
-from infra.database import Base
 from infra.organisation.own_calendars import OwnCalendarKey
 
 
-class ParticipantCalendar(OwnCalendarKey, Base):
+class ParticipantCalendar(OwnCalendarKey):
     __tablename__ = "participant_calendar"

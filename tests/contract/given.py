@@ -305,11 +305,6 @@ class Given:
         body = {**_session(self), **times, "starts_on": str(TOMORROW), "open": False}
         return str(self._done("POST", "training", "/sessions", body)["id"])
 
-    def participant_calendar(self) -> str:
-        """Create a calendar feed of course sessions for `self.member_id` and return its id."""
-        path = f"/members/{self.member_id}/calendar"
-        return str(self._done("POST", "training", path, _calendar(self))["id"])
-
     def participant(self) -> str:
         """Enrol a new member in the shared course session and return the member's id."""
         body, path = _enrolment(self), f"/sessions/{self.session_id}/enrolments"
@@ -356,6 +351,20 @@ class Given:
         """Sign up a new member for the shared activity and return the sign-up's id."""
         path = f"/activities/{self.activity_id}/signups"
         return str(self._done("POST", "campaign", path, _signup(self))["id"])
+
+    def own_signup(self) -> str:
+        """Sign the officer up for a new activity, and return the sign-up's id."""
+        op = self.api.operation("campaign POST /me/signups")
+        return str(self.api.send(op, body=self.body(op)).json()["id"])
+
+    def own_conversation(self) -> str:
+        """Report a conversation as the officer, and return the report's id."""
+        op = self.api.operation("campaign POST /me/conversations")
+        return str(self.api.send(op, body=self.body(op)).json()["id"])
+
+    @cached_property
+    def evening_id(self) -> str:
+        return str(self.link()["id"])
 
     def template(self) -> str:
         """Create a private activity template and return its id."""
@@ -901,6 +910,16 @@ def _link(given: Given) -> Body:
     return {"id": str(uuid4()), **about}
 
 
+def _own_evening(given: Given) -> Body:
+    """A member can add only a few phones, so this is always the same one."""
+    return {"link_id": given.evening_id, "device_id": given.campaign_id}
+
+
+def _own_conversation(_: Given) -> Body:
+    report = {"arena": "own_network", "held_on": str(TODAY), "count": 1, "topics": ["skola"]}
+    return {"id": str(uuid4()), **report}
+
+
 def _signed_in(path: str, given: Given) -> Body:
     HEADERS[f"access POST {path}"] = {"Cookie": given.cookie()}
     return {}
@@ -1138,6 +1157,11 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "campaign PUT /wheels/{wheel_id}/entries/{entry_id}/adaptations/{unit}": _adaptation,
     "campaign POST /units/{code}/calendar": _calendar,
     "campaign POST /calendars/{calendar_id}/revoke": lambda _: {},
+    "campaign POST /me/calendar": lambda _: {},
+    "campaign POST /me/signups": lambda given: {"activity_id": given.activity(), "remote": False},
+    "campaign POST /me/signups/{signup_id}/cancel": lambda _: {},
+    "campaign POST /me/conversations": _own_conversation,
+    "campaign POST /me/conversations/{conversation_id}/void": lambda _: {},
     "campaign POST /conversations/{conversation_id}/correct": _conversation,
     "campaign POST /topics": _topics,
     "campaign POST /consultations": _consultation,
@@ -1225,8 +1249,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "sessions": 4,
         "level": "association",
     },
-    "training POST /members/{member_id}/calendar": _calendar,
-    "training POST /calendars/{calendar_id}/revoke": lambda _: {},
+    "training POST /me/calendar": lambda _: {},
     "metrics PUT /targets/{key}/{year}/{unit}": lambda _: {
         "target": 5,
         "local": True,
@@ -1259,6 +1282,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "logo": "data:image/jpeg;base64,/9j/4AAQ",
     },
     "access POST /leave": lambda _: {},
+    "access POST /me/evenings/join": _own_evening,
     "access POST /sign-in/begin": lambda _: {"is_own_device": True},
     "access POST /sign-in/code": lambda _: {"email": f"{uuid4().hex}@example.se"},
     "access POST /sign-in/code/verify": _mailed_code,
@@ -1435,11 +1459,6 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     },
     "training GET /members/{member_id}/courses": {"member_id": lambda given: given.member_id},
     "training PATCH /sessions/{session_id}": {"session_id": Given.session},
-    "training POST /members/{member_id}/calendar": {"member_id": lambda given: given.member_id},
-    "training GET /calendars/{calendar_id}/sessions.ics": {
-        "calendar_id": Given.participant_calendar
-    },
-    "training POST /calendars/{calendar_id}/revoke": {"calendar_id": Given.participant_calendar},
     "training POST /sessions/{session_id}/cancel": {"session_id": Given.session},
     "metrics POST /targets/{key}/{year}/{unit}/break-down": {"unit": lambda given: given.branch},
     "campaign GET /conferences/{year}": {"year": lambda _: RECENT.year},
@@ -1448,6 +1467,10 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     "campaign POST /wheels/{wheel_id}/entries/{entry_id}/withdraw": {"entry_id": Given.entry},
     "campaign POST /units/{code}/calendar": {"code": lambda given: given.home},
     "campaign GET /units/{code}/calendar.ics": {"code": lambda given: given.home},
+    "campaign POST /me/signups/{signup_id}/cancel": {"signup_id": Given.own_signup},
+    "campaign POST /me/conversations/{conversation_id}/void": {
+        "conversation_id": Given.own_conversation
+    },
     "campaign POST /areas/{area_id}/release": {"area_id": Given.assigned_area},
     "campaign POST /areas/{area_id}/tallies": {"area_id": lambda given: given.tallied["area_id"]},
 }

@@ -40,6 +40,7 @@ OTHERS: dict[str, dict[str, Any]] = {
     "campaign POST /campaigns": {"method": "listen"},
     "campaign POST /campaigns/{campaign_id}/end": {"ended_on": str(RECENT)},
     "campaign POST /conversations": {"count": 4},
+    "campaign POST /me/conversations": {"count": 4},
     "campaign POST /consultations": {"question": "Vad är minst viktigt?"},
     "campaign POST /consultations/{consultation_id}/answers": {"option": 1},
     "campaign POST /consultations/{consultation_id}/withdraw": {"reason": "Något annat."},
@@ -146,6 +147,10 @@ REPEATABLE = {
     "campaign POST /wheels/{wheel_id}/entries/{entry_id}/withdraw",
     "campaign PUT /wheels/{wheel_id}/entries/{entry_id}/adaptations/{unit}",
     "campaign POST /calendars/{calendar_id}/revoke",
+    "campaign DELETE /me/calendar",
+    "campaign POST /me/signups",
+    "campaign POST /me/signups/{signup_id}/cancel",
+    "campaign POST /me/conversations/{conversation_id}/void",
     "campaign POST /activities/{activity_id}/signups/{signup_id}/cancel",
     "campaign POST /activities/{activity_id}/attendance",
     "campaign POST /activities/{activity_id}/attendance/void",
@@ -175,7 +180,7 @@ REPEATABLE = {
     "training POST /sessions/{session_id}/enrolments",
     "training POST /sessions/{session_id}/enrolments/{member_id}/withdraw",
     "training PUT /study-plans/{year}/{unit}/courses/{course_id}",
-    "training POST /calendars/{calendar_id}/revoke",
+    "training DELETE /me/calendar",
     "metrics PUT /targets/{key}/{year}/{unit}",
     "metrics DELETE /targets/{key}/{year}/{unit}",
     "metrics POST /targets/{key}/{year}/{unit}/break-down",
@@ -200,6 +205,7 @@ NOT_REPLAYED = {
     "access POST /consultation-links/token",
     "access POST /token",
     "access POST /codes",
+    "access POST /me/evenings/join",
     "access POST /sign-in/begin",
     "access POST /sign-in/code",
     "access POST /sign-in/code/verify",
@@ -223,7 +229,8 @@ NOT_REPLAYED = {
     "membership POST /panel/answers",
     "campaign POST /units/{code}/calendar",
     "campaign DELETE /areas/{area_id}",
-    "training POST /members/{member_id}/calendar",
+    "campaign POST /me/calendar",
+    "training POST /me/calendar",
 }
 """Routes whose second response differs: they issue or consume tokens, log access or delete."""
 
@@ -336,6 +343,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     assert lists
     given.device()
     given.follow_up()
+    given.own_conversation()
     given.new_import()
     given.invitation()
     given.upcoming_session()
@@ -384,7 +392,7 @@ def test_request_can_be_replayed_only_with_same_body(given: Given, api: Api, nam
     other = api.send(op, path, {**body, **OTHERS[name]})
     assert other.status_code == 409, other.text
     assert other.headers["Content-Type"] == "application/problem+json"
-    if "id" in body:
+    if "id" in body and op.scope != "me":
         another = api.system.token(subject="another")
         if op.scope == "campaign:answer":
             another = answer_token(given.mentor_id, path["consultation_id"])

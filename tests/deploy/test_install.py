@@ -75,10 +75,9 @@ def check_pages(machine: Machine, passkey: Authenticator) -> None:
 
 
 def create_calendars(machine: Machine) -> list[str]:
-    member = call(machine, "/membership/members", MEMBER)["id"]
+    call(machine, "/membership/members", MEMBER)
     settle(machine)
-    paths = ("/campaign/units/1280/calendar", f"/training/members/{member}/calendar")
-    return [call(machine, path, {})["address"] for path in paths]
+    return [call(machine, "/campaign/units/1280/calendar", {})["address"]]
 
 
 def check_calendars(machine: Machine, addresses: list[str]) -> None:

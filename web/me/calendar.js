@@ -24,10 +24,13 @@ function subscription(kind) {
   }
   function end() {
     const action = t("own_calendar.end");
-    return askAndAct({ title: t("own_calendar.end_title"), consequence: t("own_calendar.end_about"), action }, async () => {
-      await remove(path, {});
-      return { done: t("own_calendar.ended") };
-    });
+    return askAndAct(
+      { title: t("own_calendar.end_title"), consequence: t("own_calendar.end_about"), action },
+      async () => {
+        await remove(path, {});
+        return { done: t("own_calendar.ended") };
+      },
+    );
   }
   const newAddress = () => html`
     <div class="buttons">${button(t("own_calendar.open"), address.replace(/^https?/, "webcal"), { icon: "calendar-days", about })}</div>
@@ -35,7 +38,7 @@ function subscription(kind) {
     ${copyableLink(address)}`;
   /** @param {Campaign["OwnCalendar"]} state */
   const view = ({ made_at }) => html`
-    <div class="spread">
+    <div class="heading">
       <p><b>${about}</b>${made_at ? html`<small class="detail">${t("own_calendar.since", { day: formatDay(made_at) })}</small>` : nothing}</p>
       ${made_at ? button(t("own_calendar.end"), end, { variant: "tertiary", about }) : button(t("own_calendar.create"), () => act(create), { about })}
     </div>
@@ -47,5 +50,8 @@ function subscription(kind) {
 export function subscriptionCard() {
   const [meetings, courses] = [subscription("meetings"), subscription("courses")];
   return () =>
-    card({ title: t("own_calendar.title") }, html`<p class="soft">${t("own_calendar.about")}</p>${meetings()}${courses()}`);
+    card(
+      { title: t("own_calendar.title") },
+      html`<p class="soft">${t("own_calendar.about")}</p>${meetings()}${courses()}`,
+    );
 }

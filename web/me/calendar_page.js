@@ -4,13 +4,15 @@
 /** @import { Card } from "./cards.js" */
 import { page } from "../parts/layout.js";
 import { t } from "../texts/text.js";
+import { subscriptionCard } from "./calendar.js";
 import { columns } from "./cards.js";
+import { meetingsCard } from "./meetings.js";
 
 /** @type {Screen} */
 export default function calendar() {
   /** @type {Card[]} */
-  const first = [];
+  const first = [meetingsCard()];
   /** @type {Card[]} */
-  const second = [];
+  const second = [subscriptionCard()];
   return () => page({ title: t("me.calendar") }, columns(first, second));
 }

@@ -54,10 +54,13 @@ function row({ id, count, arena, held_on, can_void }) {
   const [title, about] = [t("own_conversations.count", { count }), t(`own_conversations.arena.${arena}`)];
   const [action, name] = [t("own_conversations.take_back"), `${title}, ${formatDay(held_on)}`];
   const takeBack = () =>
-    askAndAct({ title: `${action}?`, consequence: t("own_conversations.take_back_about", { name }), action }, async () => {
-      await postVoid(id);
-      return { done: t("own_conversations.taken_back") };
-    });
+    askAndAct(
+      { title: `${action}?`, consequence: t("own_conversations.take_back_about", { name }), action },
+      async () => {
+        await postVoid(id);
+        return { done: t("own_conversations.taken_back") };
+      },
+    );
   const end = can_void ? button(action, takeBack, { variant: "tertiary", about: name }) : null;
   return { lead: dateBadge(held_on), title, about, end };
 }

@@ -18,9 +18,13 @@ const explain = ({ status }) => ({ 404: t("own_evening.ended"), 409: t("own_even
 async function join({ link_id }) {
   let obstacle = "";
   await act(async () => {
-    const [{ enterEvening }, { readLink }] = await Promise.all([import("../start/evening.js"), import("../start/link.js")]);
+    const [{ enterEvening }, { readLink }] = await Promise.all([
+      import("../start/evening.js"),
+      import("../start/link.js"),
+    ]);
     const [, last] = await readLink();
-    const open = (/** @type {string} */ device_id) => post("/access/me/evenings/join", { body: { link_id, device_id } });
+    const open = (/** @type {string} */ device_id) =>
+      post("/access/me/evenings/join", { body: { link_id, device_id } });
     obstacle = (await enterEvening(open, last)).text;
   }, explain);
   if (obstacle) reportFailure(obstacle);

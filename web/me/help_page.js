@@ -5,11 +5,13 @@
 import { page } from "../parts/layout.js";
 import { t } from "../texts/text.js";
 import { columns } from "./cards.js";
+import { conversationsCard } from "./conversations.js";
+import { eveningCard } from "./evening.js";
 
 /** @type {Screen} */
 export default function help() {
   /** @type {Card[]} */
-  const first = [];
+  const first = [eveningCard(), conversationsCard()];
   /** @type {Card[]} */
   const second = [];
   return () => page({ title: t("me.help"), subtitle: t("me.help_about") }, columns(first, second));

@@ -9,12 +9,13 @@ import { page } from "../parts/layout.js";
 import { load } from "../parts/loading.js";
 import { t } from "../texts/text.js";
 import { columns } from "./cards.js";
+import { nearCard } from "./meetings.js";
 
 /** @type {Screen} */
 export default function home({ session }) {
   const own = load(() => get("/membership/me", {}));
   /** @type {Card[]} */
-  const first = [];
+  const first = [nearCard()];
   /** @type {Card[]} */
   const second = [];
   return () => {

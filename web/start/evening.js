@@ -48,7 +48,8 @@ function linkView(link, evening) {
  * @param {string} secret A link's key, or a code.
  * @param {Evening} evening
  */
-export const openEvening = (secret, evening) => enterEvening(() => send("/access/sessions", { key: secret, id }), evening);
+export const openEvening = (secret, evening) =>
+  enterEvening(() => send("/access/sessions", { key: secret, id }), evening);
 
 /**
  * Opens a session on this device, and then `/ute`. Returns a notice if the last evening's reports are in the way.

@@ -1207,6 +1207,7 @@ export default {
   "districts.title": "Election districts",
   "districts.too_large": "The file is larger than {limit} MB. Download the file for your county.",
 
+  // /me: meetings, calendar, conversations, an evening
   "own_calendar.about": "What you have signed up for shows in your phone's calendar, also when it moves.",
   "own_calendar.courses": "My courses",
   "own_calendar.create": "Subscribe",
@@ -1216,7 +1217,8 @@ export default {
   "own_calendar.end_title": "Stop the subscription?",
   "own_calendar.ended": "The subscription has stopped.",
   "own_calendar.meetings": "My meetings",
-  "own_calendar.once": "Or paste the address into your calendar. It is shown only now. Don't share it: it tells where you will be.",
+  "own_calendar.once":
+    "Or paste the address into your calendar. It is shown only now. Don't share it: it tells where you will be.",
   "own_calendar.open": "Open in the calendar",
   "own_calendar.since": "Since {day}",
   "own_calendar.title": "In your own calendar",
@@ -1227,18 +1229,23 @@ export default {
   "own_conversations.arena.own_network": "Among friends and acquaintances",
   "own_conversations.arena.phone": "On the phone",
   "own_conversations.arena.workplace": "At work",
-  "own_conversations.count": "{count} conversation|{count} conversations",
+  "own_conversations.count": { one: "{count} conversation", other: "{count} conversations" },
   "own_conversations.day": "Day",
   "own_conversations.how_many": "How many conversations?",
-  "own_conversations.none": "Have you talked politics with somebody? Report it, and it counts towards the party's goal.",
+  "own_conversations.none":
+    "Have you talked politics with somebody? Report it, and it counts towards the party's goal.",
   "own_conversations.report": "Report conversations",
   "own_conversations.reported": "Thank you! The report is saved.",
   "own_conversations.take_back": "Take back",
   "own_conversations.take_back_about": "The report no longer counts: {name}.",
   "own_conversations.taken_back": "The report no longer counts.",
-  "own_conversations.this_year": "You have reported {count} conversation this year.|You have reported {count} conversations this year.",
+  "own_conversations.this_year": {
+    one: "You have reported {count} conversation this year.",
+    other: "You have reported {count} conversations this year.",
+  },
   "own_conversations.title": "Your conversations",
-  "own_conversations.too_many": "You can report {limit} conversations a day. Ask the programme officer to report the rest.",
+  "own_conversations.too_many":
+    "You can report {limit} conversations a day. Ask the programme officer to report the rest.",
   "own_conversations.topic": "What did you mostly talk about?",
   "own_conversations.topic_hint": "The topic shows only in totals.",
   "own_conversations.where": "Where?",
@@ -1265,7 +1272,8 @@ export default {
   "own_meetings.none": "No meetings are planned right now. They show here when your branch plans them.",
   "own_meetings.now_cancelled": "You have withdrawn.",
   "own_meetings.now_signed_up": "You are signed up. Welcome!",
-  "own_meetings.now_waiting": "The meeting is full, so you are on the waiting list. You get an e-mail if a seat becomes free.",
+  "own_meetings.now_waiting":
+    "The meeting is full, so you are on the waiting list. You get an e-mail if a seat becomes free.",
   "own_meetings.open_link": "Join the meeting",
   "own_meetings.or_remote": "{place} or online",
   "own_meetings.organiser": "Organised by",
@@ -1277,6 +1285,8 @@ export default {
   "own_meetings.waiting": "Number {position} in the queue",
   "own_meetings.when": "When",
   "own_meetings.where": "Where",
+
+  // /doors/phones
   "phones.title": "Volunteers’ phones",
   "phones.link": "Phones",
   "phones.none": "There are no phones here. They appear when volunteers have scanned an evening’s code.",

@@ -1201,6 +1201,7 @@ export default {
   "districts.title": "Valdistrikt",
   "districts.too_large": "Filen är större än {limit} MB. Hämta filen för ert län.",
 
+  // /me: meetings, calendar, conversations, an evening
   "own_calendar.about": "Det du är anmäld till visas i telefonens kalender, också när det flyttas.",
   "own_calendar.courses": "Mina kurser",
   "own_calendar.create": "Prenumerera",
@@ -1210,7 +1211,8 @@ export default {
   "own_calendar.end_title": "Avsluta prenumerationen?",
   "own_calendar.ended": "Prenumerationen är avslutad.",
   "own_calendar.meetings": "Mina möten",
-  "own_calendar.once": "Eller klistra in adressen i din kalender. Den visas bara nu. Dela den inte: den visar var du ska vara.",
+  "own_calendar.once":
+    "Eller klistra in adressen i din kalender. Den visas bara nu. Dela den inte: den visar var du ska vara.",
   "own_calendar.open": "Öppna i kalendern",
   "own_calendar.since": "Sedan {day}",
   "own_calendar.title": "I din egen kalender",
@@ -1271,6 +1273,8 @@ export default {
   "own_meetings.waiting": "Nummer {position} i kön",
   "own_meetings.when": "När",
   "own_meetings.where": "Var",
+
+  // /doors/phones
   "phones.title": "Volontärernas telefoner",
   "phones.link": "Telefoner",
   "phones.none": "Här finns inga telefoner. De visas när volontärer har skannat en kvälls kod.",

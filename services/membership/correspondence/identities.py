@@ -45,9 +45,7 @@ def get_identities(
             unit=unit,
         )
         for member_id, mark, personal, unit in session.execute(
-            query.where(Member.id.in_(request.member_ids)).order_by(
-                Member.id
-            )
+            query.where(Member.id.in_(request.member_ids)).order_by(Member.id)
         )
     ]
     if request.purpose:

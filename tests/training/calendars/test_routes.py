@@ -7,19 +7,14 @@ from uuid import UUID, uuid4
 import pytest
 import requests
 from icalendar import Calendar
-from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
-from infra.database.queries import get_row
-from infra.errors import NotFound
 from infra.organisation import units
-from services.training.calendars.models import ParticipantCalendar
-from services.training.calendars.use_cases import create_calendar
-from services.training.service import TrainingService
+from infra.security.caller import NO_UNIT, Person
 from tests.process import Running
 from tests.training import factories
-from tests.training.factories import deliver, erased, merged, people
+from tests.training.factories import deliver, merged, people
 
 ANNA, BO, DOUBLE = people(3)
 SOON = clock.now().replace(microsecond=0) + timedelta(days=10)
@@ -48,9 +43,16 @@ def _enrolled_members(module_database: Database) -> None:
         deliver(session, [merged(DOUBLE, ANNA)])
 
 
-def post_calendar(training: Running, member_id: UUID, **body: Any) -> dict[str, Any]:
-    response = training.call("POST", "training", f"/members/{member_id}/calendar", body)
-    assert response.status_code == 201, response.text
+def as_member(training: Running, member_id: UUID, method: str) -> requests.Response:
+    person = Person(member_id, uuid4())
+    token = training.token("me", NO_UNIT, subject=str(member_id), person=person)
+    body: dict[str, Any] | None = {} if method == "POST" else None
+    return training.call(method, "training", "/me/calendar", body, token)
+
+
+def post_calendar(training: Running, member_id: UUID) -> dict[str, Any]:
+    response = as_member(training, member_id, "POST")
+    assert response.ok, response.text
     return dict(response.json())
 
 
@@ -74,48 +76,17 @@ def test_calendar_shows_session_only_to_enrolled_members(training: Running) -> N
     ).events
 
 
-def test_calendar_still_works_after_member_is_merged(training: Running) -> None:
-    response = get_calendar(training, post_calendar(training, DOUBLE)["address"])
-
-    assert len(Calendar.from_ical(response.content).events) == 1
+def test_merged_duplicate_gets_no_calendar(training: Running) -> None:
+    assert as_member(training, DOUBLE, "POST").status_code == 403
 
 
-def test_calendar_url_stops_working_when_revoked(training: Running) -> None:
-    key = str(uuid4())
-    calendar = post_calendar(training, ANNA, id=key)
-    again = training.call("POST", "training", f"/members/{ANNA}/calendar", {"id": key})
-    other = training.call("POST", "training", f"/members/{BO}/calendar", {"id": key})
-    revoked = training.call("POST", "training", f"/calendars/{key}/revoke", {})
+def test_address_works_until_it_is_replaced_or_deleted(training: Running) -> None:
+    other, first, second = (post_calendar(training, each) for each in (BO, ANNA, ANNA))
+    assert get_calendar(training, first["address"]).status_code == 401
+    assert get_calendar(training, second["address"]).ok
+    assert as_member(training, ANNA, "GET").json() == {**second, "address": None}
 
-    assert (again.status_code, again.json()["address"], other.status_code) == (200, None, 409)
-    assert revoked.json()["revoked_at"] is not None
-    assert get_calendar(training, calendar["address"]).status_code == 401
-
-
-def test_calendar_rejects_unauthorised_requests(training: Running) -> None:
-    first, second = post_calendar(training, ANNA), post_calendar(training, BO)
-    path = f"/calendars/{first['id']}/sessions.ics"
-    key = second["address"].partition("key=")[2]
-
-    assert get_calendar(training, f"{path}?key={key}").status_code == 401
-    assert get_calendar(training, path).status_code == 401
-    assert get_calendar(training, f"/calendars/{uuid4()}/sessions.ics?key={key}").status_code == 404
-    token = training.token("training:read training:write", "stockholms-lan")
-    assert training.call("GET", "training", path, token=token).status_code == 403
-    there = f"/members/{ANNA}/calendar"
-    assert training.call("POST", "training", there, {}, token).status_code == 403
-
-
-def test_creating_calendar_for_unknown_member_returns_404(training: Running) -> None:
-    response = training.call("POST", "training", f"/members/{uuid4()}/calendar", {})
-
-    assert response.status_code == 404
-
-
-def test_erasing_member_deletes_their_calendar(session: Session) -> None:
-    factories.join(session, ANNA)
-    calendar, _ = create_calendar(session, units.load_tree(session), "SE", ANNA, uuid4())
-    TrainingService().erase_members(session, [erased(ANNA)])
-
-    with pytest.raises(NotFound):
-        get_row(session, ParticipantCalendar, calendar.id)
+    as_member(training, ANNA, "DELETE")
+    assert get_calendar(training, second["address"]).status_code == 401
+    assert get_calendar(training, other["address"]).ok
+    assert get_calendar(training, "/me/calendar.ics").status_code == 401

@@ -1,16 +1,15 @@
 """Tests that a member who leaves loses their enrolments and calendars."""
 
 from datetime import date, timedelta
-from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Conflict, Invalid, Unauthorized
+from infra.errors import Invalid, Unauthorized
 from infra.organisation.tree import Tree
 from services.training.calendars.models import ParticipantCalendar
-from services.training.calendars.use_cases import check_key, create_calendar
+from services.training.calendars.use_cases import owner_of_key
 from services.training.sessions.models import CourseSession
 from tests.training.factories import (
     LONG_AGO,
@@ -86,20 +85,18 @@ def test_rejoining_does_not_restore_enrolment(session: Session, tree: Tree) -> N
     assert enrolment_states(session, planned) == {ANNA: "withdrawn"}
 
 
-def test_voiding_departure_restores_calendar_access(session: Session, tree: Tree) -> None:
-    calendar, key = create_calendar(session, tree, "SE", ANNA, uuid4())
+def test_voiding_departure_restores_calendar_access(session: Session) -> None:
+    key = str(ParticipantCalendar.replace(session, ANNA, "training").address).partition("=")[2]
     deliver(session, [left(TODAY, ANNA)])
     with pytest.raises(Unauthorized):
-        check_key(session, tree, calendar, str(key))
-    with pytest.raises(Conflict):
-        create_calendar(session, tree, "SE", ANNA, uuid4())
+        owner_of_key(session, key)
 
     deliver(session, [revised(joined(LONG_AGO, ANNA))])
-    check_key(session, tree, calendar, str(key))
+    assert owner_of_key(session, key) == ANNA
 
 
-def test_rejoining_does_not_restore_old_calendar(session: Session, tree: Tree) -> None:
-    create_calendar(session, tree, "SE", ANNA, uuid4())
+def test_rejoining_does_not_restore_old_calendar(session: Session) -> None:
+    ParticipantCalendar.replace(session, ANNA, "training")
     for event in (left(TODAY, ANNA), joined(TODAY, ANNA, previous_left_on=TODAY)):
         deliver(session, [event])
     assert session.query(ParticipantCalendar).count() == 0

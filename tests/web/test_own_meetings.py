@@ -1,0 +1,97 @@
+"""A member's own meetings, calendar, conversations and evenings, in a browser."""
+
+import re
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import now, rfc3339, today
+from tests.access.people import Member, ok
+from tests.conftest import System
+from tests.web.conftest import check, sign_in, wait_until_loaded
+
+pytestmark = pytest.mark.long
+
+BRANCH = "1275"
+LINK = "https://mote.example.se/varden"
+
+
+def plan(system: System, title: str, **more: Any) -> str:
+    start = now() + timedelta(days=2)
+    times = {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=2))}
+    meeting = {"unit": BRANCH, "kind": "theme_meeting", "title": title, **times, **more}
+    return str(ok(system.call("POST", "campaign", "/activities", meeting))["id"])
+
+
+def conversations(system: System) -> int:
+    system.settle()
+    path = f"/goals/conversations?unit={BRANCH}&year={today().year}"
+    return int(ok(system.call("GET", "metrics", path))["value"])
+
+
+def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -> None:
+    other = Member(embedded, BRANCH)
+    sign_in(page, embedded, "member", BRANCH)
+    embedded.settle()
+    meeting = plan(embedded, "Vården i Perstorp", mode="hybrid", place="Ugglan", link=LINK, limit=1)
+    signups = f"/activities/{meeting}/signups"
+    seat = ok(embedded.call("POST", "campaign", signups, {"member_id": other.member_id}))
+    page.goto("/me/calendar")
+    show_all = page.get_by_role("button", name=re.compile(r"Visa alla \d+$"))
+    wait_until_loaded(page)
+    # Other tests plan meetings for the whole district.
+    for button in show_all.all()[:1]:
+        button.click()
+    row = page.get_by_role("listitem").filter(has_text="Vården i Perstorp")
+    row.get_by_role("button", name="Kommer").click()
+    page.get_by_role("button", name="Köa till en plats i lokalen").click()
+    expect(row).to_contain_text("Nummer 1 i kön")
+    expect(row.get_by_role("link")).to_have_count(0)
+
+    ok(embedded.call("POST", "campaign", f"{signups}/{seat['id']}/cancel", {}))
+    page.get_by_role("button", name="Prenumerera: Mina möten").click()
+    expect(row.get_by_role("link", name="Anslut till mötet")).to_have_attribute("href", LINK)
+    address = page.get_by_role("textbox", name="Länk").input_value()
+    assert LINK in page.request.get(address).text()
+    check(page)
+
+    row.get_by_role("button", name="Vården i Perstorp", exact=True).click()
+    check(page)
+    page.get_by_role("dialog").get_by_role("button", name="Avanmäl").click()
+    page.get_by_role("dialog", name="Avanmäl dig?").get_by_role("button", name="Avanmäl").click()
+    expect(row.get_by_role("button", name="Kommer")).to_be_visible()
+    assert LINK not in page.request.get(address).text()
+    page.get_by_role("button", name="Avsluta: Mina möten").click()
+    page.get_by_role("dialog").get_by_role("button", name="Avsluta").click()
+    expect(page.get_by_text("Prenumerationen är avslutad.")).to_be_visible()
+    assert page.request.get(address).status == 401
+
+
+def test_member_reports_conversations_and_joins_an_evening(
+    page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
+) -> None:
+    sign_in(page, embedded, "member", BRANCH)
+    new_link(unit=BRANCH, devices=5)
+    before = conversations(embedded)
+    page.goto("/me/help")
+    page.get_by_role("button", name="Rapportera samtal").click()
+    page.get_by_label("Hur många samtal?").fill("3")
+    page.get_by_label("Vad pratade ni mest om?").select_option("skola")
+    check(page)
+    page.get_by_role("dialog").get_by_role("button", name="Spara").click()
+    expect(page.get_by_text("Du har rapporterat 3 samtal i år.")).to_be_visible()
+    assert conversations(embedded) == before + 3
+    check(page)
+
+    page.get_by_role("button", name="Ta tillbaka: 3 samtal").click()
+    page.get_by_role("dialog").get_by_role("button", name="Ta tillbaka").click()
+    expect(page.get_by_text("Rapporten räknas inte längre.")).to_be_visible()
+    page.get_by_role("button", name="Var med").click()
+    expect(page.locator("h1")).to_have_text("0 samtal i dag")
+    page.locator(".primary").click()
+    expect(page.locator("h1")).to_have_text("1 samtal i dag")
+    expect(page.get_by_text("Allt är skickat", exact=True)).to_be_visible()
+    assert conversations(embedded) == before + 1

@@ -15,7 +15,7 @@ from tests.web.conftest import check, sign_in, wait_until_loaded
 
 pytestmark = pytest.mark.long
 
-BRANCH = "1275"
+BRANCH = "1260"
 LINK = "https://mote.example.se/varden"
 
 
@@ -36,7 +36,7 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     other = Member(embedded, BRANCH)
     sign_in(page, embedded, "member", BRANCH)
     embedded.settle()
-    meeting = plan(embedded, "Vården i Perstorp", mode="hybrid", place="Ugglan", link=LINK, limit=1)
+    meeting = plan(embedded, "Vården i Bjuv", mode="hybrid", place="Ugglan", link=LINK, limit=1)
     signups = f"/activities/{meeting}/signups"
     seat = ok(embedded.call("POST", "campaign", signups, {"member_id": other.member_id}))
     page.goto("/me/calendar")
@@ -45,7 +45,7 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     # Other tests plan meetings for the whole district.
     for button in show_all.all()[:1]:
         button.click()
-    row = page.get_by_role("listitem").filter(has_text="Vården i Perstorp")
+    row = page.get_by_role("listitem").filter(has_text="Vården i Bjuv")
     row.get_by_role("button", name="Kommer").click()
     page.get_by_role("button", name="Köa till en plats i lokalen").click()
     expect(row).to_contain_text("Nummer 1 i kön")
@@ -58,7 +58,7 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     assert LINK in page.request.get(address).text()
     check(page)
 
-    row.get_by_role("button", name="Vården i Perstorp", exact=True).click()
+    row.get_by_role("button", name="Vården i Bjuv", exact=True).click()
     check(page)
     page.get_by_role("dialog").get_by_role("button", name="Avanmäl").click()
     page.get_by_role("dialog", name="Avanmäl dig?").get_by_role("button", name="Avanmäl").click()

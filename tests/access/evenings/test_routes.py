@@ -10,7 +10,7 @@ from tests.access.people import Member, ok, signed_in
 from tests.conftest import System
 
 NewLink = Callable[..., dict[str, Any]]
-BRANCH, NEIGHBOUR = "1272", "1273"
+BRANCH, NEIGHBOUR = "1256", "1257"
 
 
 def join(member: Member, link: dict[str, Any], device_id: str | None = None) -> requests.Response:

@@ -211,6 +211,7 @@ export const ROUTES = [
     ownIcon: "circle-user",
     screen: () => import("./me/details_page.js"),
   },
+  { path: "/me/introduction", title: "me.introduction", scope: "me", screen: () => import("./me/introduction.js") },
   { path: "/mot-oss", title: "meet.title", scope: null, screen: () => import("./mot-oss/page.js") },
   { path: "/mot-oss/{unit}", title: "meet.title", scope: null, screen: () => import("./mot-oss/page.js") },
   { path: "/svara", title: "answer.title", scope: null, screen: () => import("./svara/page.js") },

@@ -2,6 +2,7 @@ from infra.service.unit_handlers import UnitHandlers
 from services.mail.automatic.handlers import AutomaticHandlers
 from services.mail.automatic.jobs import ReminderJobs
 from services.mail.bounces.jobs import BounceJobs
+from services.mail.choices.routes import ChoiceRoutes
 from services.mail.mailbox.routes import MailboxRoutes
 from services.mail.mailings.routes import MailingRoutes
 from services.mail.member_changes.handlers import MemberHandlers
@@ -29,5 +30,6 @@ class MailService(
     TemplateRoutes,
     UnitHandlers,
     UnsubscribeRoutes,
+    ChoiceRoutes,
 ):
     name = "mail"

@@ -26,6 +26,7 @@ from services.membership.members.routes import MemberRoutes
 from services.membership.mentorships.routes import MentorshipRoutes
 from services.membership.oversight.jobs import ReadingJob
 from services.membership.oversight.routes import AuditRoutes
+from services.membership.own_pages.routes import OwnPageRoutes
 from services.membership.panel.jobs import WaveJob
 from services.membership.panel.routes import PanelRoutes
 from services.membership.privacy.routes import PersonalRoutes
@@ -54,6 +55,7 @@ class MembershipService(
     AddressRoutes,
     MergeJob,
     DuplicateRoutes,
+    OwnPageRoutes,
     PersonalRoutes,
     HistoryRoutes,
     InterestRoutes,

@@ -3,6 +3,8 @@ from services.training.calendars.routes import ParticipantCalendarRoutes
 from services.training.completions.routes import CompletionRoutes
 from services.training.courses.routes import CourseRoutes
 from services.training.enrolments.routes import EnrolmentRoutes
+from services.training.introduction.jobs import IntroductionJob
+from services.training.introduction.routes import IntroductionRoutes
 from services.training.mailed_offers.handlers import MailedOfferHandlers
 from services.training.member_changes.handlers import MemberHandlers
 from services.training.obligations.jobs import DeadlineJobs
@@ -22,6 +24,8 @@ class TrainingService(
     SessionRoutes,
     EnrolmentRoutes,
     CompletionRoutes,
+    IntroductionJob,
+    IntroductionRoutes,
     StudyPlanRoutes,
     ParticipantCalendarRoutes,
     OccasionRoutes,

@@ -106,6 +106,8 @@ FROM_THE_ROOT = {
     "POST /activity-kinds",
     "POST /topics",
     "PUT /guides/{word}",
+    "GET /introduction",
+    "PUT /introduction",
     "GET /panel/waves",
     "POST /panel/waves",
     "GET /panel/waves/{wave_id}",

@@ -96,6 +96,8 @@ class Api:
         """Maps each consultation id to the id of the member who answers it."""
         self.person = Person(uuid4(), uuid4())
         """The member who calls the routes of a member's own pages."""
+        self.leaver = Person(uuid4(), uuid4())
+        """The member who leaves the party by themselves, since `person` must stay."""
         self._tokens: dict[tuple[str, str], str] = {}
         self._clients: dict[str, Client] = {}
 
@@ -115,7 +117,8 @@ class Api:
             scopes, unit = "me", NO_UNIT
         elif str(op) != "mail POST /mailings/test":
             return self.token(scopes, unit)
-        person = replace(self.person, posts=(), verified_at=clock.now())
+        caller = self.leaver if str(op) == "membership POST /me/leave" else self.person
+        person = replace(caller, posts=(), verified_at=clock.now())
         return self.system.token(scopes, unit, subject=str(person.member_id), person=person)
 
     def send(

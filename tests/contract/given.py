@@ -12,7 +12,7 @@ from functools import cached_property, partial
 from random import choices
 from string import ascii_lowercase
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 
@@ -249,6 +249,12 @@ class Given:
     def task(self) -> str:
         """Create an unassigned task and return its id."""
         return str(self._done("POST", "membership", "/tasks", _task(self))["id"])
+
+    def own_task(self) -> str:
+        """Let the officer take a new task, and return the assignment's id."""
+        op, task_id = self.api.operation("membership POST /me/tasks"), self.task()
+        held = self.api.send(op, body={"task_id": task_id}).json()["held"]
+        return str(next(each["id"] for each in held if each["task_id"] == task_id))
 
     def assignment(self) -> str:
         """Assign an elected role to `self.member_id` and return the assignment's id."""
@@ -930,6 +936,11 @@ def _person_of(member: Member) -> Person:
     return tokens.caller(f"Bearer {member.session()['token']}").require_person()
 
 
+def _own_leave(given: Given) -> Body:
+    given.api.leaver = Person(UUID(given.member()), uuid4())
+    return {}
+
+
 def _send_cookies(path: str, browser: Device) -> None:
     cookies = "; ".join(f"{each.name}={each.value}" for each in browser.http.cookies)
     HEADERS[f"access POST {path}"] = {"Cookie": cookies}
@@ -1060,6 +1071,19 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "membership POST /assignments/{assignment_id}/void": lambda _: {},
     "membership POST /mentorships": _mentorship,
     "membership POST /mentorships/{mentorship_id}/end": lambda _: {"ended_on": str(TODAY)},
+    "membership PATCH /me": lambda _: {
+        "phone": "070-174 06 05",
+        "street": "Provgatan 1",
+        "postal_code": "211 20",
+        "city": "Malmö",
+        "language": "sv",
+        "interests": ["vård"],
+        "competences": ["juridik"],
+    },
+    "membership PUT /me/willingness": lambda _: {"tasks": True, "posts": True},
+    "membership POST /me/tasks": lambda given: {"task_id": given.task()},
+    "membership POST /me/tasks/{assignment_id}/end": lambda _: {},
+    "membership POST /me/leave": _own_leave,
     "membership POST /tasks": _task,
     "membership PATCH /tasks/{task_id}": lambda _: {"title": "Läxhjälp", "interests": ["studier"]},
     "membership POST /tasks/{task_id}/withdraw": lambda _: {},
@@ -1237,6 +1261,8 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "mistake": True
     },
     "training POST /sessions/{session_id}/completions": _completion,
+    "training PUT /introduction": lambda _: {"sv": "# Hej\nVälkommen.", "en": "# Hi\nWelcome."},
+    "training PUT /me/introduction": lambda _: {"is_completed": True},
     "training POST /completions/batch": _completions,
     "training POST /completions/{completion_id}/void": lambda _: {},
     "training POST /sessions/{session_id}/reviews": lambda given: {
@@ -1301,6 +1327,9 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "access POST /consultation-links/token": lambda given: {"key": given.key_to_answer()},
     "access POST /trials/begin": lambda _: {"role": "volunteer", "unit": "1293"},
     "access POST /sessions/{session_id}/revoke": lambda _: {},
+    "mail PATCH /me/choices": lambda _: dict.fromkeys(
+        ("reminders", "invitations", "questions", "mailings", "calls"), True
+    ),
     "mail POST /choices/lookup": lambda given: {"key": given.unsubscribe_key},
     "mail PATCH /choices": lambda given: {
         "key": given.unsubscribe_key,
@@ -1433,6 +1462,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     "membership POST /imports/{import_id}/cancel": {"import_id": Given.new_import},
     "membership POST /imports/{import_id}/read": {"import_id": lambda given: given.reread_import},
     "membership POST /imports/{import_id}/preview": {"import_id": lambda given: given.read_import},
+    "membership POST /me/tasks/{assignment_id}/end": {"assignment_id": Given.own_task},
     "membership POST /members/{member_id}/rejoin": {"member_id": Given.former_member},
     "membership POST /members/{member_id}/erase": {"member_id": Given.former_member},
     "membership PUT /units/{code}/harassment-contacts": {"code": lambda given: given.district},

@@ -154,12 +154,17 @@ document.addEventListener("visibilitychange", watchSession);
 const signOuts = new BroadcastChannel("sign-out");
 signOuts.onmessage = () => pinned && location.replace("/start");
 
-export async function signOut() {
+/** Ends the session, in all the browser's tabs. The caller then leaves the page. */
+export async function forgetSession() {
   await send("/access/sign-out", {});
   // The tab may hold a reader's token, or the draft of a mailing.
   sessionStorage.clear();
   // The next person must answer for themselves.
   localStorage.removeItem("own_device");
   signOuts.postMessage(null);
+}
+
+export async function signOut() {
+  await forgetSession();
   location.replace("/start");
 }

@@ -7,12 +7,13 @@ import { t } from "../texts/text.js";
 import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
 import { eveningCard } from "./evening.js";
+import { tasksCard, willingnessCard } from "./tasks.js";
 
 /** @type {Screen} */
 export default function help() {
   /** @type {Card[]} */
-  const first = [eveningCard(), conversationsCard()];
+  const first = [tasksCard(), willingnessCard()];
   /** @type {Card[]} */
-  const second = [];
+  const second = [eveningCard(), conversationsCard()];
   return () => page({ title: t("me.help"), subtitle: t("me.help_about") }, columns(first, second));
 }

@@ -10,12 +10,13 @@ import { load } from "../parts/loading.js";
 import { t } from "../texts/text.js";
 import { columns } from "./cards.js";
 import { nearCard } from "./meetings.js";
+import { nextStepCard } from "./next_step.js";
 
 /** @type {Screen} */
 export default function home({ session }) {
   const own = load(() => get("/membership/me", {}));
   /** @type {Card[]} */
-  const first = [nearCard()];
+  const first = [nextStepCard(), nearCard()];
   /** @type {Card[]} */
   const second = [];
   return () => {

@@ -13,6 +13,7 @@ import { button, card, page, tabs } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { thisYear } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+import { introductionCard } from "./introduction.js";
 import { recipientsCard } from "./recipients.js";
 import { editTargets, readTargets } from "./targets.js";
 import { templatesCard } from "./templates.js";
@@ -136,7 +137,13 @@ function brandCards() {
   return () => part(editor, view);
 }
 
-const TABS = { brand: brandCards, mail: templatesCard, words: wordCards, recipients: recipientsCard };
+const TABS = {
+  brand: brandCards,
+  mail: templatesCard,
+  introduction: introductionCard,
+  words: wordCards,
+  recipients: recipientsCard,
+};
 const TAB_NAMES = /** @type {(keyof typeof TABS)[]} */ (Object.keys(TABS));
 
 /** @type {Screen} */

@@ -1,1 +1,1 @@
-"""Guides that explain roles, campaign methods and the online introduction for members."""
+"""Guides that explain roles and campaign methods."""

@@ -11,7 +11,7 @@ from services.campaign.guides.use_cases import list_guides, replace_guide
 class GuideRoutes(Service):
     @route("GET", "/guides", "campaign:read", response=GuideResponse)
     def list_guides(self, query: Paging) -> Page[Guide]:
-        """List the guides to roles, campaign methods and the digital introduction."""
+        """List the guides to roles and campaign methods."""
         with self.database.read_only() as session:
             return list_guides(session, query)
 

@@ -21,7 +21,7 @@ class GuideRequest:
 class GuideResponse(GuideRequest):
     """A guide.
 
-    `word` identifies its subject: a member role, a campaign method or `digital_introduction`.
+    `word` identifies its subject: a member role or a campaign method.
     """
 
     word: str

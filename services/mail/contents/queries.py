@@ -83,7 +83,7 @@ class ContentReader:
         values = (self._announce(meeting) if meeting else {}) | {"unit": self._name(unit)}
         if introduction is None or introduction.link is None:
             return Content(values)
-        values["introduction_link"] = introduction.link
+        values["introduction_link"] = self._with_site(introduction).link or ""
         return Content(values, offered_id=introduction.id)
 
     def _question(self, message: Message, source: str, about_id: UUID, ids: list[UUID]) -> Contents:
@@ -134,8 +134,13 @@ class ContentReader:
             "unit": self._name(occasion.unit),
             "title": occasion.title,
             "when": self.phrases.format_when(occasion),
-            "details": self.phrases.format_details(occasion, page),
+            "details": self.phrases.format_details(self._with_site(occasion), page),
         }
+
+    def _with_site(self, occasion: OccasionDetails) -> OccasionDetails:
+        """Complete a link to one of Samtal's own pages, such as the digital introduction."""
+        link = occasion.link or ""
+        return replace(occasion, link=self.site + link) if link.startswith("/") else occasion
 
     def _name(self, unit: str) -> str:
         return self.phrases.format_unit(self.party, self.tree.get(unit))

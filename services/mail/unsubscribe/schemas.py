@@ -4,7 +4,7 @@ from typing import Annotated, Literal
 from marshmallow.validate import Regexp
 
 from infra.validation.fields import Text
-from infra.validation.schema import UNSET
+from services.mail.choices.schemas import Choices, ChoicesPatch
 
 URL_SAFE = Regexp(r"^[A-Za-z0-9_-]+$", error="Use the key exactly as it is in the link.")
 
@@ -17,23 +17,12 @@ class KeyRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ChoicesRequest(KeyRequest):
+class ChoicesRequest(ChoicesPatch, KeyRequest):
     """False turns a choice off, and true turns it on. A choice that is left out stays as it is."""
-
-    reminders: bool = UNSET
-    invitations: bool = UNSET
-    questions: bool = UNSET
-    mailings: bool = UNSET
-    calls: bool = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
-class ChoicesResponse:
+class ChoicesResponse(Choices):
     """What the recipient wants. `group` turns off the key's message, unless it is always sent."""
 
     group: Literal["reminders", "invitations", "questions", "mailings"] | None
-    reminders: bool
-    invitations: bool
-    questions: bool
-    mailings: bool
-    calls: bool

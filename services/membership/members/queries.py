@@ -5,9 +5,10 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, String, cast, exists, select, true
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
+from infra import context
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, get_row, is_within, matches
-from infra.errors import invalid
+from infra.errors import Forbidden, invalid
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
 from services.membership.members.field_rules import PERSONAL_FIELDS
@@ -15,6 +16,17 @@ from services.membership.members.models import Member
 from services.membership.members.schemas import MembersQuery
 from services.membership.personal_data.vault import Vault
 from services.membership.vocabulary.filters import WordsQuery, has_word
+
+
+def get_own_member(session: Session, *, lock: bool = False) -> Member:
+    """Return the member who has signed in. Raises Forbidden for other callers and leavers."""
+    person = context.current().person
+    if person is None:
+        raise Forbidden("The token is not a person's. Sign in as a member.")
+    member = session.get(Member, person.member_id, with_for_update=lock or None)
+    if member is None or member.status != "member":
+        raise Forbidden("You are no longer a member. Contact your branch to join again.")
+    return member
 
 
 def lock_eligible_member(

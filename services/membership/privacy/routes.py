@@ -8,15 +8,14 @@ from infra.database.paging import Page
 from infra.errors import Conflict, Forbidden, Unavailable
 from infra.http import route
 from infra.privacy.schemas import PersonExport, PersonRequest
-from infra.validation.schema import from_attributes
 from services.membership.audit.use_cases import record
 from services.membership.dependencies import CallingBase
 from services.membership.duplicates.queries import merged_ids_of
 from services.membership.members.member_view import PersonalDataRoutesBase, describe_member
 from services.membership.members.models import Member
+from services.membership.members.queries import get_own_member
 from services.membership.members.schemas import MemberResponse
 from services.membership.personal_data.access_log import accesses_to_member
-from services.membership.personal_data.contacts import contact_of
 from services.membership.personal_data.schemas import RequiredPurpose
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.export import (
@@ -32,7 +31,6 @@ from services.membership.privacy.schemas import (
     ErasedProspectResponse,
     EraseRequest,
     ExportResponse,
-    MeResponse,
     ProspectExportResponse,
 )
 from services.membership.prospects.models import Prospect
@@ -44,22 +42,12 @@ OWN_EXPORT = "Eget registerutdrag"
 
 
 class PersonalRoutes(PersonalDataRoutesBase, CallingBase):
-    @route("GET", "/me", "me")
-    def get_me(self) -> MeResponse:
-        """Read the details of the member who has signed in. This is not logged."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            member = self._get_me(session)
-            unit = self.unit_tree(session).check_known(member.unit)
-        contact = contact_of(vault.decrypt(member.personal))
-        return from_attributes(MeResponse, member, unit_name=unit.name, **vars(contact))
-
     @route("GET", "/me/access-log", "me")
     def list_my_access_log(self, query: AccessQuery) -> Page[AccessResponse]:
         """List who read the details of the member who has signed in, newest first."""
         vault = self.open_vault()
         with self.database.read_only() as session:
-            ids = merged_ids_of(session, self._get_me(session).id)
+            ids = merged_ids_of(session, get_own_member(session).id)
             page = accesses_to_member(session, ids, query, oldest_first=False)
             tree = self.unit_tree(session)
             return Page(describe_accesses(session, vault, tree, page.items), page.next)
@@ -109,7 +97,7 @@ class PersonalRoutes(PersonalDataRoutesBase, CallingBase):
         """
         vault = self.open_vault()
         with self.database.read_only() as session:
-            member_id = self._get_me(session).id
+            member_id = get_own_member(session).id
             ids = all_ids_of(session, member_id)
         others = self._export_from_others(PersonRequest(ids=ids, is_own=True))
         with self.open_view(OWN_EXPORT, "me") as view:
@@ -192,9 +180,3 @@ class PersonalRoutes(PersonalDataRoutesBase, CallingBase):
     ) -> Mapping[str, object]:
         export = {**own, **others}
         return {**export, "unit_names": unit_names(self.unit_tree(session), export)}
-
-    def _get_me(self, session: Session) -> Member:
-        member = session.get(Member, self.caller.require_person().member_id)
-        if member is None or member.status != "member":
-            raise Forbidden("You are no longer a member. Contact your branch to join again.")
-        return member

@@ -1,6 +1,5 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, make_dataclass
-from datetime import date
 from uuid import UUID
 
 from infra.config import SERVICES
@@ -9,19 +8,6 @@ from infra.validation.query_strings import Paging
 from services.membership.privacy.export import EXPORTS, PROSPECT_SECTIONS
 
 OTHER_SERVICES = tuple(name for name in SERVICES if name != "membership")
-
-
-@dataclass(frozen=True, kw_only=True)
-class MeResponse:
-    """The member who has signed in."""
-
-    id: UUID
-    name: str | None
-    email: str | None
-    phone: str | None
-    unit: str
-    unit_name: str
-    joined_on: date
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -21,6 +21,9 @@ COURSE_KINDS = (
 )
 CourseKind = Annotated[str, Word(*COURSE_KINDS)]
 
+INTRODUCTION_ID = UUID("00000000-0000-4000-8000-000000000001")
+"""The digital introduction that comes with Samtal. Members take it on their own pages."""
+
 
 class Course(Replayable):
     """A course owned by a unit. Each change increments `version`.

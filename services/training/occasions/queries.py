@@ -11,12 +11,15 @@ from infra.database.queries import is_related, is_within
 from infra.organisation.tree import ROOT, Tree
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.training.courses.models import Course
+from services.training.courses.models import INTRODUCTION_ID, Course
 from services.training.enrolments.models import Enrolment
 from services.training.obligations.deadlines import INTRODUCTION
 from services.training.occasions.schemas import UpcomingSession
 from services.training.sessions.calendar import venue_of
 from services.training.sessions.models import CourseSession
+
+INTRODUCTION_PAGE = "/me/introduction"
+"""Mail puts the address of the site before a link that is only a path."""
 
 
 def details_of(session: Session, tree: Tree, course_session: CourseSession) -> OccasionDetails:
@@ -29,6 +32,7 @@ def details_of(session: Session, tree: Tree, course_session: CourseSession) -> O
         description=course.description,
         place=venue_of(tree, course_session),
         starts_on=None if course_session.always_open else course_session.starts_on,
+        link=course_session.link or (INTRODUCTION_PAGE if course.id == INTRODUCTION_ID else None),
         is_cancelled=course_session.status == "cancelled",
     )
 

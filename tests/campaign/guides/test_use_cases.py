@@ -22,5 +22,5 @@ def test_default_guide_can_be_replaced(database: Database) -> None:
             each.word: each for each in list_guides(session, Paging(limit=500, cursor=None)).items
         }
 
-    assert set(guides) == {*ROLES, *METHODS, "digital_introduction"}
+    assert set(guides) == {*ROLES, *METHODS}
     assert guides["mentor"].text == "Du tar emot."

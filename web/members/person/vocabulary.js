@@ -11,7 +11,12 @@ import { t } from "../../texts/text.js";
 /** @typedef {"interests" | "competences"} Name */
 
 export class Vocabulary {
-  #words = load(() => getAll("/membership/vocabulary", {}));
+  #words;
+
+  /** @param {"/membership/vocabulary" | "/membership/me/vocabulary"} path */
+  constructor(path = "/membership/vocabulary") {
+    this.#words = load(() => getAll(path, {}));
+  }
 
   /**
    * Returns the choices. The person's own words are always among them, so that a form cannot drop one.

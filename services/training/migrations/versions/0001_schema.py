@@ -42,6 +42,11 @@ def upgrade() -> None:
     op.create_index("course_by_unit", "course", ["unit", "id"])
     op.create_index("course_by_kind", "course", ["kind", "id"])
     op.create_table(
+        "introduction_text",
+        sa.Column("language", sa.String(2), primary_key=True),
+        sa.Column("text", sa.Text, nullable=False),
+    )
+    op.create_table(
         "course_requirement",
         sa.Column("course_id", sa.Uuid, sa.ForeignKey("course.id"), primary_key=True),
         sa.Column("required_id", sa.Uuid, sa.ForeignKey("course.id"), primary_key=True),

@@ -1,0 +1,1 @@
+"""What a member does on their own pages: details, tasks and leaving."""

@@ -1,0 +1,100 @@
+from uuid import UUID
+
+from infra import clock
+from infra.database.paging import Page
+from infra.http import route
+from infra.validation.schema import provided_fields
+from services.membership.lifecycle.updates import update_member
+from services.membership.lifecycle.use_cases import end_membership
+from services.membership.members.identity_indexes import lock_identities
+from services.membership.members.member_view import PersonalDataRoutesBase
+from services.membership.members.queries import get_own_member
+from services.membership.members.schemas import LeaveRequest, MemberPatch
+from services.membership.own_pages import schemas, tasks
+from services.membership.own_pages.details import acting_for_self, describe_self
+from services.membership.tasks.consents import TaskConsent, set_consent
+from services.membership.tasks.schemas import WillingnessRequest
+from services.membership.vocabulary.models import VocabularyWord
+from services.membership.vocabulary.schemas import VocabularyQuery, WordResponse
+from services.membership.vocabulary.use_cases import list_words
+
+OWN_CHANGE = "Ändring av egna uppgifter"
+"""The purpose that a member sees if somebody's own change was refused as a duplicate of them."""
+
+
+class OwnPageRoutes(PersonalDataRoutesBase):
+    @route("GET", "/me", "me")
+    def get_me(self) -> schemas.MeResponse:
+        """Read the details of the member who has signed in. This is not logged."""
+        vault = self.open_vault()
+        with self.database.read_only() as session:
+            return describe_self(vault, self.unit_tree(session), get_own_member(session))
+
+    @route("PATCH", "/me", "me")
+    def change_me(self, body: schemas.MePatch) -> schemas.MeResponse:
+        """Change the details of the member who has signed in."""
+        vault = self.open_vault()
+        with self.log_refusal(OWN_CHANGE), self.database.transaction() as session:
+            lock_identities(session)
+            with acting_for_self(session) as member:
+                update_member(session, member.id, MemberPatch(**provided_fields(body)), vault)
+                return describe_self(vault, self.unit_tree(session), member)
+
+    @route("GET", "/me/vocabulary", "me", response=WordResponse)
+    def list_my_vocabulary(self, query: VocabularyQuery) -> Page[VocabularyWord]:
+        """List the interests and competences that a member can choose from."""
+        with self.database.read_only() as session:
+            get_own_member(session)
+            return list_words(session, query)
+
+    @route("GET", "/me/willingness", "me")
+    def get_my_willingness(self) -> schemas.OwnWillingness:
+        """Read what the member who has signed in agreed to be asked about."""
+        with self.database.read_only() as session:
+            consent = session.get(TaskConsent, get_own_member(session).id)
+        if consent is None:
+            return schemas.OwnWillingness(tasks=False, posts=False)
+        return schemas.OwnWillingness(tasks=consent.tasks, posts=consent.posts)
+
+    @route("PUT", "/me/willingness", "me")
+    def set_my_willingness(self, body: schemas.OwnWillingness) -> schemas.OwnWillingness:
+        """Agree to be asked about tasks and elected posts, or take that back."""
+        with self.database.transaction() as session, acting_for_self(session) as member:
+            stored = session.get(TaskConsent, member.id)
+            if stored is None or (stored.tasks, stored.posts) != (body.tasks, body.posts):
+                request = WillingnessRequest(**vars(body), consent_at=clock.now())
+                set_consent(session, member.id, request)
+        return body
+
+    @route("GET", "/me/tasks", "me")
+    def get_my_tasks(self) -> schemas.OwnTasks:
+        """List the tasks that the member who has signed in holds, and those they can take."""
+        with self.database.read_only() as session:
+            return tasks.list_tasks(session, self.unit_tree(session), get_own_member(session))
+
+    @route("POST", "/me/tasks", "me")
+    def take_task(self, body: schemas.TakeTaskRequest) -> schemas.OwnTasks:
+        """Take an open task from today. Responds with 409 if another member was first."""
+        with self.database.transaction() as session:
+            tree = self.unit_tree(session, lock=True)
+            with acting_for_self(session) as member:
+                tasks.take_task(session, tree, member, body.task_id)
+                return tasks.list_tasks(session, tree, member)
+
+    @route("POST", "/me/tasks/<uuid:assignment_id>/end", "me")
+    def end_my_task(self, assignment_id: UUID, body: schemas.EmptyRequest) -> schemas.OwnTasks:
+        """Hand a task back, so that it is open again."""
+        with self.database.transaction() as session, acting_for_self(session) as member:
+            tasks.hand_back(session, member, assignment_id)
+            return tasks.list_tasks(session, self.unit_tree(session), member)
+
+    @route("POST", "/me/leave", "me")
+    def leave_party(self, body: schemas.EmptyRequest) -> schemas.LeftResponse:
+        """End the membership of the member who has signed in, today and at their own request.
+
+        The holder of a post must have just used their passkey.
+        """
+        request = LeaveRequest(left_on=clock.today(), reason="own_request")
+        with self.database.transaction() as session, acting_for_self(session) as member:
+            end_membership(session, member.id, request)
+        return schemas.LeftResponse(left_on=request.left_on)

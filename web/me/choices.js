@@ -1,0 +1,10 @@
+/** Which mail and calls the member wants. */
+
+import { get, patch } from "../api/client.js";
+import { choiceCards } from "../avregistrera/choices.js";
+import { load, part } from "../parts/loading.js";
+
+export function choicesCard() {
+  const choices = load(() => get("/mail/me/choices", {}));
+  return () => part(choices, (value) => choiceCards((body) => patch("/mail/me/choices", { body }), value));
+}

@@ -23,7 +23,7 @@ def download(page: Page, label: str) -> str:
 def test_member_downloads_own_data_in_own_language(page: Page, embedded: System) -> None:
     name = "Åsa <b>Öberg"
     sign_in(page, embedded, "study_organiser", name=name, language="en")
-    page.goto("/me")
+    page.goto("/me/details")
     wait_until_loaded(page)
 
     assert json.loads(download(page, "Hämta som JSON"))["member"]["personal"]["name"] == name

@@ -75,7 +75,7 @@ def test_confirmation_repeats_the_request_and_sessions_end(page: Page, embedded:
     ok(officer.accept())
     share_cookies(page, officer)
     add_authenticator(page)
-    page.goto("/me")
+    page.goto("/me/details")
     page.get_by_role("button", name="Lägg till en nyckel").click()
     remove = page.get_by_role("button", name="Ta bort")
     expect(remove).to_have_count(2)
@@ -112,7 +112,7 @@ def test_member_sees_locked_post_and_who_read(page: Page, embedded: System) -> N
     address = f"{embedded.url('membership')}/members/{member.member_id}"
     ok(reader.http.get(address, headers=headers, timeout=90))
     share_cookies(page, member)
-    page.goto("/me")
+    page.goto("/me/details")
     expect(page.get_by_text("Öppna den nya inbjudan")).to_be_visible()
     row = page.get_by_role("row", name="Eva Läsgren")
     expect(row).to_contain_text("Registeransvarig, Storuman")

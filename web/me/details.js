@@ -45,7 +45,7 @@ function change(me, vocabulary) {
           street: values.optional("street"),
           postal_code: values.optional("postal_code"),
           city: values.optional("city"),
-          language: values.text("language") === "en" ? "en" : "sv",
+          language: LANGUAGES.find((each) => each === values.text("language")) ?? language,
           interests: wordsAfter(interests, values.all("interests")),
           competences: wordsAfter(competences, values.all("competences")),
         },

@@ -36,7 +36,7 @@ def test_completion_counts_once_and_can_be_undone(session: Session) -> None:
     deliver(session, [joined(TODAY)])
     days = [set_completed(session, MEMBER, True).completed_on for _ in range(2)]
     assert days == [TODAY, TODAY]
-    assert len(published(session, "course_completed")) == 1
+    assert [name for name, _ in published(session)].count("course_completed") == 1
     assert get_obligation(session, INTRODUCTION).status == "met"
 
     assert set_completed(session, MEMBER, False).completed_on is None

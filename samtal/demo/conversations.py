@@ -1,13 +1,14 @@
 """Demo data for volunteers' reports of voter conversations, and for workplaces."""
 
 import random
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
 from samtal.demo.calendar import conversation_weight, spread
 from samtal.demo.campaigns import campaign_of_report
 from samtal.demo.facts import Count, Fact, Request
+from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Plan
 from services.metrics.programme.goals import is_election_year
 
@@ -62,16 +63,18 @@ def workplaces(plan: Plan) -> Iterator[Fact]:
             yield Fact(plan.imported_on, [Request("campaign", "/workplaces", body)])
 
 
-def generate(plan: Plan) -> Iterator[Report]:
-    yield from _reports(plan, tried=True)
-    yield from _reports(plan, tried=False)
+def generate(plan: Plan, members: Iterable[Member]) -> Iterator[Report]:
+    """Yield all reports. In the tried branch, the core members report as themselves."""
+    core = [each.id for each in members if each.core and each.imported and each.branch.is_tried]
+    yield from _reports(plan, core, tried=True)
+    yield from _reports(plan, [], tried=False)
 
 
 def draw_topics(rng: random.Random) -> list[str]:
     return sorted(set(rng.choices(list(TOPICS), list(TOPICS.values()), k=rng.choice((0, 1, 1, 2)))))
 
 
-def _reports(plan: Plan, *, tried: bool) -> Iterator[Report]:
+def _reports(plan: Plan, reporters: Sequence[str], *, tried: bool) -> Iterator[Report]:
     """Yield the reports of the tried branch, or those of all the others."""
     with_workplaces = plan.largest(BRANCHES_WITH_WORKPLACES)
     for day, sizes in _report_sizes(plan, tried=tried):
@@ -87,13 +90,17 @@ def _reports(plan: Plan, *, tried: bool) -> Iterator[Report]:
                 "arena": arena,
                 "held_on": day,
                 "count": size,
-                "logged_by": plan.id("volunteer", branch.code, rng.randrange(VOLUNTEERS)),
+                "logged_by": _volunteer(plan, branch, reporters, rng.randrange(VOLUNTEERS)),
                 "topics": draw_topics(rng),
                 "workplace": rng.choice(_workplace_names(branch)) if at_workplace else None,
                 "campaign_id": campaign_of_report(plan, arena, day),
             }
             void_reason = rng.choice(VOID_REASONS) if rng.random() < VOIDED_SHARE else ""
             yield Report(branch, day, arena, size, body, void_reason)
+
+
+def _volunteer(plan: Plan, branch: Branch, members: Sequence[str], number: int) -> str:
+    return members[number] if number < len(members) else plan.id("volunteer", branch.code, number)
 
 
 def _report_sizes(plan: Plan, *, tried: bool) -> Iterator[tuple[date, list[int]]]:

@@ -48,7 +48,7 @@ class Story:
         self.prospects = prospects.generate(plan, self.members)
         members.add_duplicates(self.members)
         self._give_contacts()
-        self.reports = list(conversations.generate(plan))
+        self.reports = list(conversations.generate(plan, self.members))
         self.assignments = assignments.generate(plan, self.members)
         self.obligations = list(obligations.generate(plan, self.members, self.assignments))
         self.waves = panel.generate(plan)

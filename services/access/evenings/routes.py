@@ -14,7 +14,6 @@ from services.access.links.models import Link
 from services.access.links.use_cases import gives_access
 from services.access.phones import use_cases as phones
 from services.access.phones.models import DeviceSession
-from services.access.phones.routes import COOKIE
 from services.access.phones.schemas import SessionResponse
 from services.access.sessions.use_cases import check_caller
 
@@ -52,7 +51,7 @@ class EveningRoutes(AccessBase):
             device, secret = phones.join_link(session, link, body.device_id)
             response = phones.describe(tree, device, link)
         until = link.until + phones.LATE_REPORTS
-        return with_cookie(response, COOKIE.header(self.settings, secret, until))
+        return with_cookie(response, phones.COOKIE.header(self.settings, secret, until))
 
     def _unit_of_caller(self) -> str:
         identities = self.identities([self.caller.require_person().member_id])

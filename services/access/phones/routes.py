@@ -9,18 +9,17 @@ from infra.http import Raw, route
 from infra.security.caller import LinkSession
 from infra.service import Service
 from infra.validation.schema import from_attributes
-from services.access.browsers.cookies import Cookie, with_cookie
+from services.access.browsers.cookies import with_cookie
 from services.access.browsers.schemas import BrowserHeaders, EmptyRequest
 from services.access.links.models import Link
 from services.access.links.schemas import DeviceRequest, LinkPreview
 from services.access.links.use_cases import find_link
 from services.access.phones import codes, schemas, use_cases
 from services.access.phones.models import DeviceSession
+from services.access.phones.use_cases import COOKIE
 from services.access.roles import VOLUNTEER
 from services.access.sessions.use_cases import check_caller
 from services.access.tokens import TOKEN_SECONDS, check_can_sign
-
-COOKIE = Cookie("samtal_phone")
 
 
 class PhoneRoutes(Service):

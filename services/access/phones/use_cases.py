@@ -12,11 +12,14 @@ from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.security.url_keys import digest, new_key
 from infra.validation.schema import from_attributes
+from services.access.browsers.cookies import Cookie
 from services.access.links.models import Link
 from services.access.links.use_cases import find_link
 from services.access.phones.codes import LENGTH, use_code
 from services.access.phones.models import DeviceSession
 from services.access.phones.schemas import DeviceResponse, DevicesQuery, SessionResponse
+
+COOKIE = Cookie("samtal_phone")
 
 LATE_REPORTS = timedelta(days=7)
 """How long a device may still send queued reports after its session ends."""

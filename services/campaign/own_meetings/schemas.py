@@ -4,7 +4,8 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.validation.fields import Count, Text, Word
-from services.campaign.activities.schemas import MODES, Organiser
+from services.campaign.activities.events import MODES
+from services.campaign.activities.schemas import Organiser
 from services.campaign.activities.signup_schemas import SIGNUP_STATUSES
 
 

@@ -44,7 +44,7 @@ class ParticipantCalendarRoutes(Service):
         return Raw.tagged(render("courses", "Mina kurser", clock.today(), entries), CONTENT_TYPE)
 
     def _calendar_owner(self, session: Session) -> UUID:
-        member_id = self.caller.require_person().member_id
+        member_id: UUID = self.caller.require_person().member_id
         if not use_cases.is_current(session, member_id):
             raise Forbidden("You have left the party. Join again to use these pages.")
         return member_id

@@ -11,8 +11,13 @@ from tests.process import eventually
 
 CODE = re.compile(r"din kod för att logga in hos .*:\n\n(.+)")
 INVITATION_KEY = re.compile(r"/start#i=(\S+)")
+ADDRESS_CODE = re.compile(r"din kod för att byta till den här adressen hos .*:\n\n(.+)")
 
 _returned: set[Path] = set()
+
+
+def address_code_sent_to(system: System, address: str) -> str:
+    return _next_secret(system, address, ADDRESS_CODE, "a code for a new address")
 
 
 def code_sent_to(system: System, address: str) -> str:

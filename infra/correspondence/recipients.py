@@ -149,6 +149,19 @@ class AnswerLinks:
 
 
 @dataclass(frozen=True, kw_only=True)
+class AddressCodeRequest:
+    request_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddressCode:
+    """The address that a member wants to change to, and the code that confirms it."""
+
+    recipient: Recipient
+    code: str
+
+
+@dataclass(frozen=True, kw_only=True)
 class FormerAddressRequest:
     change_id: UUID
 

@@ -96,8 +96,11 @@ class Api:
         """Maps each consultation id to the id of the member who answers it."""
         self.person = Person(uuid4(), uuid4())
         """The member who calls the routes of a member's own pages."""
-        self.leaver = Person(uuid4(), uuid4())
-        """The member who leaves the party by themselves, since `person` must stay."""
+        self.stand_ins = {
+            f"membership POST /me/{path}": Person(uuid4(), uuid4())
+            for path in ("leave", "address", "address/confirm")
+        }
+        """Who calls these routes instead, since `person` must keep their membership and address."""
         self._tokens: dict[tuple[str, str], str] = {}
         self._clients: dict[str, Client] = {}
 
@@ -117,7 +120,7 @@ class Api:
             scopes, unit = "me", NO_UNIT
         elif str(op) != "mail POST /mailings/test":
             return self.token(scopes, unit)
-        caller = self.leaver if str(op) == "membership POST /me/leave" else self.person
+        caller = self.stand_ins.get(str(op), self.person)
         person = replace(caller, posts=(), verified_at=clock.now())
         return self.system.token(scopes, unit, subject=str(person.member_id), person=person)
 

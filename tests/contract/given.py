@@ -31,7 +31,7 @@ from tests.attacks.officers import other_browser
 from tests.contract.api import HEADERS, Api, Operation
 from tests.mail.stored import key_sent_to
 from tests.process import TOKEN_KEY, eventually
-from tests.secret_mail import code_sent_to
+from tests.secret_mail import address_code_sent_to, code_sent_to
 from tests.uploads import BUSY, WAIT_SECONDS, Uploader
 
 TODAY = clock.today()
@@ -937,8 +937,20 @@ def _person_of(member: Member) -> Person:
 
 
 def _own_leave(given: Given) -> Body:
-    given.api.leaver = Person(UUID(given.member()), uuid4())
+    given.api.stand_ins["membership POST /me/leave"] = Person(UUID(given.member()), uuid4())
     return {}
+
+
+def _new_address(given: Given) -> Body:
+    given.api.stand_ins["membership POST /me/address"] = Person(UUID(given.member()), uuid4())
+    return {"email": f"{uuid4().hex}@example.se"}
+
+
+def _address_code(given: Given) -> Body:
+    api, name, body = given.api, "membership POST /me/address", _new_address(given)
+    assert api.send(api.operation(name), body=body).ok
+    api.stand_ins[f"{name}/confirm"] = api.stand_ins[name]
+    return {"code": address_code_sent_to(api.system, body["email"])}
 
 
 def _send_cookies(path: str, browser: Device) -> None:
@@ -1083,6 +1095,8 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "membership PUT /me/willingness": lambda _: {"tasks": True, "posts": True},
     "membership POST /me/tasks": lambda given: {"task_id": given.task()},
     "membership POST /me/tasks/{assignment_id}/end": lambda _: {},
+    "membership POST /me/address": _new_address,
+    "membership POST /me/address/confirm": _address_code,
     "membership POST /me/leave": _own_leave,
     "membership POST /tasks": _task,
     "membership PATCH /tasks/{task_id}": lambda _: {"title": "Läxhjälp", "interests": ["studier"]},

@@ -229,6 +229,8 @@ NOT_REPLAYED = {
     "access POST /me/passkeys/{passkey_id}/remove",
     "access POST /trials/begin",
     "mail POST /mailings/test",
+    "membership POST /me/address",
+    "membership POST /me/address/confirm",
     "membership POST /me/leave",
     "membership POST /members/search",
     "membership POST /member-list/search",

@@ -1,14 +1,15 @@
 /** A member's own details, and the form that changes them. */
 
-/** @import { Resource } from "../parts/loading.js" */
-import { patch } from "../api/client.js";
+/** @import { Session } from "../frame/types.js" */
+import { get, patch } from "../api/client.js";
 import { Vocabulary, wordsAfter } from "../members/person/vocabulary.js";
 import { difference, openForm } from "../parts/form.js";
 import { html } from "../parts/html.js";
 import { button, card, facts } from "../parts/layout.js";
-import { part } from "../parts/loading.js";
+import { load, part } from "../parts/loading.js";
 import { formatDay, formatPhone } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+import { changeAddress } from "./address.js";
 
 /** @typedef {Membership["MeResponse"]} Me */
 
@@ -57,8 +58,8 @@ function change(me, vocabulary) {
   });
 }
 
-/** @type {(me: Me, vocabulary: Vocabulary) => unknown} */
-function view(me, vocabulary) {
+/** @type {(me: Me, vocabulary: Vocabulary, session: Session) => unknown} */
+function view(me, vocabulary, session) {
   const address = [me.street, [me.postal_code, me.city].filter(Boolean).join(" ")].filter(Boolean).join("\n");
   return html`
     ${facts([
@@ -74,16 +75,18 @@ function view(me, vocabulary) {
     ])}
     <div class="buttons">
       ${button(t("me.change_details"), () => change(me, vocabulary), { icon: "pencil" })}
+      ${button(t("me.change_address"), () => changeAddress(session), { icon: "mail" })}
     </div>
     <p class="soft">${t("me.correct")}</p>`;
 }
 
-/** @param {Resource<Me>} own */
-export function detailsCard(own) {
+/** @param {Session} session */
+export function detailsCard(session) {
+  const own = load(() => get("/membership/me", {}));
   const vocabulary = new Vocabulary("/membership/me/vocabulary");
   return () =>
     card(
       { title: t("me.contact") },
-      part(own, (me) => view(me, vocabulary)),
+      part(own, (me) => view(me, vocabulary, session)),
     );
 }

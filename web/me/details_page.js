@@ -1,11 +1,9 @@
 /** A member's details and posts, how they sign in, and who has read their data. */
 
 /** @import { Screen, Session } from "../frame/types.js" */
-import { get } from "../api/client.js";
 import { lockedPosts, roleName } from "../frame/account.js";
 import { html, nothing } from "../parts/html.js";
 import { card, page, rows, tag } from "../parts/layout.js";
-import { load } from "../parts/loading.js";
 import { t } from "../texts/text.js";
 import { columns } from "./cards.js";
 import { choicesCard } from "./choices.js";
@@ -26,8 +24,7 @@ function postsCard({ posts }) {
 
 /** @type {Screen} */
 export default function ownDetails({ session }) {
-  const own = load(() => get("/membership/me", {}));
-  const first = [detailsCard(own), () => postsCard(session), choicesCard()];
+  const first = [detailsCard(session), () => postsCard(session), choicesCard()];
   const second = [passkeysCard(session), sessionsCard(), membershipCard(session)];
   const readers = readersCard();
   return () => page({ title: t("me.details") }, html`${lockedPosts(session)}${columns(first, second)}${readers()}`);

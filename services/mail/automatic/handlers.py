@@ -61,6 +61,14 @@ class AutomaticHandlers(Service):
         for event in new_events(session, events):
             notify_participants(session, event, event.data.session_id)
 
+    @subscribe("membership.address_requested.v1")
+    def send_address_codes(
+        self, session: Session, events: list[Event[schemas.AddressRequestData]]
+    ) -> None:
+        for event in new_events(session, events):
+            request = event.data
+            warn(session, event, "address_code", [request.member_id], about_id=request.request_id)
+
     @subscribe("membership.address_changed.v1")
     def warn_former_addresses(
         self, session: Session, events: list[Event[schemas.AddressData]]

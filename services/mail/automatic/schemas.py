@@ -53,6 +53,12 @@ class DrawData:
 
 
 @dataclass(frozen=True, kw_only=True)
+class AddressRequestData:
+    request_id: UUID
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
 class AddressData:
     change_id: UUID
     member_id: UUID

@@ -10,6 +10,8 @@ from nameko.exceptions import RemoteError
 from infra.correspondence import occasions
 from infra.correspondence.party import Party, PartyRequest
 from infra.correspondence.recipients import (
+    AddressCode,
+    AddressCodeRequest,
     AnswerLinks,
     AnswerLinksRequest,
     AudienceCounts,
@@ -67,6 +69,10 @@ class Lookups:
     def former_address(self, change_id: UUID) -> FormerAddress:
         request = FormerAddressRequest(change_id=change_id)
         return self._call("membership", "get_former_address", request, FormerAddress)
+
+    def address_code(self, request_id: UUID) -> AddressCode:
+        request = AddressCodeRequest(request_id=request_id)
+        return self._call("membership", "get_address_code", request, AddressCode)
 
     def question(self, source: str, question_id: UUID) -> Question:
         request = QuestionRequest(id=question_id)

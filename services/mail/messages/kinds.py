@@ -23,6 +23,7 @@ KINDS = {
     # Anybody can ask for a code, and a mark would tell that the address is a member's.
     "sign_in_code": Kind(CODE, is_security=True, marks_address=False),
     "post_invitation": Kind(INVITATION, is_security=True),
+    "address_code": Kind(URGENT, is_security=True, marks_address=False),
     "address_changed": Kind(URGENT, is_security=True, marks_address=False),
     "passkey_registered": Kind(URGENT, is_security=True),
     "large_read": Kind(URGENT, is_security=True),

@@ -52,6 +52,8 @@ def screen(
     reader: ContentReader, message: Message, person_ids: Sequence[UUID], unsubscribed: set[UUID]
 ) -> Screening:
     """Ask for the current addresses and facts. Raises Unavailable if a service is down."""
+    if message.kind == "address_code" and message.about_id is not None:
+        return _screen_address_code(reader, message.about_id, person_ids)
     screening = Screening()
     for person_id in unsubscribed:
         screening.suppress(person_id, "unsubscribed")
@@ -104,6 +106,19 @@ def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> Rec
     return RecipientsResponse(
         recipients=[replace(former, person_id=each) for each in ids], unreachable=[]
     )
+
+
+def _screen_address_code(reader: ContentReader, request_id: UUID, ids: Sequence[UUID]) -> Screening:
+    screening = Screening()
+    for person_id in ids:
+        try:
+            letter = reader.lookups.address_code(request_id)
+        except NotFound:
+            screening.suppress(person_id, "outdated")
+        else:
+            values = {"site": reader.site, "party": reader.party, "secret": letter.code}
+            screening.letters[person_id] = letter.recipient, Content(values)
+    return screening
 
 
 def _is_in_audience(tree: Tree, message: Message, recipient: Recipient) -> bool:

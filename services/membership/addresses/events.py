@@ -11,3 +11,11 @@ class AddressChanged(MembershipFact, subject="member/{member_id}"):
     change_id: UUID
     member_id: UUID
     had_address: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddressRequested(MembershipFact, subject="member/{member_id}"):
+    """A member asked for a new e-mail address, and waits for a code there. Nothing has changed."""
+
+    request_id: UUID
+    member_id: UUID

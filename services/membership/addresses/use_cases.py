@@ -10,13 +10,15 @@ from infra import clock, context
 from infra.events import outbox
 from infra.ids import new_id
 from services.membership.addresses.events import AddressChanged
-from services.membership.addresses.models import AddressChange
+from services.membership.addresses.models import AddressChange, AddressRequest
 from services.membership.personal_data.vault import PersonalData, Vault
 
 Way = Literal["edit", "import", "merge"]
 
 RETENTION = timedelta(days=14)
 """How long a replaced address is kept. Mail gives up on a message after seven days."""
+
+REQUEST_RETENTION = timedelta(days=1)
 
 
 def address_of(personal: PersonalData) -> str:
@@ -52,6 +54,8 @@ def record_change(
 
 def delete_old_addresses(session: Session) -> None:
     _delete_former(session, AddressChange.at < clock.now() - RETENTION)
+    is_old = AddressRequest.at < clock.now() - REQUEST_RETENTION
+    session.execute(delete(AddressRequest).where(is_old))
 
 
 def delete_merged_addresses(session: Session, member_id: UUID) -> None:
@@ -74,7 +78,18 @@ def export_address_changes(
     ]
 
 
+def export_address_requests(
+    session: Session, vault: Vault, member_id: UUID
+) -> list[Mapping[str, object]]:
+    query = select(AddressRequest).where(AddressRequest.member_id == member_id)
+    return [
+        {"at": each.at, "email": vault.decrypt(each.wanted or b"").get("email")}
+        for each in session.scalars(query.order_by(AddressRequest.at, AddressRequest.id))
+    ]
+
+
 def erase_address_changes(session: Session, member_id: UUID) -> None:
+    session.execute(delete(AddressRequest).where(AddressRequest.member_id == member_id))
     session.execute(delete(AddressChange).where(AddressChange.member_id == member_id))
 
 

@@ -1,8 +1,11 @@
 from uuid import UUID
 
 from infra import clock
+from infra.correspondence.recipients import AddressCode, AddressCodeRequest
 from infra.database.paging import Page
 from infra.http import route
+from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
 from infra.validation.schema import provided_fields
 from services.membership.lifecycle.updates import update_member
 from services.membership.lifecycle.use_cases import end_membership
@@ -10,7 +13,7 @@ from services.membership.members.identity_indexes import lock_identities
 from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.members.queries import get_own_member
 from services.membership.members.schemas import LeaveRequest, MemberPatch
-from services.membership.own_pages import schemas, tasks
+from services.membership.own_pages import new_address, schemas, tasks
 from services.membership.own_pages.details import acting_for_self, describe_self
 from services.membership.tasks.consents import TaskConsent, set_consent
 from services.membership.tasks.schemas import WillingnessRequest
@@ -39,6 +42,40 @@ class OwnPageRoutes(PersonalDataRoutesBase):
             with acting_for_self(session) as member:
                 update_member(session, member.id, MemberPatch(**provided_fields(body)), vault)
                 return describe_self(vault, self.unit_tree(session), member)
+
+    @route("POST", "/me/address", "me")
+    def request_new_address(self, body: schemas.NewAddressRequest) -> schemas.EmptyRequest:
+        """Mail a code to the address that the member who has signed in wants to change to.
+
+        A member can ask five times a day. The holder of a post must have just used their passkey.
+        """
+        vault = self.open_vault()
+        with self.database.transaction() as session, acting_for_self(session) as member:
+            new_address.request_address(session, vault, member, body.email)
+        return schemas.EmptyRequest()
+
+    @route("POST", "/me/address/confirm", "me")
+    def confirm_new_address(self, body: schemas.AddressConfirmation) -> schemas.MeResponse:
+        """Change the address with its code. Sessions that a mailed code opened then end.
+
+        The problem of a wrong code has `attempts_left`. At 0, ask for a new code.
+        """
+        vault = self.open_vault()
+        with self.log_refusal(OWN_CHANGE), self.database.transaction() as session:
+            lock_identities(session)
+            with acting_for_self(session) as member:
+                refusal = new_address.confirm_address(session, vault, member, body.code)
+                me = describe_self(vault, self.unit_tree(session), member)
+        if refusal is not None:
+            raise refusal
+        return me
+
+    @internal("membership:mail")
+    def internal_get_address_code(self, body: AddressCodeRequest) -> AddressCode:
+        """Read a requested address and its code, so that mail can send the one to the other."""
+        vault = self.open_vault()
+        with self.read_only_in(ROOT) as (session, _):
+            return new_address.get_address_code(session, vault, body.request_id)
 
     @route("GET", "/me/vocabulary", "me", response=WordResponse)
     def list_my_vocabulary(self, query: VocabularyQuery) -> Page[VocabularyWord]:

@@ -3,10 +3,12 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
+from marshmallow.validate import Regexp
+
 from infra.correspondence.languages import LANGUAGES
-from infra.validation.fields import Word
+from infra.validation.fields import Text, Word
 from infra.validation.schema import UNSET
-from services.membership.fields import Phone, PostalCode, VocabularyWords
+from services.membership.fields import Email, Phone, PostalCode, VocabularyWords
 from services.membership.members.schemas import check_any_field
 
 
@@ -44,6 +46,16 @@ class MePatch:
 
     def __post_init__(self) -> None:
         check_any_field(self)
+
+
+@dataclass(frozen=True, kw_only=True)
+class NewAddressRequest:
+    email: Email
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddressConfirmation:
+    code: Annotated[str, Text(), Regexp(r"[0-9]{6}\Z", error="Write the six digits of the mail.")]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -11,7 +11,7 @@ from infra.database.queries import get_row
 from infra.organisation.tree import Tree
 from infra.privacy.schemas import PersonRequest, Rows
 from infra.privacy.sections import Section, read_sections
-from services.membership.addresses.use_cases import export_address_changes
+from services.membership.addresses.use_cases import export_address_changes, export_address_requests
 from services.membership.assignments.use_cases import export_assignments
 from services.membership.audit.queries import export_audit
 from services.membership.contact_marks.use_cases import export_marks
@@ -53,6 +53,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "past_memberships": export_past_memberships,
     "transfers": export_transfers,
     "address_changes": export_address_changes,
+    "address_requests": export_address_requests,
     "import_rows": export_import_rows,
     "prospects": export_prospects,
     "assignments": export_assignments,

@@ -11,7 +11,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database import Base, Database, update_all
 from infra.security.encryption import Cipher
-from services.membership.addresses.models import AddressChange
+from services.membership.addresses.models import AddressChange, AddressRequest
 from services.membership.duplicates.merge_details import MergeDetails
 from services.membership.follow_ups.models import FollowUp
 from services.membership.harassment.models import HarassmentReport
@@ -27,6 +27,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     HarassmentReport.content,
     MergeDetails.details,
     AddressChange.former,
+    AddressRequest.wanted,
     Import.details,
     ImportPiece.content,
     ImportRow.content,

@@ -182,6 +182,15 @@ def upgrade() -> None:
     )
     op.create_index("address_change_by_member", "address_change", ["member_id", "at"])
     op.create_table(
+        "address_request",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
+        sa.Column("at", INSTANT, nullable=False),
+        sa.Column("attempts_left", sa.Integer, nullable=False),
+        sa.Column("wanted", sa.LargeBinary),
+    )
+    op.create_index("address_request_by_member", "address_request", ["member_id"])
+    op.create_table(
         "assignment",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),

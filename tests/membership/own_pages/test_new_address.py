@@ -1,0 +1,64 @@
+"""A member changes their address with a code that is mailed to the new one."""
+
+from uuid import uuid4
+
+import requests
+
+from tests.access.people import ok, signed_in
+from tests.conftest import System
+from tests.process import eventually
+from tests.secret_mail import address_code_sent_to
+
+BRANCH = "2481"
+
+
+class Mover:
+    """A member with one token, which outlives the session that a change of address ends."""
+
+    def __init__(self, system: System, role: str = "member", **details: object) -> None:
+        self.member = signed_in(system, role, BRANCH, None, **details)
+        self.system, self.token = system, self.member.session()["token"]
+
+    def post(self, path: str, **body: str) -> requests.Response:
+        return self.system.call("POST", "membership", f"/me/address{path}", body, self.token)
+
+    def ask(self, email: str) -> str:
+        ok(self.post("", email=email))
+        return address_code_sent_to(self.system, email)
+
+
+def new_address() -> str:
+    return f"{uuid4().hex}@example.se"
+
+
+def test_only_the_latest_code_changes_the_address(embedded: System) -> None:
+    mover, other, email = Mover(embedded, protected=True), Mover(embedded), new_address()
+    earlier, code = mover.ask(new_address()), mover.ask(email)
+
+    assert other.post("/confirm", code=code).status_code == 422
+    assert mover.post("/confirm", code=earlier).json()["attempts_left"] == 4
+    assert ok(mover.post("/confirm", code=code))["email"] == email
+    assert mover.post("/confirm", code=code).status_code == 422
+    eventually(lambda: mover.member.post("/access/me/token").status_code == 401, "the session ends")
+
+
+def test_guesses_and_requests_are_limited(embedded: System) -> None:
+    mover = Mover(embedded)
+    code = mover.ask(new_address())
+    wrong = f"{(int(code) + 1) % 10**6:06}"
+    left = [mover.post("/confirm", code=wrong).json()["attempts_left"] for _ in range(5)]
+
+    assert left == [4, 3, 2, 1, 0]
+    assert mover.post("/confirm", code=code).status_code == 422
+    assert [mover.post("", email=new_address()).status_code for _ in range(5)] == [200] * 4 + [429]
+
+
+def test_holder_needs_a_passkey_and_shares_no_address(embedded: System) -> None:
+    holder = Mover(embedded, "study_organiser", name="Hanna Håll")
+    mover = Mover(embedded)
+    assert mover.post("/confirm", code=mover.ask(holder.member.email)).status_code == 409
+
+    ok(holder.post("", email=new_address()))
+    ok(holder.member.use_code())
+    holder.token = holder.member.session()["token"]
+    assert holder.post("", email=new_address()).status_code == 403

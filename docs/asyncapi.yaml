@@ -582,6 +582,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.address_requested.v1:
+    address: address_requested
+    title: membership.address_requested.v1
+    description: Exchange `membership.events`, routing key `address_requested`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.address_requested.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.assignment_ended.v1:
     address: assignment_ended
     title: membership.assignment_ended.v1
@@ -1777,6 +1794,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.address_requested.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.address_requested.v1'
+    messages:
+    - $ref: '#/channels/membership.address_requested.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.assignment_ended.v1:
     action: send
     channel:
@@ -2632,6 +2662,15 @@ operations:
     tags:
     - name: mail
     description: Reads `change_id`, `member_id`, `had_address`.
+  mail.send_address_codes.membership.address_requested.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.address_requested.v1'
+    messages:
+    - $ref: '#/channels/membership.address_requested.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `request_id`, `member_id`.
   access.follow_posts.membership.assignment_ended.v1:
     action: receive
     channel:
@@ -4682,6 +4721,42 @@ components:
             change_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             had_address: false
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.address_requested.v1:
+      name: membership.address_requested.v1
+      title: address_requested
+      summary: A member asked for a new e-mail address, and waits for a code there. Nothing has changed.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.address_requested.v1
+            dataschema:
+              const: urn:samtal:membership.address_requested.v1
+            data:
+              $ref: '#/components/schemas/membership.address_requested.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.address_requested.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.address_requested.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            request_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.assignment_ended.v1:
@@ -7763,6 +7838,21 @@ components:
       - change_id
       - member_id
       - had_address
+    membership.address_requested.v1:
+      title: membership.address_requested.v1
+      description: A member asked for a new e-mail address, and waits for a code there. Nothing has changed.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        request_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+      required:
+      - request_id
+      - member_id
     membership.assignment_ended.v1:
       title: membership.assignment_ended.v1
       description: An assignment ended. `first` and `days_since_joined` have the same values as in the

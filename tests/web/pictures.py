@@ -119,8 +119,10 @@ def take_all(browser: Browser) -> None:
         take(page, "unit", f"/units/{BRANCH}")
         take(page, "settings", "/settings")
         take(page, "import", "/members/import")
-    with visit(browser, "registrar") as page:
+    with visit(browser, "member") as page:
         take(page, "me", "/me")
+        for name in ("introduction", "help", "details"):
+            take(page, f"me-{name}", f"/me/{name}")
     with visit(browser, "volunteer") as page:
         take(page, "ute", "/ute")
     with visit(browser) as page:

@@ -1,0 +1,188 @@
+"""Story 5: a member's own pages, on a phone."""
+
+import re
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from infra.clock import now, rfc3339, today
+from tests.access.people import Member, ok, signed_in
+from tests.conftest import System
+from tests.secret_mail import address_code_sent_to, code_sent_to
+from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.test_sign_in import ask_for_code, enter
+
+pytestmark = pytest.mark.long
+
+DISTRICT, BRANCH, OTHER_BRANCH = "dalarna", "2062", "2034"
+"""Mora and Orsa, which no other test uses."""
+
+MEETING, TASK, QUESTION = "Möte om skolan", "Koka kaffe på mötena", "Ska skoldagen börja senare?"
+
+
+def press(place: Page | Locator, name: str) -> None:
+    place.get_by_role("button", name=re.compile(f"^{re.escape(name)}(:|,|$)")).last.click()
+
+
+def follow(page: Page, name: str) -> None:
+    page.get_by_role("link", name=name, exact=True).last.click()
+    expect(page).to_have_title(re.compile(f"^{'Min sida' if name == 'Hem' else name} "))
+    wait_until_loaded(page)
+    check(page)
+
+
+def expect_notice(page: Page, text: str) -> None:
+    expect(page.locator(".notice")).to_contain_text(text)
+
+
+def read_board(system: System, unit: str) -> dict[str, Any]:
+    system.settle()
+    board = ok(system.call("GET", "metrics", f"/goals?unit={unit}&year={today().year}"))
+    return {goal["key"]: goal["value"] for goal in board["goals"]} | dict(board["figures"])
+
+
+def plan_week(system: System) -> dict[str, str]:
+    """Give the branch a course, a meeting, a task and a question. Returns their paths."""
+
+    def create(service: str, path: str, **body: object) -> str:
+        return f"{path}/{ok(system.call('POST', service, path, {'unit': BRANCH, **body}))['id']}"
+
+    start = now() + timedelta(minutes=50)
+    times = {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=2))}
+    here = {"mode": "physical", "place": "Folkets hus"}
+    course = create("training", "/courses", kind="member_education", title="Medlemsutbildning")
+    seats = {"course_id": course.rpartition("/")[2], "capacity": 6, "mode": "physical"}
+    day = str(today() + timedelta(days=14))
+    period = {"opens_at": rfc3339(now()), "closes_at": rfc3339(now() + timedelta(days=7))}
+    create("membership", "/tasks", title=TASK)
+    recipients = [Member(system, OTHER_BRANCH, name=name).member_id for name in ("Bo Ek", "Li Al")]
+    path = f"/units/{DISTRICT}/harassment-contacts"
+    ok(system.call("PUT", "membership", path, {"members": recipients}))
+    return {
+        "session": create("training", "/sessions", **seats, starts_on=day, place=BRANCH),
+        "meeting": create(
+            "campaign", "/activities", kind="theme_meeting", title=MEETING, **times, **here
+        ),
+        "question": create(
+            "campaign", "/consultations", question=QUESTION, options=["Ja", "Nej"], **period
+        ),
+    }
+
+
+def take_first_steps(page: Page) -> None:
+    page.get_by_role("link", name="Börja introduktionen").click()
+    expect(page.get_by_role("heading", name="Vad vi vill")).to_be_visible()
+    check(page)
+    press(page, "Jag är klar")
+    page.get_by_role("link", name="Till nästa steg").click()
+    step = page.locator(".card").filter(has_text="Nästa steg")
+    expect(step).to_contain_text("6 lediga platser")
+    check(page)
+    press(step, "Anmäl mig")
+    expect_notice(page, "Du är anmäld till Medlemsutbildning.")
+    press(page, f"Kommer: {MEETING}")
+    expect(page.get_by_role("listitem").filter(has_text=MEETING)).to_contain_text("Anmäld")
+    step.get_by_role("link", name="Se lediga uppgifter").click()
+    press(page, f"Jag tar den: {TASK}")
+    press(page, "Ångra")
+    press(page, f"Jag tar den: {TASK}")
+    expect(page.get_by_role("heading", name="Du har en uppgift")).to_be_visible()
+
+
+def speak_up(page: Page) -> None:
+    press(page, "Nytt förslag")
+    page.get_by_role("dialog").get_by_label("Ämne").select_option("kollektivtrafik")
+    page.get_by_label("Förslag", exact=True).fill("Fler bussar på helgen.")
+    press(page, "Skicka förslaget")
+    expect_notice(page, "Förslaget är skickat.")
+    follow(page, "Hem")
+    press(page, f"Svara: {QUESTION}")
+    page.get_by_label("Ja", exact=True).check()
+    press(page, "Skicka svaret")
+    expect_notice(page, "Ditt svar är sparat.")
+    follow(page, "Mina uppgifter")
+    press(page, "Anmäl trakasserier")
+    page.get_by_label("Bo Ek och Li Al").check()
+    page.get_by_label("Vad har hänt?").fill("Det hände i tisdags.")
+    press(page, "Skicka anmälan")
+    expect_notice(page, "Anmälan är skickad.")
+
+
+def test_member_goes_from_introduction_to_first_task(page: Page, embedded: System) -> None:
+    joined_on = str(today() - timedelta(days=40))
+    member = Member(embedded, BRANCH, name="Omar Provberg", joined_on=joined_on)
+    paths = plan_week(embedded)
+    reader = signed_in(embedded, "registrar", BRANCH, name="Eva Läsgren")
+    headers = {"Authorization": f"Bearer {reader.session()['token']}", "X-Purpose": "Rätta adress"}
+    address = f"{embedded.url('membership')}/members/{member.member_id}"
+    ok(reader.http.get(address, headers=headers, timeout=90))
+    completed = read_board(embedded, "SE")["courses_completed"]
+
+    page.goto("/")
+    ask_for_code(page, member.email)
+    enter(page, code_sent_to(embedded, member.email))
+    expect(page.locator("h1")).to_have_text("Hej Omar")
+    take_first_steps(page)
+    speak_up(page)
+    page.get_by_role("switch", name="Utskick").click()
+    expect(page.get_by_role("switch", name="Utskick")).not_to_be_checked()
+    expect(page.get_by_role("row", name="Eva Läsgren")).to_contain_text("Rätta adress")
+    follow(page, "Kalender")
+
+    ok(member.use_code())
+    assert not ok(member.call("GET", "mail", "/me/choices"))["mailings"]
+    signups = ok(embedded.call("GET", "campaign", f"{paths['meeting']}/signups"))["items"]
+    assert [each["member_id"] for each in signups] == [member.member_id]
+    board = read_board(embedded, BRANCH)
+    assert (board["policy_inputs_received"], board["days_to_first_task"]) == (1, 40)
+    assert read_board(embedded, "SE")["courses_completed"] == completed + 1
+
+
+def test_member_changes_details_and_address_then_leaves(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "member", OTHER_BRANCH)
+    email = f"{uuid4().hex}@example.se"
+    page.goto("/me/details")
+    wait_until_loaded(page)
+    press(page, "Ändra uppgifter")
+    page.get_by_label("Telefon").fill("12")
+    page.get_by_label("Ort").fill("Orsa")
+    press(page, "Spara")
+    expect(page.get_by_label("Telefon")).to_have_attribute("aria-invalid", "true")
+    check(page)
+    page.get_by_label("Telefon").fill("0701740613")
+    press(page, "Spara")
+    expect(page.locator(".facts")).to_contain_text("070-174 06 13")
+
+    press(page, "Byt e-postadress")
+    page.get_by_label("Ny e-postadress").fill(email)
+    press(page, "Skicka kod")
+    page.get_by_label("Kod", exact=True).fill(address_code_sent_to(embedded, email))
+    check(page)
+    press(page, "Byt e-postadress")
+    page.wait_for_url("/start?next=*")
+    ask_for_code(page, email)
+    enter(page, code_sent_to(embedded, email))
+    expect(page.locator(".facts")).to_contain_text(email)
+
+    press(page, "Gå ur partiet")
+    press(page.get_by_role("dialog"), "Gå ur partiet")
+    expect_notice(page, "Du har gått ur partiet.")
+    assert read_board(embedded, OTHER_BRANCH)["members_left"] == 1
+
+
+def test_head_office_edits_the_introduction(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit="SE")
+    page.goto("/settings?tab=introduction")
+    page.get_by_label("Svenska").fill("# Hej <b>\nFörsta raden\n- ett\n- två\n\nSlut")
+    check(page)
+    press(page, "Spara")
+    expect_notice(page, "Introduktionen är sparad.")
+    page.get_by_role("link", name="Se den som medlem").click()
+    parts = page.locator(".article :is(h2, p, li)")
+    expect(parts).to_have_text(["Hej <b>", "Första raden", "ett", "två", "Slut"])
+    page.go_back()
+    press(page, "Använd Samtals text")
+    expect(page.get_by_label("Svenska")).to_have_value(re.compile("^# Vad vi vill"))

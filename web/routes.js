@@ -112,6 +112,54 @@ export const ROUTES = [
     screen: () => import("./doors/import/page.js"),
   },
   {
+    path: "/doors/results",
+    title: "doors.section.results",
+    scope: "campaign:write",
+    screen: () => import("./doors/results/page.js"),
+  },
+  {
+    path: "/doors/reports",
+    title: "reports.title",
+    scope: "campaign:write",
+    screen: () => import("./doors/results/reports.js"),
+  },
+  {
+    path: "/doors/topics",
+    title: "doors.section.topics",
+    scope: "campaign:write",
+    screen: () => import("./doors/results/topics.js"),
+  },
+  {
+    path: "/doors/campaigns",
+    title: "doors.section.campaigns",
+    scope: "campaign:write",
+    screen: () => import("./doors/campaigns/page.js"),
+  },
+  {
+    path: "/doors/campaigns/{id}",
+    title: "campaigns.campaign",
+    scope: "campaign:write",
+    screen: () => import("./doors/campaigns/campaign.js"),
+  },
+  {
+    path: "/doors/workplaces",
+    title: "doors.section.workplaces",
+    scope: "campaign:write",
+    screen: () => import("./doors/workplaces/page.js"),
+  },
+  {
+    path: "/doors/workplaces/{id}",
+    title: "workplaces.workplace",
+    scope: "campaign:write",
+    screen: () => import("./doors/workplaces/workplace.js"),
+  },
+  {
+    path: "/doors/union",
+    title: "doors.section.union",
+    scope: "membership:union",
+    screen: () => import("./doors/workplaces/contacts.js"),
+  },
+  {
     path: "/doors/phones",
     title: "phones.title",
     scope: "access:invite",
@@ -126,7 +174,7 @@ export const ROUTES = [
   {
     path: "/plan",
     title: "plan.title",
-    scope: "campaign:write",
+    scope: "membership:organise",
     menu: { icon: "list-checks", group: "activity" },
     screen: () => import("./plan/page.js"),
   },

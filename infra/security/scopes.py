@@ -9,6 +9,7 @@ SCOPES = (
     "membership:export",
     "membership:welcome",
     "membership:organise",
+    "membership:union",
     "membership:appoint",
     "membership:prospect",
     "membership:join",

@@ -17,7 +17,8 @@ from samtal.terminal import progress
 
 SCOPES = (
     *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),
-    *("membership:appoint", "access:invite", "access:settings"),
+    *("membership:appoint", "membership:contacts", "membership:union"),
+    *("access:invite", "access:settings"),
     *("campaign:read", "metrics:read", "metrics:targets", "events:read", "mail:send"),
 )
 INTERRUPTED = 130

@@ -22,6 +22,7 @@ from samtal.demo import (
     policy_inputs,
     prospects,
     tasks,
+    union_contacts,
     welcome_calls,
     wheel,
 )
@@ -69,6 +70,7 @@ class Story:
             *(report.void() for report in self.reports if report.void_reason),
             *consultations.answers(plan, self.members),
             *tasks.generate(plan, self.members),
+            *union_contacts.generate(plan, self.members),
             *wheel.responses(plan),
         ]
         self.courses = list(obligations.sessions(plan, self.obligations))

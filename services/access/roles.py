@@ -14,7 +14,7 @@ _OFFICERS = {
     ),
     "programme_officer": "campaign:read campaign:write membership:organise access:invite mail:send",
     "study_organiser": "training:read training:write mail:invite",
-    "union_leader": "campaign:read campaign:write access:invite",
+    "union_leader": "campaign:read campaign:write membership:union access:invite",
     "registrar": "membership:write membership:personal membership:erase membership:export",
 }
 _EVERY_POST = "membership:read membership:names metrics:read history:read"

@@ -10,6 +10,7 @@ from services.campaign.consultations.jobs import ConsultationJob
 from services.campaign.consultations.routes import ConsultationRoutes
 from services.campaign.conversation_counts.routes import ConversationCountRoutes
 from services.campaign.conversations.routes import ConversationRoutes
+from services.campaign.door_results.routes import DoorResultRoutes
 from services.campaign.election_districts.routes import ElectionDistrictRoutes
 from services.campaign.guides.routes import GuideRoutes
 from services.campaign.hand_outs.routes import HandOutRoutes
@@ -27,6 +28,7 @@ from services.campaign.visits.jobs import VisitJobs
 from services.campaign.visits.routes import VisitRoutes
 from services.campaign.volunteers.jobs import VolunteerJobs
 from services.campaign.wheel.routes import WheelRoutes
+from services.campaign.workplace_records.routes import WorkplaceRecordRoutes
 from services.campaign.workplaces.routes import WorkplaceRoutes
 
 
@@ -44,6 +46,7 @@ class CampaignService(
     ConsultationRoutes,
     ConversationCountRoutes,
     ConversationRoutes,
+    DoorResultRoutes,
     GuideRoutes,
     HandOutRoutes,
     MemberHandlers,
@@ -60,6 +63,7 @@ class CampaignService(
     VisitRoutes,
     VolunteerJobs,
     WheelRoutes,
+    WorkplaceRecordRoutes,
     WorkplaceRoutes,
 ):
     name = "campaign"

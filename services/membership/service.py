@@ -38,6 +38,7 @@ from services.membership.search.routes import SearchRoutes
 from services.membership.segments.jobs import SegmentJobs
 from services.membership.segments.routes import SegmentRoutes
 from services.membership.tasks.routes import TaskRoutes
+from services.membership.union_contacts.routes import UnionContactRoutes
 from services.membership.units.routes import UnitRoutes
 from services.membership.vocabulary.handlers import VocabularyHandlers
 from services.membership.vocabulary.routes import VocabularyRoutes
@@ -77,6 +78,7 @@ class MembershipService(
     CommitmentJob,
     CommitmentRoutes,
     MemberCallRoutes,
+    UnionContactRoutes,
     CallListRoutes,
     FollowUpRoutes,
     HarassmentRoutes,

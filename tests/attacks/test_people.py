@@ -37,6 +37,7 @@ WHO_HAS = {
     "membership:prospect": {WELCOME, REGISTRAR, CHAIR},
     "membership:join": {WELCOME, REGISTRAR, CHAIR},
     "membership:organise": {PROGRAMME, REGISTRAR, CHAIR},
+    "membership:union": {UNION, CHAIR},
     "membership:write": {REGISTRAR, CHAIR},
     "membership:personal": {REGISTRAR, CHAIR},
     "membership:erase": {REGISTRAR, CHAIR},

@@ -105,6 +105,7 @@ FROM_THE_ROOT = {
     "PUT /units/{code}/harassment-contacts",
     "POST /activity-kinds",
     "POST /topics",
+    "PATCH /topics/{word}",
     "PUT /guides/{word}",
     "GET /introduction",
     "PUT /introduction",

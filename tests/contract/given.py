@@ -86,6 +86,8 @@ class Given:
         self._done("POST", "membership", "/assignments", {**mentor, "started_on": str(RECENT)})
         willing = {"tasks": True, "posts": True, "consent_at": f"{RECENT}T10:00:00Z"}
         self._done("PUT", "membership", f"/members/{self.mentor_id}/willingness", willing)
+        agreed = {"agreed": True}
+        self._done("PUT", "membership", f"/members/{self.mentor_id}/union-contact", agreed)
         self.assignment()
         contacts = {"members": [self.member_id, self.mentor_id]}
         self._done("PUT", "membership", f"/units/{district}/harassment-contacts", contacts)
@@ -446,6 +448,9 @@ class Given:
         area = {**_area(self), "households": 100_000}
         path = f"/areas/{self._done('POST', 'campaign', '/areas', area)['id']}/assignments"
         return self._done("POST", "campaign", path, {**_area_assignment(self), "mode": mode})
+
+    def own_workplace(self) -> str:
+        return str(self._done("POST", "campaign", "/workplaces", _workplace(self))["id"])
 
     def campaign(self, **changes: Any) -> str:
         """Create a campaign and return its id."""
@@ -1152,6 +1157,10 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "text_en": "You accompany a new member.",
     },
     "campaign POST /workplaces": _workplace,
+    "campaign PATCH /workplaces/{workplace_id}": lambda given: {"name": _workplace(given)["name"]},
+    "campaign PATCH /topics/{word}": lambda _: {"retired": False},
+    "membership PUT /members/{member_id}/union-contact": lambda _: {"agreed": False},
+    "membership PUT /me/union-contact": lambda _: {"agreed": True},
     "campaign POST /conversations": _conversation,
     "campaign POST /conversations/batch": lambda given: {"items": [_conversation(given)]},
     "campaign POST /conversations/{conversation_id}/void": lambda _: {"reason": "mistake"},
@@ -1467,6 +1476,7 @@ IN_PATHS: dict[str, Callable[[Given], object]] = {
     "visit_id": Given.visit,
     "wave_id": Given.wave,
     "wheel_id": lambda given: given.wheel_id,
+    "workplace_id": Given.own_workplace,
     "year": lambda _: 2031,
 }
 
@@ -1516,6 +1526,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
         "conversation_id": Given.own_conversation
     },
     "campaign POST /areas/{area_id}/release": {"area_id": Given.assigned_area},
+    "campaign PATCH /topics/{word}": {"word": lambda _: "skola"},
     "campaign POST /areas/{area_id}/tallies": {"area_id": lambda given: given.tallied["area_id"]},
 }
 """Per-route overrides of `IN_PATHS`."""

@@ -31,6 +31,9 @@ def addresses(embedded: System) -> list[str]:
     kind = {"kind": "theme_meeting", "mode": "physical"}
     bodies: dict[str, dict[str, Any]] = {
         "/activities": {"id": meeting, "title": MARKUP, **kind, **times},
+        # The screens below /doors share one id.
+        "/campaigns": {"id": area, "name": MARKUP, "method": "listen", "starts_on": str(today())},
+        "/workplaces": {"id": area, "name": MARKUP},
         "/areas": {
             "id": area,
             "name": MARKUP,

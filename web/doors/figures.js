@@ -15,3 +15,7 @@ export const figures = ({ households, doors_left, doors, conversations }) => htm
     <div><dt>${t("doors.conversations")}</dt><dd><b>${formatNumber(conversations)}</b></dd></div>
   </dl>
   ${bar(1 - doors_left / households)}`;
+
+/** Large numbers with their labels. @param {[string, number][]} pairs */
+export const numbers = (pairs) => html`<dl class="door-figures wrapping">
+  ${pairs.map(([label, value]) => html`<div><dt>${label}</dt><dd><b>${formatNumber(value)}</b></dd></div>`)}</dl>`;

@@ -3,6 +3,7 @@
 /** @import { Content, Context } from "../frame/types.js" */
 import { addressOf } from "../frame/address.js";
 import { loadStyles } from "../frame/drawing.js";
+import { getUnit } from "../frame/session.js";
 import { html } from "../parts/html.js";
 import { page, tabs } from "../parts/layout.js";
 import { t } from "../texts/text.js";
@@ -36,3 +37,13 @@ export function sectionPage({ session, unit }, current, actions, content) {
     html`${tabs(t("doors.title"), entries)}${content}`,
   );
 }
+
+/** The way back to a tab. @param {"results" | "campaigns" | "workplaces"} name */
+export const backTo = (name) => ({ label: t(`doors.section.${name}`), address: addressOf(`/doors/${name}`) });
+
+/**
+ * Whether a unit is the given one or below it. What units above have made can be used, but not changed.
+ * @param {string} code
+ * @param {string} top
+ */
+export const isWithin = async (code, top) => code === top || (await getUnit(code)).ancestors.includes(top);

@@ -11,6 +11,7 @@ import { detailsCard } from "./details.js";
 import { membershipCard } from "./membership.js";
 import { readersCard } from "./readers.js";
 import { passkeysCard, sessionsCard } from "./sign_ins.js";
+import { unionCard } from "./union.js";
 
 /** @param {Session} session */
 function postsCard({ posts }) {
@@ -24,7 +25,7 @@ function postsCard({ posts }) {
 
 /** @type {Screen} */
 export default function ownDetails({ session }) {
-  const first = [detailsCard(session), () => postsCard(session), choicesCard()];
+  const first = [detailsCard(session), () => postsCard(session), choicesCard(), unionCard()];
   const second = [passkeysCard(session), sessionsCard(), membershipCard(session)];
   const readers = readersCard();
   return () => page({ title: t("me.details") }, html`${lockedPosts(session)}${columns(first, second)}${readers()}`);

@@ -26,7 +26,7 @@ export const kinds = load(() => getAll("/campaign/activity-kinds", {}));
 /**
  * Opens the dialog for a new meeting. `from` is the first day that suits, and `entry_id` its entry in the wheel.
  * @param {Pick<Unit, "code">} unit
- * @param {{title?: string, kind?: string, description?: string | null, from?: string, entry_id?: string}} prefill
+ * @param {{title?: string, kind?: string, place?: string, description?: string | null, from?: string, entry_id?: string}} prefill
  */
 export function planMeeting(unit, { from = "", entry_id, ...prefill } = {}) {
   const id = newId();

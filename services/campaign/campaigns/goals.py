@@ -2,7 +2,7 @@ from collections.abc import Collection
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, String, select
+from sqlalchemy import ForeignKey, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -25,7 +25,7 @@ class CampaignGoal(Base):
 
 
 def set_campaign_goal(
-    session: Session, tree: Tree, campaign: Campaign, unit: str, target: int
+    session: Session, tree: Tree, campaign: Campaign, unit: str, target: int | None
 ) -> CampaignGoalResponse:
     tree.check_active_on(unit, clock.today())
     if not campaign.includes(tree, unit):
@@ -33,7 +33,10 @@ def set_campaign_goal(
             "unit", "The campaign does not include the unit. Use a unit that takes part in it."
         )
     row = {"campaign_id": campaign.id, "unit": unit, "target": target, "set_at": clock.now()}
-    upsert_all(session, CampaignGoal, [row], "target", "set_at")
+    if target is None:
+        session.execute(delete(CampaignGoal).filter_by(campaign_id=campaign.id, unit=unit))
+    else:
+        upsert_all(session, CampaignGoal, [row], "target", "set_at")
     return CampaignGoalResponse(campaign_id=campaign.id, unit=unit, target=target)
 
 

@@ -7,6 +7,7 @@ from infra.service import Service
 from services.campaign.campaigns import schemas, use_cases
 from services.campaign.campaigns.goals import set_campaign_goal
 from services.campaign.campaigns.models import Campaign
+from services.campaign.conversation_counts.unused_campaigns import delete_unused_campaign
 
 
 class CampaignRoutes(Service):
@@ -59,11 +60,24 @@ class CampaignRoutes(Service):
             campaign.end(body.ended_on)
         return campaign
 
+    @route(
+        "DELETE",
+        "/campaigns/<uuid:campaign_id>",
+        "campaign:write",
+        response=schemas.CampaignResponse,
+    )
+    def delete_campaign(self, campaign_id: UUID) -> Campaign:
+        """Delete a campaign that has no conversations, areas or activities."""
+        with self.database.transaction() as session:
+            campaign = self.get_reachable(session, Campaign, campaign_id, lock=True)
+            delete_unused_campaign(session, campaign)
+        return campaign
+
     @route("PUT", "/campaigns/<uuid:campaign_id>/goals/<unit>", "campaign:write")
     def set_campaign_goal(
         self, campaign_id: UUID, unit: str, body: schemas.CampaignGoalRequest
     ) -> schemas.CampaignGoalResponse:
-        """Set a unit's goal in a campaign."""
+        """Set or remove a unit's goal in a campaign."""
         with self.transaction_in(unit) as (session, tree):
             campaign = get_row(session, Campaign, campaign_id)
             return set_campaign_goal(session, tree, campaign, unit, body.target)

@@ -51,7 +51,9 @@ class CampaignEndRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignGoalRequest:
-    target: Annotated[int, Count(1, MAX_TARGET)]
+    """A `target` of null removes the goal."""
+
+    target: Annotated[int | None, Count(1, MAX_TARGET)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -82,8 +82,16 @@ class ReachedQuery(UnitQuery):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ReachedWorkplace:
+    name: str
+    conversations: int
+    last_held_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
 class ReachedResponse:
     unit: UnitCode
     year: Annotated[int, Count(FIRST_DAY.year, LAST_YEAR)]
     workplaces: int
     conversations: int
+    by_workplace: list[ReachedWorkplace]

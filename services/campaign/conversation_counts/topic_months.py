@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, time
 from typing import Any
 
-from sqlalchemy import exists, func, or_, select
+from sqlalchemy import ColumnElement, and_, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -19,27 +19,32 @@ def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> 
 
     Rows are sorted by topic. Reports logged or voided today do not affect the counts until
     tomorrow.
-
-    Topics are counted per group of reports (see `TopicCount`). A voided report still counts until
-    its whole group is voided. Otherwise the drop in the counts would reveal one household's topics.
     """
-    today = clock.today()
-    midnight = datetime.combine(today, time(), clock.STOCKHOLM).astimezone(UTC)
     first_month, last_month = query.first_day.replace(day=1), query.last_day.replace(day=1)
-    had_valid_report = exists().where(
-        Conversation.topic_group == TopicCount.topic_group,
-        or_(Conversation.voided_at.is_(None), Conversation.voided_at >= midnight),
-    )
     total = func.sum(TopicCount.conversations).label("conversations")
     statement = (
         select(TopicCount.month, TopicCount.topic, total)
         .where(
             TopicCount.month.between(first_month, last_month),
             is_within(TopicCount.unit, tree, query.unit),
-            TopicCount.logged_on < today,
-            had_valid_report,
+            is_topic_shown(),
         )
         .group_by(TopicCount.month, TopicCount.topic)
     )
     key = (TopicCount.topic, TopicCount.month)
     return page_of_rows(session, statement, key, query, ascending=True)
+
+
+def is_topic_shown() -> ColumnElement[bool]:
+    """Build a filter for the rows of `TopicCount` that counted at the last midnight.
+
+    Topics are counted per group of reports (see `TopicCount`). A voided report still counts until
+    its whole group is voided. Otherwise the drop in the counts would reveal one household's topics.
+    """
+    today = clock.today()
+    midnight = datetime.combine(today, time(), clock.STOCKHOLM).astimezone(UTC)
+    had_valid_report = exists().where(
+        Conversation.topic_group == TopicCount.topic_group,
+        or_(Conversation.voided_at.is_(None), Conversation.voided_at >= midnight),
+    )
+    return and_(TopicCount.logged_on < today, had_valid_report)

@@ -45,5 +45,5 @@ def _conditions(tree: Tree, query: ConversationsQuery) -> list[ColumnElement[boo
     return [
         is_within(Conversation.unit, tree, query.unit),
         Conversation.held_on.between(query.first_day or date.min, query.last_day or date.max),
-        *matches(Conversation, query, "arena", "campaign_id"),
+        *matches(Conversation, query, "arena", "campaign_id", "workplace"),
     ]

@@ -109,6 +109,7 @@ class CorrectionRequest(ConversationRequest):
 class ExportQuery(DaysQuery, UnitQuery):
     arena: Annotated[str | None, Word(*ARENAS)] = None
     campaign_id: UUID | None = None
+    workplace: Annotated[str | None, ImpersonalText()] = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -89,7 +89,9 @@ class _ReportBatch:
         self._topics = known_topics(session, {topic for each in reports for topic in each.topics})
         self._workplaces: set[str] = set()
         if names := {report.workplace for report in reports if report.workplace is not None}:
+            # The lock keeps the workplaces from being renamed or deleted meanwhile.
             query = select(Workplace.name).where(Workplace.name.in_(names))
+            query = query.with_for_update(read=True)
             self._workplaces.update(session.scalars(query))
 
     def check(self, report: ConversationRequest) -> None:

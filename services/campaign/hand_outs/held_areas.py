@@ -41,7 +41,9 @@ def list_held_areas(
     )
     rows = session.execute(query).all()
     campaigns = campaigns_of(session, [row.AreaAssignment for row in rows])
-    topics = select(Topic.word).where(Topic.word.not_in(ALIASES)).order_by(Topic.word)
+    topics = (
+        select(Topic.word).where(Topic.word.not_in(ALIASES), ~Topic.retired).order_by(Topic.word)
+    )
     party_topics = session.scalars(topics).all()
     areas = []
     for assignment, name, households, entrances in rows:

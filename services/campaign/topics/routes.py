@@ -6,7 +6,12 @@ from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.topics import use_cases
 from services.campaign.topics.models import Topic
-from services.campaign.topics.schemas import TopicResponse, TopicsRequest, TopicsResponse
+from services.campaign.topics.schemas import (
+    TopicChange,
+    TopicResponse,
+    TopicsRequest,
+    TopicsResponse,
+)
 
 
 class TopicRoutes(Service):
@@ -23,3 +28,10 @@ class TopicRoutes(Service):
             self.authorise_unit(session, ROOT)
             added = use_cases.add_topics(session, body.words)
         return TopicsResponse(items=[from_attributes(TopicResponse, topic) for topic in added])
+
+    @route("PATCH", "/topics/<word>", "campaign:write", response=TopicResponse)
+    def change_topic(self, word: str, body: TopicChange) -> Topic:
+        """Retire a topic for the whole party, or offer it again. Its counts stay."""
+        with self.database.transaction() as session:
+            self.authorise_unit(session, ROOT)
+            return use_cases.retire_topic(session, word, retired=body.retired)

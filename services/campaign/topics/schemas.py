@@ -24,12 +24,18 @@ class TopicResponse:
     """A topic.
 
     If `alias_of` is set, the topic is outdated and `alias_of` is its replacement. Clients should
-    hide outdated topics.
+    hide outdated and retired topics.
     """
 
     word: str
     alias_of: str | None
     added_at: datetime
+    retired: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicChange:
+    retired: bool
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.paging import Page, page
-from infra.errors import Invalid
+from infra.errors import Invalid, NotFound
 from infra.events import outbox
 from infra.validation.query_strings import Paging
 from services.campaign.topics.events import TopicAdded
@@ -30,6 +30,14 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
     new_words = insert_ignore(session, Topic, rows, "word")
     outbox.append(session, *(TopicAdded(word=word) for word in sorted(new_words)))
     return session.scalars(select(Topic).where(Topic.word.in_(words)).order_by(Topic.word)).all()
+
+
+def retire_topic(session: Session, word: str, *, retired: bool) -> Topic:
+    if not known_topics(session, [word]):
+        raise NotFound("The party's list has no such topic. `GET /topics` lists them.")
+    topic = session.get_one(Topic, word)
+    topic.retired = retired
+    return topic
 
 
 def known_topics(session: Session, words: Iterable[str]) -> Set[str]:

@@ -19,11 +19,7 @@ def add_workplace(
 ) -> tuple[Workplace, bool]:
     def check() -> None:
         tree.check_active_on(request.unit, clock.today())
-        if unit := session.scalar(select(Workplace.unit).where(Workplace.name == request.name)):
-            raise Conflict(
-                f"The unit {unit} has a workplace of that name. If it is the same one, name it in "
-                "your reports. Otherwise add the town to the name."
-            )
+        check_name_is_free(session, request.name)
 
     return create_one(
         session,
@@ -31,6 +27,14 @@ def add_workplace(
         check=check,
         is_replay=lambda stored: matches_request(stored, request),
     )
+
+
+def check_name_is_free(session: Session, name: str) -> None:
+    if unit := session.scalar(select(Workplace.unit).where(Workplace.name == name)):
+        raise Conflict(
+            f"The unit {unit} has a workplace of that name. If it is the same one, name it in "
+            "your reports. Otherwise add the town to the name."
+        )
 
 
 def list_workplaces(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Workplace]:

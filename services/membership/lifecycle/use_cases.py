@@ -21,6 +21,7 @@ from services.membership.members.models import Member, PastMembership, Transfer
 from services.membership.mentorships.queries import lock_open_mentorships
 from services.membership.mentorships.use_cases import end_mentorships
 from services.membership.tasks.consents import erase_consents
+from services.membership.union_contacts.use_cases import erase_union_consent
 
 
 def end_membership(
@@ -133,6 +134,7 @@ def rejoin_member(
     # Consents and the harassment contact role ended when the member left. They were kept only in
     # case the departure was voided.
     erase_consents(session, member.id)
+    erase_union_consent(session, member.id)
     remove_recipient(session, member.id)
     check_holders_address(session, member)
     event = from_attributes(

@@ -36,6 +36,7 @@ from services.membership.prospects.retention import (
     erase_prospects,
 )
 from services.membership.tasks.consents import erase_consents
+from services.membership.union_contacts.use_cases import erase_union_consent
 
 ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_prospects,
@@ -44,6 +45,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_assignments,
     erase_mentorships,
     erase_consents,
+    erase_union_consent,
     remove_recipient,
     erase_calls,
     erase_journey,

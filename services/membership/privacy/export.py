@@ -33,6 +33,7 @@ from services.membership.prospects.person_ids import prospect_ids_of, without_me
 from services.membership.prospects.queries import decrypt_prospect
 from services.membership.prospects.retention import export_prospects
 from services.membership.tasks.consents import export_consents
+from services.membership.union_contacts.use_cases import export_union_consent
 
 ExportRows = Callable[[Session, Vault, UUID], list[Mapping[str, object]]]
 
@@ -59,6 +60,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "assignments": export_assignments,
     "mentorships": export_mentorships,
     "willingness": export_consents,
+    "union_contact": export_union_consent,
     "calls": export_calls,
     "journey": export_journey,
     "panel": export_panel,

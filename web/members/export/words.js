@@ -76,6 +76,7 @@ const TITLES = {
   signups: ["Anmälningar", "Sign-ups"],
   transfers: ["Flyttar", "Moves"],
   units: ["Tillhörighet", "Your unit"],
+  union_contact: ["Samtycke till kontakt om fackligt arbete", "Consent to contact about union work"],
   willingness: ["Uppdrag du vill ha", "Tasks that you want"],
   written: ["Utskick du har skrivit", "Mailings that you wrote"],
 };

@@ -487,6 +487,7 @@ def upgrade() -> None:
         "topic",
         sa.Column("word", sa.String(50), primary_key=True),
         sa.Column("added_at", INSTANT, nullable=False),
+        sa.Column("retired", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.bulk_insert(topic, [{"word": word, "added_at": now} for word in TOPICS])
     op.create_table(

@@ -613,6 +613,11 @@ def upgrade() -> None:
         vocabulary_word, _words("interest", INTERESTS) + _words("competence", COMPETENCES)
     )
     op.create_table(
+        "union_consent",
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
+        sa.Column("consent_at", INSTANT, nullable=False),
+    )
+    op.create_table(
         "willingness",
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
         sa.Column("tasks", sa.Boolean, nullable=False),

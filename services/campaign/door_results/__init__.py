@@ -1,0 +1,1 @@
+"""The results of one day at the doors."""

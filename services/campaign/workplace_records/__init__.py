@@ -1,0 +1,1 @@
+"""A workplace together with the reports and activities that name it."""

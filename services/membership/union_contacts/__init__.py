@@ -1,0 +1,1 @@
+"""Members who agreed to be contacted about union work."""

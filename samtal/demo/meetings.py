@@ -34,7 +34,7 @@ EVENINGS = (
     Subject(DECISION_MEETING, "Medlemsmöte", "Folkets hus", 20, 0),
     Subject("theme_meeting", "Samtal om vården", "Kulturhuset", 12, 20),
     Subject("maths_help", "Mattehjälp", "Biblioteket", 3, 9),
-    Subject("union_meeting", "Facklig kväll om arbetsmiljö", "Folkets hus", 8, 7),
+    Subject("union_meeting", "Facklig kväll om arbetsmiljö", "Sjukhuset, Hässleholm", 8, 7),
     Subject("theme_meeting", "Trygg i centrum?", "Kulturhuset", 11, 18),
 )
 DOORS = Subject("door_knocking", "Dörrknackning", "Samling på torget", 7, 1)

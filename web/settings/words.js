@@ -23,7 +23,9 @@ const KINDS = ["topic", "interest", "competence"];
 async function readWords(kind) {
   if (kind !== "topic") return getAll("/membership/vocabulary", { query: { kind } });
   const topics = await getAll("/campaign/topics", {});
-  return topics.filter((topic) => !topic.alias_of).map(({ word, retired }) => ({ word, retired, label: capitalise(word) }));
+  return topics
+    .filter((topic) => !topic.alias_of)
+    .map(({ word, retired }) => ({ word, retired, label: capitalise(word) }));
 }
 
 /** @param {Kind} kind */
@@ -59,7 +61,9 @@ function chooseTopics(topics) {
       await patch("/campaign/topics/{word}", { path: { word }, body: { retired: Boolean(retired) === isUndo } });
     }
   };
-  const choices = topics.map(({ word, label }) => ({ value: word, label })).sort((a, b) => compareTexts(a.label, b.label));
+  const choices = topics
+    .map(({ word, label }) => ({ value: word, label }))
+    .sort((a, b) => compareTexts(a.label, b.label));
   const values = topics.filter((each) => !each.retired).map((each) => each.word);
   return openForm({
     title: t("words.topic.choose"),
@@ -82,7 +86,10 @@ function wordCard(kind, words) {
   const add = button(t("words.add"), () => addWord(kind), { icon: "plus", about: title });
   /** @param {Word[]} all */
   const list = (all) => {
-    const labels = all.filter((each) => !each.retired).map((each) => each.label).sort(compareTexts);
+    const labels = all
+      .filter((each) => !each.retired)
+      .map((each) => each.label)
+      .sort(compareTexts);
     const retired = all.filter((each) => each.retired).map((each) => each.word);
     return html`<ul class="words">${labels.map((label) => html`<li>${tag(label)}</li>`)}</ul>
       <p class="soft">${t("table.total", { count: labels.length })}</p>

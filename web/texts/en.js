@@ -1289,11 +1289,13 @@ export default {
   // /doors/phones
   "results.earlier": "Previous day at the doors",
   "results.later": "Next day at the doors",
-  "results.none": "Nothing is reported from the doors on this day. Start the evening under Areas, and the results appear here.",
+  "results.none":
+    "Nothing is reported from the doors on this day. Start the evening under Areas, and the results appear here.",
   "results.no_answer": "No answer",
   "results.declined": "Declined",
   "results.return_later": "Come back",
-  "results.old": "Doors that were reported one by one are deleted after 30 days, and may be missing here. The conversations stay.",
+  "results.old":
+    "Doors that were reported one by one are deleted after 30 days, and may be missing here. The conversations stay.",
   "results.phones": "Phone by phone",
   "results.by_officers": "Without a phone",
   "results.topics": "What voters brought up",
@@ -1301,7 +1303,8 @@ export default {
   "results.no_topics": "No topics are reported. They appear on the day after their report arrived.",
   "results.void": "Void the reports",
   "results.void_title": "Void the reports of {name}?",
-  "results.void_about": "All doors and conversations that the phone sent on {days} stop counting. This cannot be undone.",
+  "results.void_about":
+    "All doors and conversations that the phone sent on {days} stop counting. This cannot be undone.",
   "results.voided": "The reports are voided.",
   "reports.title": "All reports",
   "reports.none": "No conversations are reported yet. Begin with “Report conversations”.",
@@ -1320,7 +1323,8 @@ export default {
   "reports.corrected": "The report is corrected.",
   "reports.void": "Void",
   "reports.void_title": "Void {about}?",
-  "reports.void_about": "The conversations stop counting towards the goals. This cannot be undone, but they can be reported again.",
+  "reports.void_about":
+    "The conversations stop counting towards the goals. This cannot be undone, but they can be reported again.",
   "reports.voided": "The report is voided.",
   "reports.is_voided": "Voided",
   "reports.export": "Download for Excel",
@@ -1329,7 +1333,8 @@ export default {
   "topics.by_month": "Month by month",
   "topics.topic": "Topic",
   "topics.total": "Total",
-  "topics.none": "No topics in this year. They are chosen when a conversation is reported, and appear here on the next day.",
+  "topics.none":
+    "No topics in this year. They are chosen when a conversation is reported, and appear here on the next day.",
   "topics.too_many": "Choose at most 20 topics.",
   "campaigns.campaign": "Campaign",
   "campaigns.none": "There is no campaign yet. With “New campaign”, you count conversations towards a shared goal.",
@@ -1360,7 +1365,10 @@ export default {
   "campaigns.of_goal": "Of the goal",
   "campaigns.progress": "Progress",
   "campaigns.volunteers": "Volunteers",
-  "campaigns.reached": { one: "{share} of the goal of {count} conversation.", other: "{share} of the goal of {count} conversations." },
+  "campaigns.reached": {
+    one: "{share} of the goal of {count} conversation.",
+    other: "{share} of the goal of {count} conversations.",
+  },
   "campaigns.pace": "The line shows where you should be today.",
   "campaigns.no_goal": "You have no goal in this campaign yet.",
   "campaigns.set_goal": "Set goal",
@@ -1380,7 +1388,8 @@ export default {
   "campaigns.areas_saved": "The campaign’s areas are saved.",
   "campaigns.end": "End",
   "campaigns.end_title": "End {name}?",
-  "campaigns.end_about": "Today becomes the last day, for all who take part. The campaign cannot be reopened or changed.",
+  "campaigns.end_about":
+    "Today becomes the last day, for all who take part. The campaign cannot be reopened or changed.",
   "campaigns.ended": "The campaign has ended.",
   "campaigns.delete_about": "The campaign and all its goals disappear.",
   "campaigns.deleted": "The campaign is deleted.",
@@ -1406,14 +1415,16 @@ export default {
   "union.since": "Agreed",
   "union.add": "Add member",
   "union.add_title": "Has {name} agreed?",
-  "union.add_about": "Union leaders will see the member’s name, phone and e-mail. Add only a member who has asked for it.",
+  "union.add_about":
+    "Union leaders will see the member’s name, phone and e-mail. Add only a member who has asked for it.",
   "union.add_done": "The member is on the list.",
   "union.remove": "Remove",
   "union.remove_title": "Remove {name} from the list?",
   "union.remove_about": "The member must agree again to come back.",
   "union.remove_done": "The member is removed from the list.",
   "union.me.title": "Union work",
-  "union.me.about": "Do you want to take part in union work? If you agree, your union leader sees your name, phone and e-mail. You can change your mind at any time.",
+  "union.me.about":
+    "Do you want to take part in union work? If you agree, your union leader sees your name, phone and e-mail. You can change your mind at any time.",
   "union.me.has_agreed": "You have agreed. Your union leader can see your name, phone and e-mail, and contact you.",
   "union.me.agree": "Yes, contact me",
   "union.me.withdraw": "Withdraw my consent",

@@ -1277,7 +1277,8 @@ export default {
   // /doors/phones
   "results.earlier": "Dagen före vid dörrarna",
   "results.later": "Nästa dag vid dörrarna",
-  "results.none": "Inget är rapporterat från dörrarna den här dagen. Starta kvällen under Områden, så kommer resultatet hit.",
+  "results.none":
+    "Inget är rapporterat från dörrarna den här dagen. Starta kvällen under Områden, så kommer resultatet hit.",
   "results.no_answer": "Inget svar",
   "results.declined": "Avböjde",
   "results.return_later": "Återkom",
@@ -1348,7 +1349,10 @@ export default {
   "campaigns.of_goal": "Av målet",
   "campaigns.progress": "Så går det",
   "campaigns.volunteers": "Volontärer",
-  "campaigns.reached": { one: "{share} av målet, som är {count} samtal.", other: "{share} av målet, som är {count} samtal." },
+  "campaigns.reached": {
+    one: "{share} av målet, som är {count} samtal.",
+    other: "{share} av målet, som är {count} samtal.",
+  },
   "campaigns.pace": "Strecket visar var ni bör ligga i dag.",
   "campaigns.no_goal": "Ni har inget mål i kampanjen än.",
   "campaigns.set_goal": "Sätt mål",
@@ -1388,21 +1392,25 @@ export default {
   "workplaces.delete_about": "Arbetsplatsen försvinner ur listan. Planerade möten finns kvar.",
   "workplaces.deleted": "Arbetsplatsen är borttagen.",
   "workplaces.in_use": "Arbetsplatsen har rapporterade samtal. Stryk dem först, eller behåll den.",
-  "union.about": "De här medlemmarna har sagt ja till att bli kontaktade om fackligt arbete. De kan se att du har läst listan.",
+  "union.about":
+    "De här medlemmarna har sagt ja till att bli kontaktade om fackligt arbete. De kan se att du har läst listan.",
   "union.none": "Ingen har sagt ja än. Medlemmar gör det själva på sina sidor, under sina uppgifter.",
   "union.email": "E-post",
   "union.since": "Sa ja",
   "union.add": "Lägg till medlem",
   "union.add_title": "Har {name} sagt ja?",
-  "union.add_about": "Fackliga ledare får se medlemmens namn, telefon och e-post. Lägg bara till den som själv har bett om det.",
+  "union.add_about":
+    "Fackliga ledare får se medlemmens namn, telefon och e-post. Lägg bara till den som själv har bett om det.",
   "union.add_done": "Medlemmen står på listan.",
   "union.remove": "Ta bort",
   "union.remove_title": "Ta bort {name} från listan?",
   "union.remove_about": "Medlemmen måste säga ja igen för att komma tillbaka.",
   "union.remove_done": "Medlemmen är borttagen från listan.",
   "union.me.title": "Fackligt arbete",
-  "union.me.about": "Vill du vara med i det fackliga arbetet? Säger du ja får din fackliga ledare se ditt namn, din telefon och din e-post. Du kan ändra dig när du vill.",
-  "union.me.has_agreed": "Du har sagt ja. Din fackliga ledare kan se ditt namn, din telefon och din e-post, och kontakta dig.",
+  "union.me.about":
+    "Vill du vara med i det fackliga arbetet? Säger du ja får din fackliga ledare se ditt namn, din telefon och din e-post. Du kan ändra dig när du vill.",
+  "union.me.has_agreed":
+    "Du har sagt ja. Din fackliga ledare kan se ditt namn, din telefon och din e-post, och kontakta dig.",
   "union.me.agree": "Ja, kontakta mig",
   "union.me.withdraw": "Ta tillbaka mitt ja",
   "union.me.saved": "Ditt val är sparat.",

@@ -31,7 +31,5 @@ def read_names(
     member_ids |= {each.id: each.member_id for each in prospects if each.member_id}
     members = view.names(set(member_ids.values()), reaches)
     names |= {key: members[member_id] for key, member_id in member_ids.items()}
-    people = [
-        NamedPerson(id=id_, name=n) for id_, n in names.items() if isinstance(n, str)
-    ]
+    people = [NamedPerson(id=id_, name=n) for id_, n in names.items() if isinstance(n, str)]
     return NamesResponse(items=sorted(people, key=lambda person: person.id))

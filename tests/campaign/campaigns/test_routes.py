@@ -169,6 +169,17 @@ def test_conversation_with_invalid_campaign_or_workplace_is_refused(call: Any) -
     assert call("GET", f"/campaigns/{key}/progress")[1]["conversations"] == 0
 
 
+def test_only_a_campaign_without_conversations_is_deleted(call: Any) -> None:
+    unused, used = campaign_body(), campaign_body()
+    for body in (unused, used):
+        call("POST", "/campaigns", body)
+        call("PUT", f"/campaigns/{body['id']}/goals/1280", {"target": 5})
+    call("POST", "/conversations", conversation_body(campaign_id=used["id"]))
+
+    assert [call("DELETE", f"/campaigns/{body['id']}")[0] for body in (unused, used)] == [200, 409]
+    assert call("GET", f"/campaigns/{unused['id']}")[0] == 404
+
+
 def test_workplace_name_must_be_valid_and_unique(call: Any) -> None:
     body = {"id": str(uuid4()), "unit": "1280", "name": "Hamnen"}
     first, again = (call("POST", "/workplaces", body) for _ in range(2))

@@ -137,30 +137,35 @@ function discard({ id, name }) {
 const unitLink = ({ unit, name }) => html`<a href=${addressWith({ unit })}>${name}</a>`;
 
 /** @returns {Table<Child>} */
-const childTable = () =>
-  new Table({
+function childTable() {
+  return new Table({
     label: t("campaigns.below"),
     key: (row) => row.unit,
     empty: nothing,
     columns: [
-      { label: t("campaigns.unit"), cell: unitLink, sortBy: (row) => row.name },
-      { label: t("doors.conversations"), cell: countCell, sortBy: (row) => row.conversations, isNumber: true },
+      { label: t("campaigns.unit"), cell: (row) => unitLink(row), sortBy: (row) => row.name },
+      { label: t("doors.conversations"), cell: (row) => countCell(row), sortBy: (row) => row.conversations, isNumber: true },
       { label: t("campaigns.of_goal"), cell: (row) => shareCell(row.campaign, row), sortBy: (row) => row.share },
       {
         cell: (row) =>
-          button(t("campaigns.set_goal"), () => setGoal(row.campaign.id, row), { variant: "tertiary", about: row.name }),
+          button(t("campaigns.set_goal"), () => setGoal(row.campaign.id, row), {
+            variant: "tertiary",
+            about: row.name,
+          }),
       },
     ],
   });
+}
 
 /** @returns {Table<Campaign["SilentResponse"]>} */
-const silentTable = () =>
-  new Table({
+function silentTable() {
+  return new Table({
     label: t("campaigns.silent"),
     key: (row) => row.unit,
     empty: nothing,
     columns: [
-      { label: t("campaigns.unit"), cell: unitLink },
+      { label: t("campaigns.unit"), cell: (row) => unitLink(row) },
       { label: t("workplaces.latest"), cell: ({ since }) => (since ? formatDay(since) : t("campaigns.never")) },
     ],
   });
+}

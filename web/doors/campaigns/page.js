@@ -55,6 +55,9 @@ export default function campaigns(context) {
       context,
       "campaigns",
       button(t("campaigns.new"), () => createCampaign(unit), { icon: "plus", variant: "primary" }),
-      card({}, part(list, ({ items, more }) => table.view(items, { more }))),
+      card(
+        {},
+        part(list, ({ items, more }) => table.view(items, { more })),
+      ),
     );
 }

@@ -15,7 +15,10 @@ export function stageOf({ starts_on, ends_on, ended_on }) {
 /** @param {Stored} campaign */
 export function stageTag(campaign) {
   const stage = stageOf(campaign);
-  return tag(t(`campaigns.stage.${stage}`), /** @type {const} */ ({ planned: "info", open: "success", over: "neutral" })[stage]);
+  return tag(
+    t(`campaigns.stage.${stage}`),
+    /** @type {const} */ ({ planned: "info", open: "success", over: "neutral" })[stage],
+  );
 }
 
 /** @param {Stored} campaign */

@@ -85,7 +85,11 @@ function reportFields(fields, draft, { topics, campaigns, workplaces }) {
     </div>
     ${fields.select("arena", t("reports.arena"), arenas, { value: draft.arena, onChange: follow("arena") })}
     ${optional("workplace", t("workplaces.workplace"), places)}
-    ${optional("campaign_id", t("campaigns.campaign"), open.map(({ id, name }) => ({ value: id, label: name })))}
+    ${optional(
+      "campaign_id",
+      t("campaigns.campaign"),
+      open.map(({ id, name }) => ({ value: id, label: name })),
+    )}
     ${topicChoices(fields, {
       summary: t(draft.id ? "reports.topics_again" : "reports.choose_topics"),
       label: t("reports.topics"),

@@ -1,0 +1,101 @@
+"""Campaigns with their goals, the results of a day at the doors, and the party's topics."""
+
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import now, rfc3339, today
+from tests.access.people import ok
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.web.test_union_work import conversations_on_board, press, save
+
+pytestmark = pytest.mark.long
+
+BRANCH = "2034"
+"""Orsa, which no other browser test uses."""
+
+
+def knock(system: System, area_id: str) -> None:
+    until = rfc3339(now() + timedelta(hours=1))
+    assignment = {"assignee": str(uuid4()), "until": until}
+    ok(system.call("POST", "campaign", f"/areas/{area_id}/assignments", assignment))
+    tally = {"no_answer": 9, "declined": 3, "return_later": 2, "conversation": 10}
+    ok(system.call("POST", "campaign", f"/areas/{area_id}/tallies", {"on": str(today()), **tally}))
+
+
+def create_campaign(page: Page) -> None:
+    page.goto("/doors/campaigns")
+    press(page, "Ny kampanj")
+    page.get_by_label("Namn", exact=True).fill("Orsa lyssnar")
+    page.get_by_label("Sista dag").fill(str(today() + timedelta(days=30)))
+    page.get_by_label("Mål, antal samtal").fill("40")
+    check(page)
+    save(page)
+    expect(page.get_by_role("row").filter(has_text="Orsa lyssnar")).to_contain_text("0 av 40")
+    check(page)
+    page.get_by_role("link", name="Orsa lyssnar").click()
+    press(page, "Välj områden")
+    page.get_by_label("Kyrkbyn").check()
+    save(page)
+
+
+def test_evening_counts_towards_campaign_until_it_is_voided(page: Page, embedded: System) -> None:
+    before = conversations_on_board(embedded, BRANCH)
+    area = {"unit": BRANCH, "name": "Kyrkbyn", "households": 50}
+    area_id = ok(embedded.call("POST", "campaign", "/areas", area))["id"]
+    sign_in(page, embedded, "programme_officer", BRANCH)
+    create_campaign(page)
+    knock(embedded, area_id)
+    campaign = page.url
+
+    page.reload()
+    expect(page.get_by_text("25 % av målet")).to_be_visible()
+    check(page)
+    page.get_by_role("button", name="Sätt mål: Orsa").first.click()
+    page.get_by_label("Mål, antal samtal").fill("")
+    save(page)
+    expect(page.get_by_text("Ni har inget mål")).to_be_visible()
+    press(page, "Ångra")
+    expect(page.get_by_text("25 % av målet")).to_be_visible()
+
+    page.goto("/doors/results")
+    expect(page.locator(".door-figures dd")).to_have_text(["10", "24", "9", "3", "2"])
+    check(page)
+    page.get_by_role("button", name="Stryk rapporterna: ").click()
+    page.get_by_role("dialog").get_by_role("button", name="Stryk rapporterna").click()
+    expect(page.get_by_text("Inget är rapporterat från dörrarna")).to_be_visible()
+
+    page.goto(campaign)
+    press(page, "Avsluta")
+    page.get_by_role("dialog").get_by_role("button", name="Avsluta").click()
+    expect(page.get_by_text("Avslutad", exact=True)).to_be_visible()
+    assert conversations_on_board(embedded, BRANCH) == before
+
+
+def test_topics_are_summed_by_month_and_can_be_retired(page: Page, embedded: System) -> None:
+    ok(embedded.call("POST", "campaign", "/topics", {"words": ["fäbodar"]}))
+    sign_in(page, embedded, unit="SE")
+    # The service counts today's reports tomorrow.
+    counts = [(1, "skola", 3), (1, "vård", 120), (2, "skola", 400)]
+    items = [
+        {"month": f"{today().year - 1}-{month:02}-01", "topic": topic, "conversations": count}
+        for month, topic, count in counts
+    ]
+    page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": items}))
+    page.goto(f"/doors/topics?year={today().year - 1}")
+    expect(page.locator(".topic-bars li")).to_have_text(["Skola 403", "Vård 120"])
+    expect(page.locator("tbody tr").first.locator(".number")).to_have_text(["403", "3", "400"])
+    check(page)
+
+    page.goto("/settings?tab=words")
+    press(page, "Välj vilka som visas")
+    page.get_by_label("Fäbodar").uncheck()
+    save(page)
+    expect(page.get_by_text("Visas inte: fäbodar.")).to_be_visible()
+    page.goto(f"/doors/reports?unit={BRANCH}")
+    press(page, "Rapportera samtal")
+    expect(page.get_by_label("Skola", exact=True)).to_have_count(1)
+    expect(page.get_by_label("Fäbodar")).to_have_count(0)

@@ -1,0 +1,94 @@
+"""Story 9: a union leader's workplace, meeting, conversations and contacts."""
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from infra.clock import today
+from tests.access.people import ok
+from tests.conftest import System
+from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
+
+pytestmark = pytest.mark.long
+
+BRANCH = "2062"
+"""Mora, which no other browser test uses."""
+
+
+def press(page: Page, name: str) -> None:
+    page.get_by_role("button", name=name, exact=True).click()
+
+
+def save(page: Page) -> None:
+    page.get_by_role("dialog").locator("form > .buttons button").first.click()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+
+
+def conversations_on_board(system: System, unit: str) -> int:
+    system.settle()
+    path = f"/goals/conversations?unit={unit}&year={today().year}"
+    return int(ok(system.call("GET", "metrics", path))["value"])
+
+
+def add_workplace_with_meeting(page: Page) -> None:
+    page.goto("/doors")
+    page.get_by_role("link", name="Arbetsplatser").click()
+    press(page, "Ny arbetsplats")
+    page.get_by_label("Namn").fill("Lasaretet")
+    save(page)
+    page.get_by_role("link", name="Lasaretet").click()
+    press(page, "Planera möte här")
+    page.get_by_role("dialog").locator("[name=title]").fill("Lunchmöte om scheman")
+    save(page)
+    press(page, "Byt namn")
+    page.get_by_label("Namn").fill("Lasarettet, Mora")
+    save(page)
+    expect(page.locator("h1")).to_have_text("Lasarettet, Mora")
+    expect(page.get_by_role("link", name="Lunchmöte om scheman")).to_be_visible()
+
+
+def report_and_correct(page: Page) -> None:
+    press(page, "Rapportera samtal")
+    page.get_by_label("Antal samtal").fill("41")
+    page.get_by_text("Välj ämnen").click()
+    page.get_by_label("Skola", exact=True).check()
+    check(page)
+    save(page)
+    page.get_by_role("button", name="Rätta: 41 samtal").click()
+    page.get_by_label("Antal samtal").fill("14")
+    save(page)
+    expect(page.get_by_role("row").filter(has_text="Struken")).to_contain_text("41")
+    check(page)
+    page.get_by_role("link", name="Arbetsplatser").click()
+    row = page.get_by_role("row").filter(has_text="Lasarettet, Mora")
+    expect(row.get_by_role("cell").last).to_have_text("14")
+    check(page)
+
+
+def test_union_leader_works_with_a_workplace_and_contacts(
+    browser: Browser, page: Page, embedded: System
+) -> None:
+    before = conversations_on_board(embedded, BRANCH)
+    sign_in(page, embedded, "union_leader", BRANCH)
+    add_workplace_with_meeting(page)
+    report_and_correct(page)
+    page.get_by_role("link", name="Fackliga kontakter").click()
+    expect(page.get_by_text("Ingen har sagt ja än")).to_be_visible()
+
+    with new_page(browser, embedded) as own:
+        member = sign_in(own, embedded, "member", BRANCH, name="Åsa Provgren", phone="0701740611")
+        own.goto("/me/details")
+        press(own, "Ja, kontakta mig")
+        expect(own.get_by_text("Du har sagt ja.")).to_be_visible()
+        page.reload()
+        expect(page.get_by_role("row").filter(has_text=member.name)).to_contain_text(member.email)
+        check(page)
+        press(own, "Ta tillbaka mitt ja")
+        expect(own.get_by_role("cell", name="Kontakt om fackligt arbete")).to_be_visible()
+        expect(own.get_by_role("button", name="Ja, kontakta mig")).to_be_visible()
+    page.reload()
+    expect(page.get_by_text("Ingen har sagt ja än")).to_be_visible()
+
+    page.goto("/goals")
+    wait_until_loaded(page)
+    expect(page.locator("a[href='/plan']")).to_have_count(0)
+    assert conversations_on_board(embedded, BRANCH) == before + 14

@@ -93,6 +93,18 @@ export const ROUTES = [
     screen: () => import("./meetings/page.js"),
   },
   {
+    path: "/meetings/templates",
+    title: "meetings.templates",
+    scope: "campaign:write",
+    screen: () => import("./meetings/templates/page.js"),
+  },
+  {
+    path: "/meetings/templates/{id}",
+    title: "meetings.templates",
+    scope: "campaign:write",
+    screen: () => import("./meetings/templates/template.js"),
+  },
+  {
     path: "/meetings/{id}",
     title: "meetings.title",
     scope: "campaign:read",

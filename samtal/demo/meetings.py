@@ -38,9 +38,11 @@ EVENINGS = (
     Subject("theme_meeting", "Trygg i centrum?", "Kulturhuset", 11, 18),
 )
 DOORS = Subject("door_knocking", "Dörrknackning", "Samling på torget", 7, 1)
+CIRCLE = Subject("study_circle", "Studiecirkel: skolan", "Föreningslokalen", 12, 0)
 WEEKLY = {1: time(18), 5: time(11)}
 """The start of Tuesdays' evenings, and of Saturdays' door knocking."""
 
+THURSDAY = 3
 WEEKS_BETWEEN_DOORS = 3
 DURATION = timedelta(hours=2)
 PLANNED_AHEAD = timedelta(days=50)
@@ -84,6 +86,7 @@ def generate(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
     own = [member for member in members if member.branch.is_tried]
     meetings = list(_calendar(plan))
     guests = _guests(plan)
+    yield _series(plan, own)
     later_days = [*(each.day for each in meetings), *[date.max] * TO_REPORT][TO_REPORT:]
     for meeting, later_day in zip(meetings, later_days, strict=True):
         body = _body(plan, meeting)
@@ -98,6 +101,30 @@ def generate(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
             then, counts = _report(plan, meeting, own)
             step = Planning("campaign", "/activities", body, day=meeting.day, then=then)
             yield Fact(later_day + timedelta(days=1), [step], counts)
+
+
+def _series(plan: Plan, own: list[Member]) -> Fact:
+    """Plan ten Thursdays that people can also join online. The first has a waiting list."""
+    day = plan.imported_on + timedelta(days=14 + (THURSDAY - plan.imported_on.weekday()) % 7)
+    starts_at, series_id = datetime.combine(day, time(19), clock.STOCKHOLM), plan.id("series")
+    body = {
+        "id": series_id,
+        "unit": plan.tried.code,
+        "kind": CIRCLE.kind,
+        "template_id": plan.id("template", CIRCLE.kind),
+        "title": CIRCLE.title,
+        "mode": "hybrid",
+        "place": CIRCLE.place,
+        "link": "https://mote.example.org/skolan",
+        "starts_at": starts_at.isoformat(),
+        "ends_at": (starts_at + DURATION).isoformat(),
+        "limit": CIRCLE.members // 2,
+        "every": "week",
+        "count": 10,
+    }
+    signups = list(_signups(plan, Meeting(series_id, day, CIRCLE), own, plan.imported_on))
+    step = Planning("campaign", "/activities/series", body, day=day, before=signups)
+    return Fact(plan.imported_on, [step])
 
 
 def _calendar(plan: Plan) -> Iterator[Meeting]:
@@ -119,6 +146,7 @@ def _calendar(plan: Plan) -> Iterator[Meeting]:
 def _body(plan: Plan, meeting: Meeting) -> dict[str, object]:
     day, subject = meeting.day, meeting.subject
     starts_at = datetime.combine(day, WEEKLY[day.weekday()], clock.STOCKHOLM)
+    has_template = subject.kind in wheel.TEMPLATES
     return {
         "id": meeting.id,
         "unit": plan.tried.code,
@@ -129,6 +157,7 @@ def _body(plan: Plan, meeting: Meeting) -> dict[str, object]:
         "starts_at": starts_at.isoformat(),
         "ends_at": (starts_at + DURATION).isoformat(),
         "entry_id": wheel.find_entry(wheel.entries(plan), subject.kind, day),
+        "template_id": plan.id("template", subject.kind) if has_template else None,
     }
 
 

@@ -101,6 +101,8 @@ def take_all(browser: Browser) -> None:
             take(page, name, f"/{name}")
         take(page, "members", "/members?list=new")
         take(page, "meeting", first_row(page, "/meetings"))
+        take(page, "meeting-templates", "/meetings/templates")
+        take(page, "meeting-template", first_row(page, "/meetings/templates"))
         for name in ("tasks", "mentors", "nominations"):
             take(page, f"posts-{name}", f"/posts/{name}")
         take(page, "duplicates", "/members/duplicates")

@@ -30,6 +30,8 @@ def addresses(embedded: System) -> list[str]:
     times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}
     kind = {"kind": "theme_meeting", "mode": "physical"}
     bodies: dict[str, dict[str, Any]] = {
+        # With the meeting's id, since both addresses begin alike.
+        "/templates": {"id": meeting, "title": MARKUP, "material": MARKUP},
         "/activities": {"id": meeting, "title": MARKUP, **kind, **times},
         # The screens below /doors share one id.
         "/campaigns": {"id": area, "name": MARKUP, "method": "listen", "starts_on": str(today())},

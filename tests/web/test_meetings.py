@@ -1,16 +1,20 @@
 """A meeting in the browser, from planning to the report, and every way back."""
 
+from datetime import date, timedelta
 from typing import Any
 from uuid import uuid4
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from infra.clock import today
+from infra.clock import now, rfc3339, today
+from tests.access.people import ok
 from tests.conftest import System
 from tests.web.conftest import check, just_ended, sign_in, site_of
 
 pytestmark = pytest.mark.long
+
+WEEK = timedelta(weeks=1)
 
 
 def call(system: System, path: str, body: object = None, method: str = "POST") -> Any:
@@ -56,10 +60,7 @@ def test_meeting_is_planned_moved_and_cancelled_in_stockholm_time(
     field(page, "Dag").fill("2040-03-25")  # Summer time begins at 02:00.
     field(page, "Från").fill("01:30")
     field(page, "Till").fill("01:00")
-    click(page, "Spara")
-    expect(field(page, "Till")).to_have_accessible_description(
-        "Mötet måste sluta efter att det börjar."
-    )
+    expect(page.get_by_text("Mötet slutar dagen efter.")).to_be_visible()
     check(page)
     field(page, "Till").fill("03:30")
     save(page, "25 mars 2040")
@@ -101,46 +102,164 @@ def test_meeting_is_planned_moved_and_cancelled_in_stockholm_time(
     assert call(embedded, path)["status"] == "planned"
 
 
+def add_member(system: System, unit: str, name: str, **details: Any) -> str:
+    member = {"unit": unit, "joined_on": "2020-01-01", "source": "digital", "name": name}
+    return str(ok(system.call("POST", "membership", "/members", member | details))["id"])
+
+
+def tick(page: Page, name: str) -> Locator:
+    return page.get_by_role("dialog").get_by_role("checkbox", name=name)
+
+
+def plan_ten_tuesdays(page: Page, first: date) -> None:
+    page.goto("/meetings/templates")
+    click(page, "Ny mall")
+    field(page, "Namn").fill("Skolkväll")
+    page.get_by_label("Material").fill("Bjud in en rektor.")
+    save(page, "Mallen är sparad")
+    check(page)
+    page.goto("/meetings")
+    click(page, "Planera ett möte")
+    page.get_by_role("dialog").get_by_label("Mall").select_option(label="Skolkväll")
+    expect(field(page, "Vad händer?")).to_have_value("Skolkväll")
+    field(page, "Dag").fill(str(first))
+    page.get_by_label("Upprepa").select_option("week")
+    field(page, "Plats").fill("Aulan")
+    save(page, "10 möten är planerade")
+
+
+def move_one_date_and_change_the_series(page: Page, dates: list[Any], wednesday: date) -> None:
+    page.goto(f"/meetings/{dates[3]['id']}")
+    click(page, "Ändra")
+    field(page, "Dag").fill(str(wednesday))
+    save(page, "Mötet är ändrat")
+    page.goto(f"/meetings/{dates[2]['id']}")
+    click(page, "Ändra")
+    page.get_by_label("Det här och de följande").check()
+    field(page, "Från").fill("18:30")
+    save(page, "7 möten är ändrade")
+    series = page.locator(".card", has_text="Seriens datum (10)").locator(".what")
+    starts = ["Tisdag 18:00"] * 2 + ["Tisdag 18:30", "Onsdag 18:00"] + ["Tisdag 18:30"] * 6
+    expect(series).to_contain_text(starts)
+    undo(page)
+    expect(series.filter(has_text="Tisdag 18:00")).to_have_count(9)
+
+
+def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedded: System) -> None:
+    """Story 6."""
+    unit = "2183"
+    for name, interest in (("Amina", "skola"), ("Omar", "skola"), ("Maja", "trafik")):
+        details = {"email": f"{uuid4()}@example.org", "interests": [interest]}
+        add_member(embedded, unit, f"{name} Provgren", **details)
+    sign_in(page, embedded, "programme_officer", unit)
+    first = today() - timedelta(days=(today().weekday() - 2) % 7 + 1)
+    plan_ten_tuesdays(page, first)
+    dates = call(embedded, f"/activities?unit={unit}")["items"]
+    assert [each["held_on"] for each in dates] == [str(first + n * WEEK) for n in range(10)]
+
+    move_one_date_and_change_the_series(page, dates, first + 3 * WEEK + timedelta(days=1))
+    expect(page.get_by_text("Bjud in en rektor.")).to_be_visible()
+    click(page, "Bjud in medlemmar")
+    page.get_by_label("Intresse").select_option("skola")
+    expect(page.get_by_text("2 medlemmar får mejlet")).to_be_visible()
+    save(page, "på väg", "Skicka inbjudan")
+    [sent] = ok(embedded.call("GET", "mail", f"/messages?unit={unit}"))["items"]
+    assert (sent["about_id"], sent["interest"]) == (dates[2]["id"], "skola")
+    check(page)
+
+    embedded.settle()
+    page.goto("/meetings?list=unreported")
+    click(page, "Vilka kom?: Skolkväll")
+    for name in ("Amina", "Omar", "Maja"):
+        field(page, "Lägg till en medlem").fill(name)
+        page.get_by_role("button", name=f"{name} Provgren").click()
+    field(page, "Gäster").fill("50")
+    check(page)
+    save(page, "53 kom", "Spara: 53 kom")
+    page.goto(f"/meetings/{dates[0]['id']}")
+    click(page, "Rätta närvaron")
+    tick(page, "Maja").uncheck()
+    field(page, "Gäster").fill("4")
+    click(page, "En gäst till")
+    save(page, "7 kom")
+
+    embedded.settle()
+    page.goto(f"/goals?year={first.year}")
+    expect(page.locator(".goal-card", has_text="Lokala aktiviteter").locator("b")).to_have_text("1")
+    figures = ok(embedded.call("GET", "metrics", f"/goals?unit={unit}&year={first.year}"))[
+        "figures"
+    ]
+    assert (figures["participants"], figures["guests"]) == (7, 5)
+
+
+def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: System) -> None:
+    unit = "2182"
+    path = create_meeting(embedded, unit, "Läger", "2040-03-17")
+    call(embedded, path, {"limit": 1, "place": "Gården"}, "PATCH")
+    for name in ("Li", "Bo"):
+        add_member(embedded, unit, f"{name} Sund")
+    embedded.settle()
+    sign_in(page, embedded, "programme_officer", unit)
+    page.goto(path.replace("activities", "meetings"))
+    for name, notice in (("Li Sund", "är anmäld"), ("Bo Sund", "står i kö")):
+        click(page, "Anmäl en medlem")
+        field(page, "Sök på namn").fill(name)
+        save(page, f"{name} {notice}", name)
+    expect(page.get_by_role("heading", name="I kö (1)")).to_be_visible()
+    click(page, "Avanmäl: Li Sund")
+    save(page, "borttagen", "Avanmäl")
+    expect(page.locator(".card", has_text="Anmälda (1)").locator("li b")).to_have_text(["Bo Sund"])
+    expect(page.get_by_role("heading", name="I kö")).to_have_count(0)
+
+    click(page, "Kopiera")
+    field(page, "Heldag").check()
+    field(page, "Antal dagar").fill("2")
+    save(page, "24 mars 2040")
+    copy = call(embedded, f"/activities?unit={unit}")["items"][1]
+    names = ("starts_at", "ends_at", "all_day", "limit")
+    expected = ["2040-03-23T23:00:00Z", "2040-03-25T22:00:00Z", True, 1]
+    assert [copy[name] for name in names] == expected
+
+
 def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: System) -> None:
     unit = "2104"
     path = create_meeting(embedded, unit, "Kaffe i hamnen", "2040-01-10")
-    member = {"unit": unit, "joined_on": str(today()), "source": "digital", "name": "Li Sund"}
-    member_id = embedded.call("POST", "membership", "/members", member).json()["id"]
+    member_id = add_member(embedded, unit, "Li Sund")
+    curious = {"unit": unit, "name": "Bo Ny", "source": "digital", "consent_at": rfc3339(now())}
+    prospect_id = ok(embedded.call("POST", "membership", "/prospects", curious))["id"]
     embedded.settle()
-    for person in (*({"prospect_id": str(uuid4())} for _ in range(2)), {"member_id": member_id}):
-        call(embedded, f"{path}/signups", person)
+    for each in (prospect_id, str(uuid4())):
+        call(embedded, f"{path}/signups", {"prospect_id": each})
+    call(embedded, f"{path}/signups", {"member_id": member_id})
     call(embedded, path, just_ended(), "PATCH")
 
     def stored() -> list[Any]:
         return [call(embedded, path)[name] for name in ("status", "members", "guests", "grade")]
 
-    # With two sign-ups a page, the member is on the second.
-    page.route(
-        "**/signups?*",
-        lambda route: route.continue_(url=route.request.url.replace("limit=500", "limit=2")),
-    )
     sign_in(page, embedded, unit=unit)
     page.goto("/meetings?list=unreported")
     click(page, "Vilka kom?: Kaffe i hamnen")
-    field(page, "De anmälda intresserade kom (2)").check()
-    field(page, "Antal som kom").fill("2")
-    click(page, "Spara")
-    expect(page.get_by_role("alert")).to_contain_text("Fler var anmälda än som kom")
-    field(page, "Antal som kom").fill("5")
-    page.get_by_label("Hur gick det?").select_option("4")
+    tick(page, "Bo Ny").check()
+    expect(tick(page, "Namnet visas inte")).not_to_be_checked()
+    field(page, "Gäster").fill("3")
     save(page, "5 kom")
-    assert stored() == ["held", 1, 4, 4]
-    assert [each["attended"] for each in call(embedded, f"{path}/signups")["items"]] == [True] * 3
+    assert stored() == ["held", 1, 4, None]
+    came = {"members": [member_id], "prospects": [prospect_id]}
+    assert call(embedded, f"{path}/attendance") == came
     undo(page)
     assert stored() == ["planned", 0, 0, None]
 
     page.get_by_role("link", name="Kaffe i hamnen").click()
     click(page, "Vilka kom?")
-    field(page, "Antal som kom").fill("120")
-    save(page, "120 kom")
-    click(page, "Rätta antalet")
-    field(page, "Antal som kom").fill("12")
+    field(page, "Gäster").fill("11")
     save(page, "12 kom")
+    click(page, "Rätta närvaron")
+    tick(page, "Li Sund").uncheck()
+    tick(page, "Bo Ny").check()
+    save(page, "12 kom")
+    assert stored() == ["held", 0, 12, None]
+    undo(page)
+    assert call(embedded, f"{path}/attendance") == came | {"prospects": []}
     click(page, "Utvärdera")
     field(page, "5 – Mycket bra").check()
     page.get_by_label("Det fungerade").fill("Fikat.")

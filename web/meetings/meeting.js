@@ -2,16 +2,24 @@
 
 /** @import { Screen } from "../frame/types.js" */
 import { get } from "../api/client.js";
+import { ApiError } from "../api/requests.js";
 import { addressOf } from "../frame/address.js";
 import { html, nothing } from "../parts/html.js";
-import { button, card, facts, page, tag } from "../parts/layout.js";
+import { button, card, facts, page, rows, tag } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { sharedLink } from "../parts/share.js";
-import { capitalise, dayOf, formatDay, formatLongDay, formatNumber, formatTime } from "../texts/formats.js";
+import { capitalise, formatLongDay, formatNumber } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+import { reportAttendance } from "./attendance.js";
 import { cancelReasonOf, gradeOf, kindOf, placeOf } from "./details.js";
-import { changeMeeting } from "./meeting_form.js";
-import { cancelMeeting, correctCount, evaluate, removeReport, reportAttendance, restoreMeeting } from "./outcomes.js";
+import { inviteMembers } from "./invite.js";
+import { changeMeeting, copyMeeting } from "./meeting_form.js";
+import { cancelMeeting, evaluate, removeReport, restoreMeeting } from "./outcomes.js";
+import { readParticipants } from "./people.js";
+import { readDates, seriesCard } from "./series.js";
+import { signupsCard } from "./signups.js";
+import { materialOf } from "./templates/material.js";
+import { hoursOf } from "./times.js";
 
 /** @typedef {Campaign["ActivitySummary"]} Meeting */
 
@@ -24,13 +32,13 @@ const COLOURS = /** @type {const} */ ({
 
 /** @type {Screen} */
 export default function meetingPage({ path, session }) {
-  const summary = load(() =>
-    get("/campaign/activities/{activity_id}/summary", { path: { activity_id: path.id?.toLowerCase() ?? "" } }),
-  );
+  const id = path.id?.toLowerCase() ?? "";
+  const summary = load(() => get("/campaign/activities/{activity_id}/summary", { path: { activity_id: id } }));
   const canChange = session.scopes.includes("campaign:write");
+  const context = { ...loadRelated(id), canChange, canInvite: session.scopes.includes("mail:send") };
   return () => {
     const meeting = summary.value;
-    const content = part(summary, (loaded) => cards(loaded, canChange));
+    const content = part(summary, (loaded) => cards(loaded, context));
     const list = meeting && stageOf(meeting) !== "upcoming" ? stageOf(meeting) : null;
     const back = canChange ? { back: { label: t("meetings.title"), address: addressOf("/meetings", { list }) } } : {};
     if (!meeting) return page({ title: t("meetings.meeting"), ...back }, content);
@@ -41,6 +49,25 @@ export default function meetingPage({ path, session }) {
   };
 }
 
+/**
+ * Starts to load a meeting's people, other dates and material. Each of them can fail by itself.
+ * @param {string} id
+ */
+function loadRelated(id) {
+  const readMeeting = () => get("/campaign/activities/{activity_id}", { path: { activity_id: id } });
+  const material = load(async () => {
+    const { template_id } = await readMeeting();
+    if (!template_id) return null;
+    return get("/campaign/templates/{template_id}", { path: { template_id }, query: {} }).catch((error) => {
+      // Its owner may have stopped sharing it.
+      if (error instanceof ApiError && error.status === 403) return null;
+      throw error;
+    });
+  });
+  const people = load(() => readParticipants(id));
+  return { material, people, dates: load(async () => readDates(await readMeeting())) };
+}
+
 /** @param {Meeting} meeting */
 function stageOf({ status, ends_at }) {
   if (status !== "planned") return status;
@@ -48,38 +75,50 @@ function stageOf({ status, ends_at }) {
 }
 
 /** @param {Meeting} meeting */
+const hasBegun = (meeting) => Date.parse(meeting.starts_at) <= Date.now();
+
+/** @param {Meeting} meeting */
 function actionsOf(meeting) {
   const primary = /** @type {const} */ ({ variant: "primary" });
   const quiet = /** @type {const} */ ({ variant: "tertiary" });
   const stage = stageOf(meeting);
-  if (stage === "cancelled") return button(t("meetings.restore"), () => restoreMeeting(meeting), primary);
-  if (stage === "held") return null;
-  const hasBegun = Date.parse(meeting.starts_at) <= Date.now();
+  const copy = button(t("meetings.copy"), () => copyMeeting(meeting), { icon: "copy" });
+  if (stage === "cancelled")
+    return html`${copy}${button(t("meetings.restore"), () => restoreMeeting(meeting), primary)}`;
+  if (stage === "held") return copy;
   return html`
     ${button(t(stage === "upcoming" ? "meetings.cancel" : "meetings.missed"), () => cancelMeeting(meeting), quiet)}
-    ${button(t("meetings.change"), () => changeMeeting(meeting), { icon: "pencil", ...(hasBegun ? {} : primary) })}
-    ${hasBegun ? button(t("meetings.who_came"), () => reportAttendance(meeting), primary) : nothing}`;
+    ${copy}
+    ${button(t("meetings.change"), () => changeMeeting(meeting), { icon: "pencil" })}
+    ${hasBegun(meeting) ? button(t("meetings.who_came"), () => reportAttendance(meeting), primary) : nothing}`;
 }
+
+/** @typedef {ReturnType<typeof loadRelated> & {canChange: boolean, canInvite: boolean}} Context */
 
 /**
  * @param {Meeting} meeting
- * @param {boolean} canChange
+ * @param {Context} context
  */
-function cards(meeting, canChange) {
+function cards(meeting, context) {
+  const { canChange, canInvite, people, dates, material } = context;
   const isUpcoming = stageOf(meeting) === "upcoming";
+  const template = meeting.template_id
+    ? part(material, (loaded) => loaded && card({ title: t("meetings.material") }, materialOf(loaded)))
+    : nothing;
+  const series = meeting.series_id ? part(dates, (all) => seriesCard(meeting, all)) : nothing;
   const hasSignups = isUpcoming || meeting.signed_up_members + meeting.signed_up_prospects > 0;
-  const about = [detailsCard(meeting), hasSignups ? signupsCard(meeting) : nothing];
+  const signups = hasSignups ? signupsCard(meeting, people, canChange && isUpcoming) : nothing;
   const [main, side] =
     meeting.status === "held"
-      ? [[attendanceCard(meeting, canChange), evaluationCard(meeting, canChange)], about]
-      : [about, isUpcoming && meeting.open ? shareCard(meeting) : nothing];
+      ? [
+          [attendanceCard(meeting, context), evaluationCard(meeting, canChange)],
+          [detailsCard(meeting), series],
+        ]
+      : [
+          [detailsCard(meeting), signups, template],
+          [isUpcoming ? inviteCard(meeting, canInvite) : nothing, series],
+        ];
   return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}</div></div>`;
-}
-
-/** `18:00–20:00`, with the last day if it is another. @param {Meeting} meeting */
-function hoursOf({ starts_at: start, ends_at: end }) {
-  const dash = dayOf(start) === dayOf(end) ? "–" : ` – ${formatDay(end)} `;
-  return `${formatTime(start)}${dash}${formatTime(end)}`;
 }
 
 /** @param {Meeting} meeting */
@@ -94,6 +133,7 @@ function detailsCard(meeting) {
       [t("meetings.time"), hoursOf(meeting)],
       [t("meetings.place"), placeOf(meeting)],
       [t("meetings.link"), link && html`<a href=${link} rel="noreferrer">${link}</a>`],
+      [t("meetings.seats"), meeting.limit && formatNumber(meeting.limit)],
       [t("meetings.kind"), kindOf(meeting)],
       [t("meetings.organiser"), meeting.unit_name],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
@@ -102,43 +142,49 @@ function detailsCard(meeting) {
   );
 }
 
-/** @param {Meeting} meeting */
-function signupsCard({ signed_up_members: members, signed_up_prospects: prospects, waiting, limit }) {
-  const counts = facts([
-    [t("meetings.members"), formatNumber(members)],
-    [t("meetings.prospects"), formatNumber(prospects)],
-    [t("meetings.waiting"), waiting ? formatNumber(waiting) : null],
-    [t("meetings.seats"), limit && formatNumber(limit)],
-  ]);
-  const note = prospects ? html`<p class="soft">${t("meetings.names")}</p>` : nothing;
-  return card({ title: t("meetings.signed_up") }, html`${counts}${note}`);
-}
-
-/** Only branches have a public page of their own. For other units, people choose where they live first. @param {Meeting} meeting */
-function shareCard({ id, unit, unit_kind }) {
+/**
+ * @param {Meeting} meeting
+ * @param {boolean} canInvite
+ */
+function inviteCard(meeting, canInvite) {
+  const { id, unit, unit_kind, open } = meeting;
+  if (!open && !canInvite) return nothing;
+  // Only branches have a public page of their own. For other units, people choose where they live first.
   const address = `${location.origin}/mot-oss${unit_kind === "branch" ? `/${unit}` : ""}#a=${id}`;
+  const look = /** @type {const} */ ({ icon: "mail", variant: hasBegun(meeting) ? "secondary" : "primary" });
   return card(
-    { title: t("meetings.share") },
-    html`<p class="soft">${t("meetings.share_about")}</p>${sharedLink(address)}`,
+    {
+      title: t("meetings.share"),
+      actions: canInvite && button(t("meetings.invite"), () => inviteMembers(meeting), look),
+    },
+    open
+      ? html`<p class="soft">${t("meetings.share_about")}</p>${sharedLink(address)}`
+      : html`<p class="soft">${t("meetings.invitation_about")}</p>`,
   );
 }
 
 /**
  * @param {Meeting} meeting
- * @param {boolean} canChange
+ * @param {Context} context
  */
-function attendanceCard(meeting, canChange) {
+function attendanceCard(meeting, { canChange, people }) {
   const { members, guests, signatures } = meeting;
-  const actions = html`${button(t("meetings.correct"), () => correctCount(meeting))}
+  const actions = html`${button(t("meetings.correct"), () => reportAttendance(meeting))}
     ${button(t("meetings.remove_report"), () => removeReport(meeting), { variant: "tertiary" })}`;
-  return card(
-    { title: t("meetings.attendees", { count: members + guests }), actions: canChange && actions },
-    facts([
-      [t("meetings.named_members"), formatNumber(members)],
-      [t("meetings.others"), formatNumber(guests)],
-      [t("meetings.signatures"), signatures && formatNumber(signatures)],
-    ]),
+  const counts = facts([
+    [t("meetings.members"), formatNumber(members)],
+    [t("meetings.guests"), formatNumber(guests)],
+    [t("meetings.signatures"), signatures && formatNumber(signatures)],
+  ]);
+  const names = part(people, (all) =>
+    rows(
+      all
+        .filter((each) => each.came)
+        .map((each) => ({ title: each.name, about: !each.isMember && t("meetings.prospect") })),
+    ),
   );
+  const title = t("meetings.attendees", { count: members + guests });
+  return card({ title, actions: canChange && actions }, html`${counts}${names}`);
 }
 
 /**

@@ -3,18 +3,20 @@
 /** @import { Screen, Unit } from "../frame/types.js" */
 /** @import { Column } from "../parts/table.js" */
 /** @import { Meeting } from "./meeting_form.js" */
-import { get } from "../api/client.js";
+import { download, get } from "../api/client.js";
 import { addressOf, addressWith } from "../frame/address.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, empty, page, tabs, tag } from "../parts/layout.js";
 import { load, loadPages, part } from "../parts/loading.js";
+import { act } from "../parts/notice.js";
 import { Table } from "../parts/table.js";
-import { formatDate, formatNumber, formatTime } from "../texts/formats.js";
+import { formatDate, formatNumber } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+import { reportAttendance } from "./attendance.js";
 import { calendarCard } from "./calendar.js";
 import { cancelReasonOf, gradeOf, kindOf, placeOf } from "./details.js";
 import { planMeeting } from "./meeting_form.js";
-import { reportAttendance } from "./outcomes.js";
+import { startTimeOf } from "./times.js";
 
 const STAGES = /** @type {const} */ (["upcoming", "unreported", "held", "cancelled"]);
 
@@ -39,7 +41,11 @@ export default function meetings({ unit, query }) {
     empty: empty(t(`meetings.empty.${stage}`)),
   });
   const calendar = calendarCard(unit);
-  const plan = button(t("meetings.plan"), () => planMeeting(unit), { variant: "primary", icon: "plus" });
+  const save = () =>
+    download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("meetings.file"));
+  const actions = html`${button(t("meetings.download"), () => act(save), { variant: "tertiary", icon: "download" })}
+    ${button(t("meetings.templates"), addressOf("/meetings/templates"))}
+    ${button(t("meetings.plan"), () => planMeeting(unit), { variant: "primary", icon: "plus" })}`;
   const subtitle = withBelow ? t("meetings.with_below", { unit: unit.name }) : unit.name;
   return () => {
     const total = sum(
@@ -50,7 +56,7 @@ export default function meetings({ unit, query }) {
       ${part(list, ({ items, more }) => table.view(items, { more, total }))}
       ${belowLink(unit, withBelow)}`;
     return page(
-      { title: t("meetings.title"), subtitle, actions: plan },
+      { title: t("meetings.title"), subtitle, actions },
       html`${card({}, content)}${stage === "upcoming" ? calendar() : nothing}`,
     );
   };
@@ -127,9 +133,9 @@ const titleCell = (meeting) => html`<a href=${addressOf(`/meetings/${meeting.id}
   ${meeting.open ? nothing : tag(t("meetings.closed"))}`;
 
 /** @param {Meeting} meeting */
-function timeCell({ starts_at: start }) {
-  const day = formatDate(start, { weekday: "short", day: "numeric", month: "short", year: "numeric" });
-  return html`<span class="nowrap">${day}</span> <span class="soft">${formatTime(start)}</span>`;
+function timeCell(meeting) {
+  const day = formatDate(meeting.starts_at, { weekday: "short", day: "numeric", month: "short", year: "numeric" });
+  return html`<span class="nowrap">${day}</span> <span class="soft">${startTimeOf(meeting)}</span>`;
 }
 
 /** @type {(label: string, count: (meeting: Meeting) => number) => Column<Meeting>} */

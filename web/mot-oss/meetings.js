@@ -3,9 +3,10 @@
 import { getAll } from "../api/client.js";
 import { redraw } from "../frame/drawing.js";
 import { organisation } from "../frame/organisation.js";
+import { startTimeOf } from "../meetings/times.js";
 import { html, nothing } from "../parts/html.js";
 import { button, dateBadge, facts, rows, tag } from "../parts/layout.js";
-import { capitalise, formatDate, formatLongDay, formatTime } from "../texts/formats.js";
+import { capitalise, formatDate, formatLongDay } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 
 /** @typedef {Campaign["OpenActivity"]} Meeting */
@@ -29,7 +30,7 @@ function placeOf({ place, organiser, mode }) {
 }
 
 /** `tisdag 22 september 18:00` @param {Meeting} meeting */
-export const startOf = ({ starts_at }) => `${formatLongDay(starts_at)} ${formatTime(starts_at)}`;
+export const startOf = (meeting) => `${formatLongDay(meeting.starts_at)} ${startTimeOf(meeting).toLowerCase()}`;
 
 /** @param {Meeting} meeting */
 export const meetingFacts = (meeting) =>
@@ -60,7 +61,7 @@ export function meetingList(meetings, come, isSignedUp) {
   const entries = shown.map((meeting) => ({
     lead: dateBadge(meeting.starts_at),
     title: meeting.title,
-    about: html`${capitalise(formatDate(meeting.starts_at, { weekday: "long" }))} ${formatTime(meeting.starts_at)}<br>${placeOf(meeting)}`,
+    about: html`${capitalise(formatDate(meeting.starts_at, { weekday: "long" }))} ${startTimeOf(meeting).toLowerCase()}<br>${placeOf(meeting)}`,
     end: isSignedUp(meeting)
       ? tag(t("meet.signed_up"), "success")
       : button(t("meet.come"), () => come(meeting), { about: meeting.title }),

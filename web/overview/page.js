@@ -6,10 +6,11 @@ import { get } from "../api/client.js";
 import { addressOf } from "../frame/address.js";
 import { goalAddress, goalRows, isBehind, MAIN_GOALS, mainGoals } from "../goals/goal_card.js";
 import { lagNotice } from "../goals/live_board.js";
+import { startTimeOf } from "../meetings/times.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, dateBadge, empty, page, rows } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
-import { capitalise, formatLongDay, formatTime, today } from "../texts/formats.js";
+import { capitalise, formatLongDay, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { firstDay } from "./first_day.js";
 
@@ -36,9 +37,7 @@ function meetingRow(meeting, unit) {
   return {
     lead: dateBadge(meeting.starts_at),
     title: html`<a href=${addressOf(`/meetings/${meeting.activity_id}`)}>${meeting.title}</a>`,
-    about: [formatTime(meeting.starts_at), meeting.unit === unit ? meeting.place : meeting.unit_name]
-      .filter(Boolean)
-      .join(", "),
+    about: [startTimeOf(meeting), meeting.unit === unit ? meeting.place : meeting.unit_name].filter(Boolean).join(", "),
     end: count ? html`<span class="soft">${t("overview.signed_up", { count })}</span>` : undefined,
   };
 }

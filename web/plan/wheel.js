@@ -58,9 +58,9 @@ function months({ from, to }, year) {
  * @param {Entry} entry
  */
 function row(unit, year, entry) {
-  const { id, title, kind, from, to, held, planned } = entry;
+  const { id, template_id, title, kind, from, to, held, planned } = entry;
   const canPlan = to >= today() && (entry.unit_kind ?? unit.kind) === unit.kind;
-  const plan = () => planMeeting(unit, { entry_id: id, title, from, ...(kind && { kind }) });
+  const plan = () => planMeeting(unit, { entry_id: id, template_id, title, from, ...(kind && { kind }) });
   return {
     title,
     about: months(entry, year),

@@ -26,7 +26,7 @@ def story(request: pytest.FixtureRequest) -> Story:
 def unreported(story: Story) -> list[Planning]:
     steps = [step for fact in story.activities for step in fact.steps if isinstance(step, Planning)]
     reported = {step.day for step in steps if step.then}
-    return [step for step in steps if step.day not in reported]
+    return [step for step in steps if step.day not in reported and step.path == "/activities"]
 
 
 def test_branch_has_about_500_members_and_its_officers(story: Story) -> None:

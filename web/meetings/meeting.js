@@ -35,7 +35,8 @@ export default function meetingPage({ path, session }) {
   const id = path.id?.toLowerCase() ?? "";
   const summary = load(() => get("/campaign/activities/{activity_id}/summary", { path: { activity_id: id } }));
   const canChange = session.scopes.includes("campaign:write");
-  const context = { ...loadRelated(id), canChange, canInvite: session.scopes.includes("mail:send") };
+  const context = { ...loadRelated(id), canChange };
+  const canInvite = session.scopes.includes("mail:send");
   return () => {
     const meeting = summary.value;
     const content = part(summary, (loaded) => cards(loaded, context));
@@ -45,7 +46,7 @@ export default function meetingPage({ path, session }) {
     const stage = stageOf(meeting);
     const subtitle = tag(t(`meetings.status.${stage}`), COLOURS[stage]);
     const heading = { title: meeting.title, tabTitle: t("meetings.meeting"), subtitle };
-    return page({ ...heading, ...back, actions: canChange ? actionsOf(meeting) : null }, content);
+    return page({ ...heading, ...back, actions: canChange ? actionsOf(meeting, canInvite) : null }, content);
   };
 }
 
@@ -77,8 +78,11 @@ function stageOf({ status, ends_at }) {
 /** @param {Meeting} meeting */
 const hasBegun = (meeting) => Date.parse(meeting.starts_at) <= Date.now();
 
-/** @param {Meeting} meeting */
-function actionsOf(meeting) {
+/**
+ * @param {Meeting} meeting
+ * @param {boolean} canInvite
+ */
+function actionsOf(meeting, canInvite) {
   const primary = /** @type {const} */ ({ variant: "primary" });
   const quiet = /** @type {const} */ ({ variant: "tertiary" });
   const stage = stageOf(meeting);
@@ -86,21 +90,24 @@ function actionsOf(meeting) {
   if (stage === "cancelled")
     return html`${copy}${button(t("meetings.restore"), () => restoreMeeting(meeting), primary)}`;
   if (stage === "held") return copy;
+  const invite = canInvite
+    ? button(t("meetings.invite"), () => inviteMembers(meeting), { ...primary, icon: "mail" })
+    : nothing;
   return html`
     ${button(t(stage === "upcoming" ? "meetings.cancel" : "meetings.missed"), () => cancelMeeting(meeting), quiet)}
     ${copy}
     ${button(t("meetings.change"), () => changeMeeting(meeting), { icon: "pencil" })}
-    ${hasBegun(meeting) ? button(t("meetings.who_came"), () => reportAttendance(meeting), primary) : nothing}`;
+    ${hasBegun(meeting) ? button(t("meetings.who_came"), () => reportAttendance(meeting), primary) : invite}`;
 }
 
-/** @typedef {ReturnType<typeof loadRelated> & {canChange: boolean, canInvite: boolean}} Context */
+/** @typedef {ReturnType<typeof loadRelated> & {canChange: boolean}} Context */
 
 /**
  * @param {Meeting} meeting
  * @param {Context} context
  */
 function cards(meeting, context) {
-  const { canChange, canInvite, people, dates, material } = context;
+  const { canChange, people, dates, material } = context;
   const isUpcoming = stageOf(meeting) === "upcoming";
   const template = meeting.template_id
     ? part(material, (loaded) => loaded && card({ title: t("meetings.material") }, materialOf(loaded)))
@@ -116,7 +123,7 @@ function cards(meeting, context) {
         ]
       : [
           [detailsCard(meeting), signups, template],
-          [isUpcoming ? inviteCard(meeting, canInvite) : nothing, series],
+          [isUpcoming && meeting.open ? shareCard(meeting) : nothing, series],
         ];
   return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}</div></div>`;
 }
@@ -142,24 +149,12 @@ function detailsCard(meeting) {
   );
 }
 
-/**
- * @param {Meeting} meeting
- * @param {boolean} canInvite
- */
-function inviteCard(meeting, canInvite) {
-  const { id, unit, unit_kind, open } = meeting;
-  if (!open && !canInvite) return nothing;
-  // Only branches have a public page of their own. For other units, people choose where they live first.
+/** Only branches have a public page of their own. For other units, people choose where they live first. @param {Meeting} meeting */
+function shareCard({ id, unit, unit_kind }) {
   const address = `${location.origin}/mot-oss${unit_kind === "branch" ? `/${unit}` : ""}#a=${id}`;
-  const look = /** @type {const} */ ({ icon: "mail", variant: hasBegun(meeting) ? "secondary" : "primary" });
   return card(
-    {
-      title: t("meetings.share"),
-      actions: canInvite && button(t("meetings.invite"), () => inviteMembers(meeting), look),
-    },
-    open
-      ? html`<p class="soft">${t("meetings.share_about")}</p>${sharedLink(address)}`
-      : html`<p class="soft">${t("meetings.invitation_about")}</p>`,
+    { title: t("meetings.share") },
+    html`<p class="soft">${t("meetings.share_about")}</p>${sharedLink(address)}`,
   );
 }
 

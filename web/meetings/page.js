@@ -43,8 +43,8 @@ export default function meetings({ unit, query }) {
   const calendar = calendarCard(unit);
   const save = () =>
     download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("meetings.file"));
-  const actions = html`${button(t("meetings.download"), () => act(save), { variant: "tertiary", icon: "download" })}
-    ${button(t("meetings.templates"), addressOf("/meetings/templates"))}
+  const saveButton = button(t("meetings.download"), () => act(save), { variant: "tertiary", icon: "download" });
+  const actions = html`${button(t("meetings.templates"), addressOf("/meetings/templates"))}
     ${button(t("meetings.plan"), () => planMeeting(unit), { variant: "primary", icon: "plus" })}`;
   const subtitle = withBelow ? t("meetings.with_below", { unit: unit.name }) : unit.name;
   return () => {
@@ -54,7 +54,7 @@ export default function meetings({ unit, query }) {
     );
     const content = html`${stageTabs(filter, counts.value)}${yearLinks(filter, counts.value ?? [])}
       ${part(list, ({ items, more }) => table.view(items, { more, total }))}
-      ${belowLink(unit, withBelow)}`;
+      <div class="heading">${belowLink(unit, withBelow)}${total ? saveButton : nothing}</div>`;
     return page(
       { title: t("meetings.title"), subtitle, actions },
       html`${card({}, content)}${stage === "upcoming" ? calendar() : nothing}`,

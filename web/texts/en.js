@@ -1011,7 +1011,7 @@ export default {
   "meetings.seats": "Seats",
   "meetings.send_invitation": "Send invitation",
   "meetings.series_of": "Dates of the series ({count})",
-  "meetings.share": "Invite",
+  "meetings.share": "Invite guests",
   "meetings.share_about": "Anybody can sign up with the code or the link.",
   "meetings.show_below": "Include the units below",
   "meetings.show_own": "Show only our own",

@@ -133,6 +133,8 @@ class System:
         """Also wait until mail has sent what is due, which writes to the members' access logs."""
         self.settle()
         eventually(self._has_sent_all, "mail has sent what is due")
+        # A welcome is an offer of the introduction, which training and metrics then follow.
+        self.settle()
 
     def _has_sent_all(self) -> bool:
         status = self.call("GET", "mail", "/status").json()

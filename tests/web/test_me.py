@@ -2,7 +2,6 @@
 
 import re
 from datetime import timedelta
-from typing import Any
 from uuid import uuid4
 
 import pytest
@@ -13,6 +12,7 @@ from tests.access.people import Member, ok, signed_in
 from tests.conftest import System
 from tests.secret_mail import address_code_sent_to, code_sent_to
 from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.test_calls import figures
 from tests.web.test_sign_in import ask_for_code, enter
 
 pytestmark = pytest.mark.long
@@ -36,12 +36,6 @@ def follow(page: Page, name: str) -> None:
 
 def expect_notice(page: Page, text: str) -> None:
     expect(page.locator(".notice")).to_contain_text(text)
-
-
-def read_board(system: System, unit: str) -> dict[str, Any]:
-    system.settle()
-    board = ok(system.call("GET", "metrics", f"/goals?unit={unit}&year={today().year}"))
-    return {goal["key"]: goal["value"] for goal in board["goals"]} | dict(board["figures"])
 
 
 def plan_week(system: System) -> dict[str, str]:
@@ -119,7 +113,7 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     headers = {"Authorization": f"Bearer {reader.session()['token']}", "X-Purpose": "Rätta adress"}
     address = f"{embedded.url('membership')}/members/{member.member_id}"
     ok(reader.http.get(address, headers=headers, timeout=90))
-    completed = read_board(embedded, "SE")["courses_completed"]
+    completed = figures(embedded, "SE")["courses_completed"]
 
     page.goto("/")
     ask_for_code(page, member.email)
@@ -136,9 +130,9 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     assert not ok(member.call("GET", "mail", "/me/choices"))["mailings"]
     signups = ok(embedded.call("GET", "campaign", f"{paths['meeting']}/signups"))["items"]
     assert [each["member_id"] for each in signups] == [member.member_id]
-    board = read_board(embedded, BRANCH)
+    board = figures(embedded, BRANCH)
     assert (board["policy_inputs_received"], board["days_to_first_task"]) == (1, 40)
-    assert read_board(embedded, "SE")["courses_completed"] == completed + 1
+    assert figures(embedded, "SE")["courses_completed"] == completed + 1
 
 
 def test_member_changes_details_and_address_then_leaves(page: Page, embedded: System) -> None:
@@ -170,7 +164,7 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     press(page, "Gå ur partiet")
     press(page.get_by_role("dialog"), "Gå ur partiet")
     expect_notice(page, "Du har gått ur partiet.")
-    assert read_board(embedded, OTHER_BRANCH)["members_left"] == 1
+    assert figures(embedded, OTHER_BRANCH)["members_left"][0] == 1
 
 
 def test_head_office_edits_the_introduction(page: Page, embedded: System) -> None:

@@ -108,6 +108,19 @@ class RecipientsResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
+class ApplicantRequest:
+    application_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApplicantLetter:
+    """Somebody who has sent the form for joining. A member, or one who was declined, has no code."""
+
+    recipient: Recipient
+    code: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
 class QuestionRequest:
     id: UUID
 

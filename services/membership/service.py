@@ -2,6 +2,8 @@
 
 from services.membership.addresses.jobs import AddressJob
 from services.membership.addresses.routes import AddressRoutes
+from services.membership.applications.jobs import ApplicationJob
+from services.membership.applications.routes import ApplicationRoutes
 from services.membership.assignments.routes import AssignmentRoutes
 from services.membership.audit.handlers import AuditHandlers
 from services.membership.call_lists.routes import CallListRoutes
@@ -60,6 +62,8 @@ class MembershipService(
     PersonalRoutes,
     HistoryRoutes,
     InterestRoutes,
+    ApplicationJob,
+    ApplicationRoutes,
     ProfileRoutes,
     ProspectJob,
     ProspectRoutes,

@@ -68,9 +68,10 @@ def test_form_limit_does_not_apply_to_unsubscribing(tmp_path: Path) -> None:
     with gateway(tmp_path) as (url, _):
         statuses = [
             {requests.post(url + path, timeout=60).status_code for _ in range(20)}
-            for path in ("/membership/interest", "/mail/unsubscribe?key=k")
+            for path in ("/membership/interest", "/membership/joining", "/mail/unsubscribe?key=k")
         ]
-    assert statuses == [{503, 429}, {503}]
+    assert 429 in statuses[1]
+    assert (statuses[0], statuses[2]) == ({503, 429}, {503})
 
 
 def test_each_path_reaches_its_service_without_the_prefix(tmp_path: Path) -> None:
@@ -79,6 +80,7 @@ def test_each_path_reaches_its_service_without_the_prefix(tmp_path: Path) -> Non
 
     expected = {f"/{name}/a/b?c=d": f"{name} /a/b?c=d" for name in SERVICES}
     expected["/membership/interest?c=d"] = "membership /interest?c=d"
+    expected["/membership/joining?c=d"] = "membership /joining?c=d"
     expected["/mailings/a?c=d"] = "access /mailings/a?c=d"
     with ExitStack() as stack:
         addresses = {name: stack.enter_context(serve(echo(name))) for name in SERVICES}

@@ -21,6 +21,15 @@ class AutomaticHandlers(Service):
         follow_prospects(session, {j.prospect_id: j.member_id for j in joins if j.prospect_id})
         welcome(session, events)
 
+    @subscribe("membership.application_submitted.v1")
+    @subscribe("membership.application_declined.v1")
+    def answer_applicants(
+        self, session: Session, events: list[Event[schemas.ApplicationData]]
+    ) -> None:
+        for event in new_events(session, events):
+            kind = "joining_declined" if "_declined." in event.type else "joining"
+            warn(session, event, kind, [event.data.application_id])
+
     @subscribe("membership.panel_sample_drawn.v1")
     def invite_panel(self, session: Session, events: list[Event[schemas.DrawData]]) -> None:
         for event in new_events(session, events):

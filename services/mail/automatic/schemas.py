@@ -47,6 +47,11 @@ class EnrolmentData(SessionSeatData):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ApplicationData:
+    application_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
 class DrawData:
     wave_id: UUID
     draw_id: UUID

@@ -14,6 +14,8 @@ from infra.correspondence.recipients import (
     AddressCodeRequest,
     AnswerLinks,
     AnswerLinksRequest,
+    ApplicantLetter,
+    ApplicantRequest,
     AudienceCounts,
     AudiencePage,
     AudienceRequest,
@@ -65,6 +67,10 @@ class Lookups:
             return self._call("access", "get_party", PartyRequest(), Party).name or default
         except Unavailable:
             return default
+
+    def applicant_letter(self, application_id: UUID) -> ApplicantLetter:
+        request = ApplicantRequest(application_id=application_id)
+        return self._call("membership", "get_applicant_letter", request, ApplicantLetter)
 
     def former_address(self, change_id: UUID) -> FormerAddress:
         request = FormerAddressRequest(change_id=change_id)

@@ -22,6 +22,9 @@ class Kind(NamedTuple):
 KINDS = {
     # Anybody can ask for a code, and a mark would tell that the address is a member's.
     "sign_in_code": Kind(CODE, is_security=True, marks_address=False),
+    # A robot can ask for these, so they never hold up a sign-in code.
+    "joining": Kind(INVITATION, is_security=True, marks_address=False),
+    "joining_declined": Kind(URGENT, is_security=True, marks_address=False),
     "post_invitation": Kind(INVITATION, is_security=True),
     "address_code": Kind(URGENT, is_security=True, marks_address=False),
     "address_changed": Kind(URGENT, is_security=True, marks_address=False),
@@ -41,5 +44,6 @@ KINDS = {
     "mailing": Kind(BULK, "mailings"),
 }
 
+TO_APPLICANTS = ("joining", "joining_declined")
 QUESTIONS = ("consultation", "panel")
 SENT_BY_OFFICERS = ("meeting", "course", *QUESTIONS, "mailing")

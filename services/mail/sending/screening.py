@@ -17,7 +17,7 @@ from infra.security.encryption import Cipher
 from services.mail.contents.models import Content
 from services.mail.contents.queries import ContentReader
 from services.mail.lookups.queries import Lookups
-from services.mail.messages.kinds import KINDS
+from services.mail.messages.kinds import KINDS, TO_APPLICANTS
 from services.mail.messages.models import Message
 from services.mail.smtp.transports import Outcome
 
@@ -54,6 +54,8 @@ def screen(
     """Ask for the current addresses and facts. Raises Unavailable if a service is down."""
     if message.kind == "address_code" and message.about_id is not None:
         return _screen_address_code(reader, message.about_id, person_ids)
+    if message.kind in TO_APPLICANTS:
+        return _screen_applicants(reader, person_ids)
     screening = Screening()
     for person_id in unsubscribed:
         screening.suppress(person_id, "unsubscribed")
@@ -91,6 +93,19 @@ def add_secret(screening: Screening, cipher: Cipher, person_id: UUID, encrypted:
         screening.letters[person_id] = recipient, replace(content, values=values)
     else:
         screening.suppress(person_id, "outdated")
+
+
+def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -> Screening:
+    screening = Screening()
+    for each in application_ids:
+        try:
+            letter = reader.lookups.applicant_letter(each)
+        except NotFound:
+            screening.suppress(each, "outdated")
+        else:
+            values = {"site": reader.site, "party": reader.party, "secret": letter.code or ""}
+            screening.letters[each] = letter.recipient, Content(values)
+    return screening
 
 
 def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> RecipientsResponse:

@@ -50,8 +50,11 @@ JOINING = "Registering a member"
 RECENT_DAYS = 30
 """The maximum age of a join date, in days, for callers without `membership:write`."""
 
-Way = Literal["registration", "import", "preview"]
-"""A preview is an import that the caller rolls back. It must not reveal a protected identity."""
+Way = Literal["registration", "import", "preview", "application"]
+"""A preview is an import that the caller rolls back. It must not reveal a protected identity.
+
+Anybody can put a stranger's name and phone into an application, so those identify nobody.
+"""
 
 
 class Join(NamedTuple):
@@ -195,6 +198,9 @@ def _insert(
     session: Session, tree: Tree, joins: list[Join], vault: Vault, way: Way
 ) -> dict[UUID, Member | Problem]:
     members = [_new_member(join, vault) for join in joins]
+    if way == "application":
+        for member in members:
+            member.name_phone_mark = None
     refused = _refuse_known_people(session, tree, members, way)
     new = insert_ignore(session, Member, [each for each in members if each.id not in refused])
     created = [member for member in members if member.id in new]

@@ -12,6 +12,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from infra.database import Base, Database, update_all
 from infra.security.encryption import Cipher
 from services.membership.addresses.models import AddressChange, AddressRequest
+from services.membership.applications.models import Application
 from services.membership.duplicates.merge_details import MergeDetails
 from services.membership.follow_ups.models import FollowUp
 from services.membership.harassment.models import HarassmentReport
@@ -23,6 +24,7 @@ from services.membership.prospects.models import Prospect
 ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     Member.personal,
     Prospect.personal,
+    Application.personal,
     FollowUp.text,
     HarassmentReport.content,
     MergeDetails.details,

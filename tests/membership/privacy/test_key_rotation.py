@@ -35,6 +35,7 @@ OLD, NEW, LOST = (Fernet.generate_key().decode() for _ in range(3))
 KEYS = Cipher([NEW, OLD])
 
 NOT_ENCRYPTED = {
+    *(f"application.{name}" for name in ("key_digest", "mailbox_mark", "client_mark")),
     "bounced_address.email_mark",
     "interest_key.digest",
     "interest_key.person_mark",

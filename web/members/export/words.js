@@ -313,6 +313,8 @@ const WORDS = {
   passkey: ["Nyckel", "Passkey"],
   account: ["Partikonto", "Party account"],
   sign_in_code: ["Inloggningskod", "Sign-in code"],
+  joining: ["Kod för att bli medlem", "Code for joining"],
+  joining_declined: ["Avslag på ansökan", "Declined application"],
   post_invitation: ["Inbjudan till uppdrag", "Invitation to a post"],
   address_code: ["Kod för ny adress", "Code for a new address"],
   address_changed: ["Ändrad adress", "Changed address"],

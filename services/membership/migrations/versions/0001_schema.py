@@ -333,6 +333,29 @@ def upgrade() -> None:
     op.create_index("ix_interest_key_sent_at", "interest_key", ["sent_at"])
     op.create_index("ix_interest_key_prospect_id", "interest_key", ["prospect_id"])
     op.create_table(
+        "application",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("key_digest", sa.LargeBinary, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("status", sa.String(12), nullable=False),
+        sa.Column("protected", sa.Boolean, nullable=False),
+        sa.Column("personal", sa.LargeBinary),
+        sa.Column("mailbox_mark", sa.LargeBinary),
+        sa.Column("client_mark", sa.LargeBinary),
+        sa.Column("attempts", sa.Integer, nullable=False),
+        sa.Column("sent_at", INSTANT, nullable=False),
+        sa.Column("expires_at", INSTANT, nullable=False),
+    )
+    op.create_index("ix_application_key_digest", "application", ["key_digest"], unique=True)
+    op.create_index("ix_application_unit", "application", ["unit"])
+    op.create_index("ix_application_mailbox_mark", "application", ["mailbox_mark"])
+    op.create_index("ix_application_client_mark", "application", ["client_mark"])
+    op.create_table(
+        "joining_settings",
+        sa.Column("id", sa.Integer, primary_key=True),
+        sa.Column("needs_approval", sa.Boolean, nullable=False),
+    )
+    op.create_table(
         "journey",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("next_due_on", sa.Date),

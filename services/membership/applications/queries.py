@@ -1,0 +1,94 @@
+from uuid import UUID
+
+from sqlalchemy import func, or_, select
+from sqlalchemy.orm import Session
+
+from infra import clock, context
+from infra.correspondence.recipients import ApplicantLetter, Recipient
+from infra.database.paging import page
+from infra.database.queries import get_row, is_within
+from infra.errors import NotFound
+from infra.organisation.tree import Tree
+from infra.validation.query_strings import UnitPageQuery
+from services.membership.applications.known_people import find_member
+from services.membership.applications.models import Application, Details, JoiningSettings
+from services.membership.applications.schemas import (
+    Applicant,
+    ApplicationResponse,
+    ApplicationsResponse,
+)
+from services.membership.personal_data.vault import Vault
+
+
+def needs_approval(session: Session) -> bool:
+    return bool(session.scalar(select(JoiningSettings.needs_approval)))
+
+
+def details_of(vault: Vault, application: Application) -> Details:
+    details: Details = vault.decrypt(application.personal or b"")
+    return details
+
+
+def code_of(vault: Vault, application: Application) -> str:
+    """Derive the six digits from the id with a secret key, so that they are stored nowhere."""
+    return f"{int.from_bytes(vault.index('joining.code', str(application.id))) % 10**6:06}"
+
+
+def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantLetter:
+    """Return the address, and the code unless the applicant is a member or was declined."""
+    application = get_row(session, Application, application_id)
+    is_open = application.status == "unconfirmed" and application.attempts_left > 0
+    if not (is_open or application.status == "declined"):
+        raise NotFound("The application needs no mail any more.")
+    details = details_of(vault, application)
+    known = find_member(session, tree, vault, details)
+    relation = known.relation if known else None
+    recipient = Recipient(
+        person_id=application.id,
+        unit=application.unit,
+        protected=application.protected,
+        # Anybody can type a name into the form, so no message repeats it.
+        first_name=None,
+        email=details["email"],
+        address_id=application.id,
+        language=details["language"],
+    )
+    code = code_of(vault, application) if is_open and relation != "member" else None
+    return ApplicantLetter(recipient=recipient, code=code)
+
+
+def list_waiting(
+    session: Session, tree: Tree, vault: Vault | None, query: UnitPageQuery
+) -> ApplicationsResponse:
+    """Return a page of the waiting applications, oldest first. Without a vault, it names nobody."""
+    where = (
+        Application.status == "waiting",
+        is_within(Application.unit, tree, query.unit),
+        or_(~Application.protected, Application.unit == context.current().unit),
+    )
+    waiting = page(
+        session, select(Application).where(*where), (Application.id,), query, ascending=True
+    )
+    items = [
+        ApplicationResponse(
+            id=each.id,
+            unit=each.unit,
+            unit_name=tree.check_known(each.unit).name,
+            sent_on=clock.day_of(each.sent_at),
+            applicant=_applicant(session, tree, vault, each) if vault else None,
+        )
+        for each in waiting.items
+    ]
+    total = session.scalars(select(func.count()).where(*where)).one()
+    return ApplicationsResponse(items=items, next=waiting.next, total=total)
+
+
+def _applicant(session: Session, tree: Tree, vault: Vault, application: Application) -> Applicant:
+    details = details_of(vault, application)
+    return Applicant(
+        name=details["name"],
+        email=details["email"],
+        phone=details["phone"],
+        protected=application.protected,
+        known=find_member(session, tree, vault, details),
+    )

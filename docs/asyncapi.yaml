@@ -599,6 +599,40 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.application_declined.v1:
+    address: application_declined
+    title: membership.application_declined.v1
+    description: Exchange `membership.events`, routing key `application_declined`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.application_declined.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.application_submitted.v1:
+    address: application_submitted
+    title: membership.application_submitted.v1
+    description: Exchange `membership.events`, routing key `application_submitted`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.application_submitted.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.assignment_ended.v1:
     address: assignment_ended
     title: membership.assignment_ended.v1
@@ -1807,6 +1841,32 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.application_declined.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.application_declined.v1'
+    messages:
+    - $ref: '#/channels/membership.application_declined.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.application_submitted.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.application_submitted.v1'
+    messages:
+    - $ref: '#/channels/membership.application_submitted.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.assignment_ended.v1:
     action: send
     channel:
@@ -2671,6 +2731,24 @@ operations:
     tags:
     - name: mail
     description: Reads `request_id`, `member_id`.
+  mail.answer_applicants.membership.application_declined.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.application_declined.v1'
+    messages:
+    - $ref: '#/channels/membership.application_declined.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `application_id`.
+  mail.answer_applicants.membership.application_submitted.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.application_submitted.v1'
+    messages:
+    - $ref: '#/channels/membership.application_submitted.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `application_id`.
   access.follow_posts.membership.assignment_ended.v1:
     action: receive
     channel:
@@ -4757,6 +4835,76 @@ components:
           data:
             request_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.application_declined.v1:
+      name: membership.application_declined.v1
+      title: application_declined
+      summary: A registrar declined a confirmed application for membership.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.application_declined.v1
+            dataschema:
+              const: urn:samtal:membership.application_declined.v1
+            data:
+              $ref: '#/components/schemas/membership.application_declined.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.application_declined.v1
+          subject: application/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.application_declined.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            application_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.application_submitted.v1:
+      name: membership.application_submitted.v1
+      title: application_submitted
+      summary: 'Somebody sent the form for joining, and waits for a mail. It is unverified: count nothing.'
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.application_submitted.v1
+            dataschema:
+              const: urn:samtal:membership.application_submitted.v1
+            data:
+              $ref: '#/components/schemas/membership.application_submitted.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.application_submitted.v1
+          subject: application/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.application_submitted.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            application_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.assignment_ended.v1:
@@ -7853,6 +8001,29 @@ components:
       required:
       - request_id
       - member_id
+    membership.application_declined.v1:
+      title: membership.application_declined.v1
+      description: A registrar declined a confirmed application for membership.
+      x-subject: application/{application_id}
+      type: object
+      properties:
+        application_id:
+          type: string
+          format: uuid
+      required:
+      - application_id
+    membership.application_submitted.v1:
+      title: membership.application_submitted.v1
+      description: 'Somebody sent the form for joining, and waits for a mail. It is unverified: count
+        nothing.'
+      x-subject: application/{application_id}
+      type: object
+      properties:
+        application_id:
+          type: string
+          format: uuid
+      required:
+      - application_id
     membership.assignment_ended.v1:
       title: membership.assignment_ended.v1
       description: An assignment ended. `first` and `days_since_joined` have the same values as in the

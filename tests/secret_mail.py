@@ -10,6 +10,7 @@ from tests.conftest import System
 from tests.process import eventually
 
 CODE = re.compile(r"din kod för att logga in hos .*:\n\n(.+)")
+JOINING_CODE = re.compile(r"din kod för att bli medlem i .*:\n\n(.+)")
 INVITATION_KEY = re.compile(r"/start#i=(\S+)")
 ADDRESS_CODE = re.compile(r"din kod för att byta till den här adressen hos .*:\n\n(.+)")
 
@@ -23,6 +24,10 @@ def address_code_sent_to(system: System, address: str) -> str:
 def code_sent_to(system: System, address: str) -> str:
     """Wait for a code that has not been returned before. Of several, return the oldest."""
     return _next_secret(system, address, CODE, "a sign-in code")
+
+
+def joining_code_sent_to(system: System, address: str) -> str:
+    return _next_secret(system, address, JOINING_CODE, "a code for joining")
 
 
 def invitation_sent_to(system: System, address: str) -> str:

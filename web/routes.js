@@ -50,6 +50,17 @@ export const ROUTES = [
     screen: () => import("./members/import/page.js"),
   },
   {
+    path: "/applications",
+    title: "applications.title",
+    scope: "membership:write",
+    menu: {
+      icon: "user-plus",
+      group: "people",
+      count: async (unit) => (await import("./applications/count.js")).count(unit),
+    },
+    screen: () => import("./applications/page.js"),
+  },
+  {
     path: "/mailings",
     title: "mailings.title",
     scope: "mail:send",
@@ -274,6 +285,8 @@ export const ROUTES = [
   { path: "/me/introduction", title: "me.introduction", scope: "me", screen: () => import("./me/introduction.js") },
   { path: "/mot-oss", title: "meet.title", scope: null, screen: () => import("./mot-oss/page.js") },
   { path: "/mot-oss/{unit}", title: "meet.title", scope: null, screen: () => import("./mot-oss/page.js") },
+  { path: "/bli-medlem", title: "join.title", scope: null, screen: () => import("./bli-medlem/page.js") },
+  { path: "/bli-medlem/{unit}", title: "join.title", scope: null, screen: () => import("./bli-medlem/page.js") },
   { path: "/svara", title: "answer.title", scope: null, screen: () => import("./svara/page.js") },
   { path: "/avregistrera", title: "choices.title", scope: null, screen: () => import("./avregistrera/page.js") },
 ];

@@ -114,10 +114,14 @@ class ApplicantRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicantLetter:
-    """Somebody who has sent the form for joining. A member, or one who was declined, has no code."""
+    """Somebody who has sent the form for joining. A member, or a declined person, has no code.
+
+    `is_shared` is true if the register has the address under another name.
+    """
 
     recipient: Recipient
     code: str | None
+    is_shared: bool
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -11,6 +11,7 @@ from rich.progress import Progress
 from infra.errors import describe_errors
 from samtal.client import BATCH_SIZE, Client
 from samtal.demo import (
+    applications,
     campaigns,
     consultations,
     conversations,
@@ -83,6 +84,7 @@ class Player:
         for wave, count in invited:
             self._play_panel(wave, min(count, len(wave.answers)))
         self._play_facts("Transfers and leaves", story.endings)
+        self._play_facts("Applications", applications.generate(story.plan, story.members))
         self._play_facts("Mailings", mailings.generate(story.plan))
 
     def _is_new(self, day: date | None) -> bool:

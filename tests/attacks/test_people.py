@@ -66,6 +66,8 @@ ONLY = {
     "membership PUT /units/{code}/harassment-contacts": {CHAIR},
     "membership POST /members/batch": {REGISTRAR, CHAIR},
     "membership POST /imports": {REGISTRAR, CHAIR},
+    "membership GET /applications": {REGISTRAR, CHAIR},
+    "membership POST /applications/{application_id}/approve": {REGISTRAR, CHAIR},
     "membership GET /imports/{import_id}/rows": {REGISTRAR, CHAIR},
     "membership GET /members/{member_id}/export": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/erase": {REGISTRAR, CHAIR},

@@ -33,7 +33,7 @@ TIMERS = {
 TABLES_OF_JOBS = {"published_commitment"}
 """Tables that background jobs write to when they publish the `TIMERS` events."""
 
-EXPIRING = {"attempt", "challenge", "sign_in_code"}
+EXPIRING = {"application", "attempt", "challenge", "sign_in_code"}
 """Tables from which a job deletes rows that earlier tests left. Only new rows are a change."""
 
 Unchanged = Callable[[], AbstractContextManager[None]]

@@ -31,7 +31,7 @@ from tests.attacks.officers import other_browser
 from tests.contract.api import HEADERS, Api, Operation
 from tests.mail.stored import key_sent_to
 from tests.process import TOKEN_KEY, eventually
-from tests.secret_mail import address_code_sent_to, code_sent_to
+from tests.secret_mail import address_code_sent_to, code_sent_to, joining_code_sent_to
 from tests.uploads import BUSY, WAIT_SECONDS, Uploader
 
 TODAY = clock.today()
@@ -192,6 +192,20 @@ class Given:
         """Record a call to `self.member_id`, and return the call's id."""
         path = f"/members/{self.member_id}/calls"
         return str(self._done("POST", "membership", path, _member_call(self))["id"])
+
+    def joining_code(self, **changes: Any) -> Body:
+        """Send the form for joining, and return the request that confirms it."""
+        form = _joining(self) | changes
+        assert self.api.system.call("POST", "membership", "/joining", form).ok
+        return {"key": form["key"], "code": joining_code_sent_to(self.api.system, form["email"])}
+
+    def application(self) -> str:
+        """Apply with a member's address, so that a registrar must decide. Return the id."""
+        address = f"{uuid4().hex}@example.se"
+        self.member(email=address)
+        self._done("POST", "membership", "/joining/confirm", self.joining_code(email=address))
+        path = f"/applications?unit={self.home}&limit=500"
+        return str(ok(self.api.system.call("GET", "membership", path))["items"][-1]["id"])
 
     def interest_key(self) -> str:
         """Submit the public interest form and return the key for withdrawing the submission."""
@@ -915,6 +929,21 @@ def _interest(given: Given) -> Body:
     }
 
 
+def _joining(given: Given) -> Body:
+    return {
+        "key": uuid4().hex,
+        "unit": given.home,
+        "name": "Kim Väst",
+        "email": f"{uuid4().hex}@example.se",
+        "phone": f"+4670{uuid4().int % 10**7:07}",
+        "language": "sv",
+        "protected": False,
+        "consent": True,
+        "source": "digital",
+        "interest_key": uuid4().hex,
+    }
+
+
 def _link(given: Given) -> Body:
     until = f"{TODAY + timedelta(days=30)}T20:00:00Z"
     about = {"unit": given.home, "until": until, "devices": 3}
@@ -1358,6 +1387,11 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "key": given.unsubscribe_key,
         **dict.fromkeys(("reminders", "invitations", "questions", "mailings", "calls"), False),
     },
+    "membership POST /joining": _joining,
+    "membership POST /joining/confirm": Given.joining_code,
+    "membership PUT /joining/rule": lambda _: {"needs_approval": False},
+    "membership POST /applications/{application_id}/approve": lambda _: {},
+    "membership POST /applications/{application_id}/decline": lambda _: {},
     "membership POST /interest": _interest,
     "membership POST /prospects/{prospect_id}/discard": lambda _: {},
     "membership POST /interest/withdraw": lambda given: {"key": given.interest_key()},
@@ -1440,6 +1474,7 @@ NOT_THERE = {
 IN_PATHS: dict[str, Callable[[Given], object]] = {
     "word": lambda _: "mentor",
     "activity_id": Given.activity,
+    "application_id": Given.application,
     "area_id": Given.area,
     "ask_id": Given.ask,
     "call_id": Given.member_call,

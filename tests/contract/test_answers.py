@@ -105,6 +105,11 @@ REPEATABLE = {
     "mail POST /unsubscribe",
     "membership POST /interest",
     "membership POST /interest/withdraw",
+    "membership POST /joining",
+    "membership POST /joining/confirm",
+    "membership PUT /joining/rule",
+    "membership POST /applications/{application_id}/approve",
+    "membership POST /applications/{application_id}/decline",
     "membership POST /prospects/{prospect_id}/discard",
     "membership PATCH /prospects/{prospect_id}",
     *(f"{name} POST /dead-letters/{verb}" for name in SERVICES for verb in ("retry", "discard")),
@@ -360,6 +365,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.device()
     given.follow_up()
     given.own_conversation()
+    given.application()
     given.new_import()
     given.invitation()
     given.upcoming_session()

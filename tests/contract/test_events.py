@@ -233,6 +233,8 @@ EVENTS: dict[str, Body] = {
         "activity_id": "id",
         "signup_id": "id",
     },
+    "membership.application_submitted.v1": {"application_id": "id"},
+    "membership.application_declined.v1": {"application_id": "id"},
     "membership.prospect_withdrawn.v1": {
         "prospect_id": "id",
         "unit": "unit",
@@ -479,6 +481,7 @@ def drive(given: Given) -> None:
         ("membership POST /me/address", {}),
         ("membership POST /asks/{ask_id}/void", {}),
         ("membership POST /interest/withdraw", {}),
+        ("membership POST /applications/{application_id}/decline", {}),
         ("mail PATCH /choices", {}),
         ("access POST /invitations", {}),
         (

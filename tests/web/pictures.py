@@ -106,6 +106,7 @@ def take_all(browser: Browser) -> None:
         for name in ("tasks", "mentors", "nominations"):
             take(page, f"posts-{name}", f"/posts/{name}")
         take(page, "duplicates", "/members/duplicates")
+        take(page, "applications", "/applications")
         take(page, "member", newcomer_with_history(page))
         take(page, "prospect", first_prospect())
         take(page, "posts-log", "/posts/log")
@@ -130,6 +131,7 @@ def take_all(browser: Browser) -> None:
     with visit(browser) as page:
         take(page, "start", "/start")
         take(page, "mot-oss", f"/mot-oss/{BRANCH}")
+        take(page, "bli-medlem", f"/bli-medlem/{BRANCH}")
         take(page, "svara", consultation_link())
         take(page, "avregistrera", unsubscribe_link())
         take(page, "not-found", "/nowhere")

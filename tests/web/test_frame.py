@@ -46,6 +46,7 @@ def addresses(embedded: System) -> list[str]:
         response = embedded.call("POST", "campaign", path, {"unit": BRANCH, **body})
         assert response.ok, response.text
     values = {"meetings": meeting, "doors": area, "units": BRANCH, "mot-oss": BRANCH}
+    values["bli-medlem"] = BRANCH
     days = {"members": {"joined_on": str(today())}, "prospects": {"consent_at": rfc3339(now())}}
     for name, day in days.items():
         person = {"unit": BRANCH, "name": MARKUP, "source": "digital", **day}

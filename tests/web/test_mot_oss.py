@@ -29,10 +29,11 @@ def plan_meeting(system: System, unit: str, title: str, place: str = "Biblioteke
 
 def send(page: Page, button: str, phone: str = "070-174 06 13") -> None:
     page.get_by_role("button", name=button, exact=True).click()
-    page.get_by_label("Namn").fill("Bo Ström")
-    page.get_by_label("Telefon").fill(phone)
-    page.get_by_role("checkbox").check()
-    page.get_by_role("button", name="Skicka").click()
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_label("Namn").fill("Bo Ström")
+    dialog.get_by_label("Telefon").fill(phone)
+    dialog.get_by_role("checkbox").check()
+    dialog.get_by_role("button", name="Skicka").click()
 
 
 def prospects(system: System, unit: str) -> list[dict[str, Any]]:
@@ -48,12 +49,14 @@ def test_visitor_asks_to_join_and_deletes_the_request(page: Page, embedded: Syst
     page.go_back()
     expect(page.get_by_role("dialog")).to_have_count(0)
 
-    send(page, "Bli medlem", phone="1")
-    expect(page.get_by_label("Telefon")).to_have_accessible_description(re.compile("riktnummer"))
+    page.get_by_role("link", name="Bli medlem").click()
+    send(page, "Ingen e-post? Vi ringer upp dig", phone="1")
+    phone = page.get_by_role("dialog").get_by_label("Telefon")
+    expect(phone).to_have_accessible_description(re.compile("riktnummer"))
     check(page)
-    page.get_by_label("Telefon").fill("070-174 06 99")
-    page.get_by_role("button", name="Skicka").click()
-    expect(page.locator("h1")).to_be_focused()
+    phone.fill("070-174 06 99")
+    page.get_by_role("button", name="Skicka", exact=True).click()
+    expect(page.locator("h1")).to_contain_text("hör av sig")
     assert [each["wish"] for each in prospects(embedded, PAJALA)] == ["join"]
 
     page.reload()
@@ -128,6 +131,7 @@ def test_link_to_meeting_opens_its_invitation(page: Page, embedded: System) -> N
     expect(page.locator("h1")).to_have_text("Kaffe")
     send(page, "Jag kommer")
     expect(page.locator("h1")).to_contain_text("Vi ses")
-    send(page, "Bli medlem")
+    expect(page.locator("h1")).to_be_focused()
+    send(page, "Ring upp mig")
     expect(page.get_by_role("link", name="Ta bort mina uppgifter")).to_have_count(2)
-    assert [each["wish"] for each in prospects(embedded, LULEA)] == ["join"]
+    assert [each["wish"] for each in prospects(embedded, LULEA)] == ["come"]

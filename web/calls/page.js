@@ -5,6 +5,7 @@
 /** @import { Person } from "./cells.js" */
 import { get } from "../api/client.js";
 import { addressWith } from "../frame/address.js";
+import { posterButton } from "../mot-oss/poster.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, empty, page, tabs } from "../parts/layout.js";
 import { load, loadPages, part } from "../parts/loading.js";
@@ -113,6 +114,6 @@ export default function calls({ session, unit, query }) {
     const content = html`${listTabs(search.text ? null : list, value)}${search.box()}${search.text ? search.results(hits) : rows()}`;
     const foot = html`<div class="heading">
       <p class="soft">${t("calls.logged")}</p>${list === "prospects" && value?.requests ? spam : nothing}</div>`;
-    return page({ title: t("calls.title"), subtitle }, html`${card({}, content)}${foot}`);
+    return page({ title: t("calls.title"), subtitle, actions: posterButton(unit) }, html`${card({}, content)}${foot}`);
   };
 }

@@ -20,6 +20,9 @@ const RECEIPTS = "receipts";
 /** What this tab has sent, the latest first. A receipt holds no name or number. @returns {Receipt[]} */
 export const receipts = () => JSON.parse(sessionStorage.getItem(RECEIPTS) ?? "[]");
 
+/** Joining ends the requests, so their links would delete nothing. */
+export const forgetReceipts = () => sessionStorage.removeItem(RECEIPTS);
+
 /** Returns an id in the link, or null if it is missing or cut. @param {string} name */
 export const idInLink = (name) =>
   /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/.exec(linkValue(name)?.toLowerCase() ?? "")?.[0] ?? null;
@@ -56,7 +59,7 @@ async function register(request) {
 }
 
 /** @param {unknown} error @returns {never} */
-function explainLimit(error) {
+export function explainLimit(error) {
   if (!(error instanceof Unreachable && error.isOften)) throw error;
   throw new Invalid({ limit: t(error.seconds > 60 ? "meet.full" : "meet.often") });
 }

@@ -4,7 +4,6 @@
 /** @import { Resource } from "../parts/loading.js" */
 /** @import { Receipt, Wish } from "./interest.js" */
 /** @import { Meeting } from "./meetings.js" */
-import { get } from "../api/client.js";
 import { linkValue } from "../frame/address.js";
 import { loadStyles } from "../frame/drawing.js";
 import { nameIn, organisation } from "../frame/organisation.js";
@@ -13,8 +12,8 @@ import { html, nothing } from "../parts/html.js";
 import { button, card, empty } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { copyableLink } from "../parts/share.js";
-import { compareTexts } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+import { branchCodeIn, readBranches } from "./branches.js";
 import { askForContact, idInLink, receipts } from "./interest.js";
 import { invitation, meetingFacts, meetingList, readMeetings, startOf } from "./meetings.js";
 import { removal } from "./removal.js";
@@ -25,9 +24,6 @@ await loadStyles(new URL("meet.css", import.meta.url));
 
 /** A link to a meeting shows its invitation, although the tab has sent something before. */
 const keyAtStart = receipts()[0]?.key;
-
-/** Returns the branch code that an address begins with. Spreadsheets drop its leading zero. @param {string} text */
-const codeIn = (text) => /^\d{3,4}(?!\d)/.exec(text)?.[0].padStart(4, "0") ?? text.toLowerCase();
 
 /** @param {Meeting} meeting */
 const isSignedUp = ({ id }) => receipts().some(({ meeting }) => meeting?.id === id);
@@ -60,14 +56,12 @@ function greeting(branch, sent, linked) {
   const place = branch.name;
   const isInvited = linked && !isSignedUp(linked);
   const come = isInvited ? [button(t("meet.come"), () => ask(branch, "come", linked), { variant: "primary" })] : [];
-  const others = /** @type {const} */ (["join", "know_more"])
-    .filter((wish) => !sent.some((receipt) => receipt.wish === wish))
-    .map((wish) =>
-      button(t(`meet.wish.${wish}`), () => ask(branch, wish), {
-        variant: wish === "join" && !isInvited ? "primary" : "secondary",
-      }),
-    );
-  const actions = html`<div class="buttons">${come}${others}</div>`;
+  const join = button(t("meet.wish.join"), `/bli-medlem/${branch.code}${location.hash}`, {
+    variant: isInvited ? "secondary" : "primary",
+  });
+  const isCalled = sent.some(({ wish }) => wish !== "come");
+  const call = isCalled ? nothing : button(t("meet.wish.know_more"), () => ask(branch, "know_more"));
+  const actions = html`<div class="buttons">${come}${join}${call}</div>`;
   if (isInvited && latest?.key === keyAtStart) return hero(linked.title, html`${invitation(linked)}${actions}`);
   if (!latest) return hero(t("meet.welcome", { place }), html`<p>${t("meet.welcome_about")}</p>${actions}`);
   const { meeting } = latest;
@@ -126,12 +120,11 @@ const unitForm = (branches) =>
 export default function meet({ path }) {
   addEventListener("hashchange", () => location.reload());
   if (linkValue("w") !== null) return removal();
-  const code = path.unit && codeIn(path.unit);
+  const code = path.unit && branchCodeIn(path.unit);
   const branches = load(async () => {
-    const { items } = await get("/access/branches", { token: null });
-    organisation.place = items.find((branch) => branch.code === code)?.name;
+    const all = await readBranches(code);
     if (organisation.place) document.title = `${t("meet.title")} – ${nameIn(organisation.place)}`;
-    return items.sort((a, b) => compareTexts(a.name, b.name));
+    return all;
   });
   const meetings = load(async () => (code ? readMeetings(code) : []));
   const form = unitForm(branches);

@@ -14,6 +14,7 @@ import { load, part } from "../parts/loading.js";
 import { thisYear } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { introductionCard } from "./introduction.js";
+import { joiningCard } from "./joining.js";
 import { recipientsCard } from "./recipients.js";
 import { editTargets, readTargets } from "./targets.js";
 import { templatesCard } from "./templates.js";
@@ -139,6 +140,7 @@ function brandCards() {
 
 const TABS = {
   brand: brandCards,
+  joining: joiningCard,
   mail: templatesCard,
   introduction: introductionCard,
   words: wordCards,

@@ -104,6 +104,7 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
             screening.suppress(each, "outdated")
         else:
             values = {"site": reader.site, "party": reader.party, "secret": letter.code or ""}
+            values["is_shared"] = "yes" if letter.is_shared else ""
             screening.letters[each] = letter.recipient, Content(values)
     return screening
 

@@ -1,7 +1,7 @@
 """Finds an applicant among members and prospects.
 
 Only the confirmed address, or an earlier form's key, identifies somebody. Anybody can type a
-stranger's name and number, and must then neither learn that they are a member nor get their history.
+stranger's name and number, and must not learn that they are a member, or get their history.
 """
 
 from sqlalchemy import select

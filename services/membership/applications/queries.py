@@ -54,7 +54,7 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
         language=details["language"],
     )
     code = code_of(vault, application) if is_open and relation != "member" else None
-    return ApplicantLetter(recipient=recipient, code=code)
+    return ApplicantLetter(recipient=recipient, code=code, is_shared=relation == "same_address")
 
 
 def list_waiting(

@@ -1,0 +1,127 @@
+"""Story 3: a curious person joins. And a registrar decides, where the party wants that."""
+
+import re
+from collections.abc import Iterator
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from infra.clock import today
+from tests.access.people import ok
+from tests.conftest import System
+from tests.process import eventually
+from tests.secret_mail import joining_code_sent_to, texts_sent_to
+from tests.web.conftest import check, just_ended, new_page, sign_in
+from tests.web.test_mot_oss import plan_meeting, prospects, send
+
+pytestmark = pytest.mark.long
+
+EDA, TORSBY = "1730", "1737"
+"""Branches that no other test uses."""
+
+
+def send_details(page: Page, name: str, address: str) -> None:
+    page.get_by_label("För- och efternamn").fill(name)
+    page.get_by_label("E-post").fill(address)
+    page.get_by_label("Jag vill bli medlem").check()
+    page.get_by_role("button", name="Skicka kod").click()
+    expect(page.locator("h1")).to_have_text("Titta i din e-post")
+
+
+def enter_code(page: Page, code: str) -> None:
+    page.get_by_label("Kod med sex siffror").fill(code)
+    page.get_by_role("button", name="Bli medlem").click()
+
+
+def wait_for_mail(system: System, address: str, words: str) -> None:
+    eventually(lambda: any(words in each for each in texts_sent_to(system, address)), words)
+
+
+def goal(system: System, unit: str, key: str = "members_recruited") -> Any:
+    system.settle()
+    return ok(system.call("GET", "metrics", f"/goals/{key}?unit={unit}&year={today().year}"))
+
+
+def test_curious_person_comes_to_a_meeting_and_joins(page: Page, embedded: System) -> None:
+    meeting, address = plan_meeting(embedded, EDA, "Språkkafé"), f"{uuid4().hex}@example.se"
+    page.goto(f"/mot-oss/{EDA}#c={uuid4()}")
+    send(page, "Jag kommer: Språkkafé")
+    expect(page.locator("h1")).to_contain_text("Vi ses")
+    (prospect,) = prospects(embedded, EDA)
+    embedded.settle()
+    ok(embedded.call("PATCH", "campaign", f"/activities/{meeting}", just_ended()))
+    came = {"prospects": [prospect["id"]], "guests": 1}
+    ok(embedded.call("POST", "campaign", f"/activities/{meeting}/attendance", came))
+
+    page.get_by_role("link", name="Bli medlem").click()
+    expect(page.get_by_label("Kommun där du bor")).to_have_value(EDA)
+    check(page)
+    send_details(page, "Bo Ström", address)
+    code = joining_code_sent_to(embedded, address)
+    assert goal(embedded, EDA)["value"] == 0
+    page.reload()
+    enter_code(page, f"{(int(code) + 1) % 10**6:06}")
+    expect(page.get_by_role("alert")).to_contain_text("Fel kod")
+    check(page)
+    enter_code(page, f"{code[:3]} {code[3:]}")
+    expect(page.locator("h1")).to_have_text("Välkommen som medlem!")
+    check(page)
+    wait_for_mail(embedded, address, "Välkommen som medlem")
+
+    page.get_by_role("button", name="Någon mer vill bli medlem").click()
+    send_details(page, "Bo Ström", address)
+    wait_for_mail(embedded, address, "Du är redan medlem")
+
+    (member,) = ok(embedded.call("GET", "membership", f"/members?unit={EDA}"))["items"]
+    assert prospects(embedded, EDA) == []
+    embedded.settle()
+    history = ok(embedded.call("GET", "membership", f"/members/{member['id']}/history"))
+    assert "Språkkafé" in str(history)
+    keys = ("members_recruited", "members_total", "local_activities")
+    assert [goal(embedded, EDA, key)["value"] for key in keys] == [1, 1, 1]
+
+
+@pytest.fixture
+def visitor(browser: Browser, embedded: System) -> Iterator[Page]:
+    """A second browser. Afterwards, joining needs no approval again."""
+    with new_page(browser, embedded) as page:
+        yield page
+        ok(embedded.call("PUT", "membership", "/joining/rule", {"needs_approval": False}))
+
+
+def test_registrar_approves_one_applicant_and_declines_another(
+    page: Page, visitor: Page, embedded: System
+) -> None:
+    sign_in(page, embedded, unit="SE")
+    page.goto("/settings?tab=joining")
+    page.get_by_label("När en registeransvarig har godkänt").check()
+    page.get_by_role("button", name="Spara").click()
+    expect(page.get_by_role("button", name="Ångra")).to_be_visible()
+    check(page)
+
+    addresses = {name: f"{uuid4().hex[:8]}@example.se" for name in ("Ida Ek", "<b>Robot</b>")}
+    for name, address in addresses.items():
+        visitor.goto("/bli-medlem")
+        visitor.get_by_label("Kommun där du bor").select_option(label="Torsby")
+        send_details(visitor, name, address)
+        enter_code(visitor, joining_code_sent_to(embedded, address))
+        expect(visitor.locator("h1")).to_have_text("Tack för din ansökan!")
+    assert goal(embedded, TORSBY)["value"] == 0
+
+    page.goto(f"/applications?unit={TORSBY}")
+    expect(page.get_by_text("<b>Robot</b>")).to_be_visible()
+    check(page)
+    for action, name in zip(("Godkänn", "Avslå"), addresses, strict=True):
+        page.get_by_role("button", name=f"{action}: {name}").click()
+        page.get_by_role("dialog").get_by_role("button", name=action).click()
+        expect(page.get_by_role("button", name=f"{action}: {name}")).to_have_count(0)
+    expect(page.get_by_text("Ingen väntar.")).to_be_visible()
+    page.get_by_role("button", name="Kod till affisch").click()
+    expect(page.get_by_role("textbox", name="Länk")).to_have_value(
+        re.compile(f"/mot-oss/{TORSBY}$")
+    )
+    wait_for_mail(embedded, addresses["Ida Ek"], "Välkommen som medlem")
+    wait_for_mail(embedded, addresses["<b>Robot</b>"], "har inte godkänts")
+    assert goal(embedded, TORSBY)["value"] == 1

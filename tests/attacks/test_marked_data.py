@@ -190,7 +190,7 @@ def write_texts(site: Site, person: Person, text: str) -> None:
 
 
 def use_public_form(site: Site, person: Person) -> str:
-    """Submit the public interest form, then withdraw the submission.
+    """Submit the public interest form, withdraw the submission, and send the form for joining.
 
     Returns the secret key that identifies the submission.
     """
@@ -200,6 +200,9 @@ def use_public_form(site: Site, person: Person) -> str:
     for wrong, status in (({"wish": person.name}, 422), ({}, 200)):
         assert site.tell("POST", "membership", "/interest", body | wrong).status_code == status
     assert site.tell("POST", "membership", "/interest/withdraw", {"key": key}).ok
+    del body["wish"]
+    for wrong, status in (({"language": person.name}, 422), ({}, 200)):
+        assert site.tell("POST", "membership", "/joining", body | wrong).status_code == status
     return key
 
 

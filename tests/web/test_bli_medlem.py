@@ -11,6 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.access.people import ok
 from tests.conftest import System
+from tests.membership.oversight.test_routes import read
 from tests.process import eventually
 from tests.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web.conftest import check, just_ended, new_page, sign_in
@@ -77,8 +78,10 @@ def test_curious_person_comes_to_a_meeting_and_joins(page: Page, embedded: Syste
     (member,) = ok(embedded.call("GET", "membership", f"/members?unit={EDA}"))["items"]
     assert prospects(embedded, EDA) == []
     embedded.settle()
-    history = ok(embedded.call("GET", "membership", f"/members/{member['id']}/history"))
-    assert "Språkkafé" in str(history)
+    history = read(
+        embedded.running["membership"], f"/members/{member['id']}/history", embedded.token()
+    )
+    assert "Språkkafé" in history.text
     keys = ("members_recruited", "members_total", "local_activities")
     assert [goal(embedded, EDA, key)["value"] for key in keys] == [1, 1, 1]
 

@@ -107,6 +107,7 @@ def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None
         create_member_with_key(database, key)
     with database.read_only() as session:
         assert count_encrypted_rows(session) == {
+            "application.personal": 0,
             "blind_key.sealed": 0,
             "member.personal": 4,
             "prospect.personal": 0,

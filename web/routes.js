@@ -195,6 +195,41 @@ export const ROUTES = [
     screen: () => import("./doors/area.js"),
   },
   {
+    path: "/courses",
+    title: "courses.title",
+    scope: "training:write",
+    menu: {
+      icon: "graduation-cap",
+      group: "activity",
+      count: (unit) => import("./courses/count.js").then((module) => module.count(unit)),
+    },
+    screen: () => import("./courses/page.js"),
+  },
+  {
+    path: "/courses/catalogue",
+    title: "courses.title",
+    scope: "training:write",
+    screen: () => import("./courses/catalogue.js"),
+  },
+  {
+    path: "/courses/plan",
+    title: "courses.title",
+    scope: "training:write",
+    screen: () => import("./courses/plan.js"),
+  },
+  {
+    path: "/courses/sessions",
+    title: "courses.title",
+    scope: "training:write",
+    screen: () => import("./courses/sessions.js"),
+  },
+  {
+    path: "/courses/sessions/{id}",
+    title: "courses.title",
+    scope: "training:write",
+    screen: () => import("./courses/session.js"),
+  },
+  {
     path: "/plan",
     title: "plan.title",
     scope: "membership:organise",

@@ -10,7 +10,7 @@ from rich.progress import Progress
 
 from infra.organisation.tree import ROOT
 from samtal.client import Client
-from samtal.demo.expected import GOALS, Expected
+from samtal.demo.expected import GOALS, TOOK_PART, Expected
 from samtal.demo.pacing import run_all, wait_for_events
 from samtal.demo.plan import Plan
 
@@ -83,6 +83,8 @@ def _board(client: Client, expected: Expected, unit: str, year: int) -> Iterator
     for goal in board["goals"]:
         if goal["key"] == "conversations":
             values |= {f"conversations, {arena}": n for arena, n in goal["split"].items()}
+        elif goal["key"] == "member_education_offered":
+            values[TOOK_PART] = goal["split"].get("took_part", 0)
     for name, number in expected.board(unit, year).items():
         # The goal board omits arenas that have no conversations.
         if values.get(name, 0) != number:

@@ -7,7 +7,7 @@ from infra.organisation.tree import ROOT
 from samtal.demo import panel
 from samtal.demo.conversations import ARENAS
 from samtal.demo.facts import Count
-from samtal.demo.obligations import DEADLINE_MONTHS, LEADERS
+from samtal.demo.obligations import DEADLINE_MONTHS, EDUCATION, LEADERS
 from samtal.demo.plan import Plan
 
 STOCKS = (
@@ -21,6 +21,7 @@ SHARES = {
     **{f"{kind}_offered": kind for kind in (*DEADLINE_MONTHS, LEADERS)},
 }
 SHARE_DECIMALS = 6
+TOOK_PART = f"{EDUCATION}.took_part"
 GOALS = (
     *("members_recruited", "members_left", "conversations", "local_activities"),
     *("conference_attendance", "members_total", "welcome_officers", "programme_officers"),
@@ -62,6 +63,7 @@ class Expected:
         values = {name: self.value(name, unit, year) for name in (*GOALS, *COUNTERS)}
         for arena in ARENAS:
             values[f"conversations, {arena}"] = self._total(arena, unit, year)
+        values[TOOK_PART] = self._total(TOOK_PART, unit, year)
         return values
 
     def panel(self, unit: str, year: int) -> dict[str, float]:

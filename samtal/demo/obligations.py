@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from infra.clock import add_months
-from infra.organisation.tree import ROOT
 from samtal.demo.assignments import Assignment
 from samtal.demo.facts import Count, Fact, Request, count_between
 from samtal.demo.members import Member
@@ -53,12 +52,13 @@ class Obligation:
     def on_time(self) -> bool:
         return self.offered_on is not None and self.offered_on <= (self.due_on or date.max)
 
-    def body(self) -> dict[str, object]:
+    def body(self, plan: Plan) -> dict[str, object]:
         """Return the training offer as an item for `POST /offers/batch`."""
+        day = session_day(self.offered_on or plan.today)
         return {
             "id": self.id,
             "member_id": self.member.id,
-            "kind": self.kind,
+            "session_id": session_id(plan, self.kind, day),
             "offered_on": self.offered_on,
         }
 
@@ -73,6 +73,15 @@ class Obligation:
             path = self.member.last_branch.path
             yield Count(due, self.due_on, path)
             yield Count(on_time, self.due_on, path, int(self.on_time))
+
+
+def session_day(offered_on: date) -> date:
+    """Return the day of the session that is offered in that month."""
+    return add_months(offered_on.replace(day=SESSION_DAY), 1)
+
+
+def session_id(plan: Plan, kind: str, day: date) -> str:
+    return plan.id("introduction") if kind == INTRODUCTION else plan.id("session", kind, day)
 
 
 def generate(
@@ -121,31 +130,27 @@ def sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:
     on the day of the offer.
     """
     completed: dict[tuple[date, str], dict[str, date]] = defaultdict(dict)
+    counts: dict[tuple[date, str], list[Count]] = defaultdict(list)
     for obligation in obligations:
         member, kind, offered_on = obligation.member, obligation.kind, obligation.offered_on
         if kind == LEADERS or offered_on is None:
             continue
-        day = add_months(offered_on.replace(day=SESSION_DAY), 1)
+        day = session_day(offered_on)
         shares = COMPLETED_SHARES_IN_TRIED if member.branch.is_tried else COMPLETED_SHARES
         completes = plan.random(member.id, kind, "completes").random() < shares[kind]
         if completes and day <= plan.today and member.is_member_on(day):
             completed[day, kind][member.id] = day if kind == EDUCATION else offered_on
+            due_on, path = obligation.due_on or day, member.last_branch.path
+            counts[day, kind].append(Count(f"{kind}.took_part", due_on, path))
     for (day, kind), days in sorted(completed.items()):
-        yield Fact(day, list(_session_requests(plan, day, kind, days)))
+        yield Fact(day, list(_session_requests(plan, day, kind, days)), counts[day, kind])
 
 
 def _session_requests(plan: Plan, day: date, kind: str, days: dict[str, date]) -> Iterator[Request]:
     """Yield the requests for one month's course. `days` has the day of completion by member id."""
-    if kind == INTRODUCTION:
-        session_id = plan.id("introduction")
-    else:
-        course_id, session_id = plan.id("course", day.year), plan.id("session", day)
-        title = f"Medlemsutbildning {day.year}"
-        yield Request("training", "/courses", {"id": course_id, "kind": kind, "title": title})
-        session = {"id": session_id, "course_id": course_id, "unit": ROOT}
-        yield Request("training", "/sessions", {**session, "starts_on": day, "mode": "remote"})
-    yield Request("training", f"/sessions/{session_id}/enrolments", {"member_ids": list(days)})
-    common = {"session_id": session_id}
+    common = {"session_id": session_id(plan, kind, day)}
+    path = f"/sessions/{common['session_id']}/enrolments"
+    yield Request("training", path, {"member_ids": list(days)})
     items = [
         {"id": plan.id("completion", kind, each), "member_id": each, "completed_on": on, **common}
         for each, on in days.items()

@@ -15,6 +15,7 @@ from samtal.demo import (
     campaigns,
     consultations,
     conversations,
+    courses,
     mailings,
     obligations,
     organisation,
@@ -55,6 +56,7 @@ class Player:
             consultations.generate,
             conversations.workplaces,
             campaigns.generate,
+            courses.catalogue,
             obligations.introduction,
         )
         self._play_facts("Plans", chain.from_iterable(generate(plan) for generate in sources))
@@ -78,7 +80,9 @@ class Player:
         self._play_facts("Mentorships", story.mentorships)
         # Training rejects an offer until it has opened the obligation.
         self._wait_for("training")
-        offers = [each.body() for each in story.obligations if self._is_new(each.offered_on)]
+        self._play_facts("Course sessions", courses.monthly_sessions(story.plan))
+        offered = [each for each in story.obligations if self._is_new(each.offered_on)]
+        offers = [each.body(story.plan) for each in offered]
         self._send_batches("Offers", "training", "/offers/batch", offers)
         self._play_facts("Courses", story.courses)
         for wave, count in invited:

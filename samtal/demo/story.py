@@ -11,6 +11,7 @@ from samtal.demo import (
     commitments,
     consultations,
     conversations,
+    courses,
     fees,
     follow_ups,
     meetings,
@@ -74,6 +75,7 @@ class Story:
             *wheel.responses(plan),
         ]
         self.courses = list(obligations.sessions(plan, self.obligations))
+        self.courses += courses.own_sessions(plan, self.obligations)
         self.endings = [each.departure() for each in self.members if each.moved_on or each.left_on]
 
     def _give_contacts(self) -> None:
@@ -96,7 +98,7 @@ class Story:
 
     @cached_property
     def expected(self) -> Expected:
-        facts = (*self.registrations, *self.activities, *self.mentorships)
+        facts = (*self.registrations, *self.activities, *self.mentorships, *self.courses)
         counts = list(
             chain(
                 *(fact.counts for fact in facts),

@@ -11,6 +11,7 @@ from services.training.obligations.jobs import DeadlineJobs
 from services.training.obligations.routes import ObligationRoutes
 from services.training.occasions.routes import OccasionRoutes
 from services.training.offers.routes import OfferRoutes
+from services.training.own_courses.routes import OwnCourseRoutes
 from services.training.privacy.routes import PrivacyRoutes
 from services.training.sessions.routes import SessionRoutes
 from services.training.study_plans.routes import StudyPlanRoutes
@@ -23,6 +24,7 @@ class TrainingService(
     CourseRoutes,
     SessionRoutes,
     EnrolmentRoutes,
+    OwnCourseRoutes,
     CompletionRoutes,
     IntroductionJob,
     IntroductionRoutes,

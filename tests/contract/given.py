@@ -95,6 +95,8 @@ class Given:
         api.system.settle()
         self.course_id = self.course()
         self.session_id = self.session()
+        introduction = self.course(kind="digital_introduction")
+        self.offered_id = self.upcoming_session(course_id=introduction)
         self.required.append(self.course_id)
         self.wave()
         self.template_id = self.template()
@@ -313,19 +315,25 @@ class Given:
         body = {**_offer(self), **changes}
         return str(self._done("POST", "training", "/offers", body)["id"])
 
-    def course(self) -> str:
+    def course(self, **changes: Any) -> str:
         """Create a course and return its id."""
-        return str(self._done("POST", "training", "/courses", _course(self))["id"])
+        return str(self._done("POST", "training", "/courses", _course(self) | changes)["id"])
 
     def session(self) -> str:
         """Create a course session that started ten days ago, and return its id."""
         return str(self._done("POST", "training", "/sessions", _session(self))["id"])
 
-    def upcoming_session(self) -> str:
+    def upcoming_session(self, **changes: Any) -> str:
         """Create a course session that starts tomorrow, and return its id."""
         times = {"starts_at": f"{TOMORROW}T16:00:00Z", "ends_at": f"{TOMORROW}T19:00:00Z"}
         body = {**_session(self), **times, "starts_on": str(TOMORROW), "open": False}
-        return str(self._done("POST", "training", "/sessions", body)["id"])
+        return str(self._done("POST", "training", "/sessions", body | changes)["id"])
+
+    def own_session(self, session_id: str) -> str:
+        """Enrol the signed-in member in the session, and return its id."""
+        body = {"member_ids": [self.officer.member_id]}
+        self._done("POST", "training", f"/sessions/{session_id}/enrolments", body)
+        return session_id
 
     def participant(self) -> str:
         """Enrol a new member in the shared course session and return the member's id."""
@@ -847,7 +855,7 @@ def _offer(given: Given) -> Body:
     return {
         "id": str(uuid4()),
         "member_id": given.member_id,
-        "kind": "digital_introduction",
+        "session_id": given.offered_id,
         "offered_on": str(TODAY),
         "via": "telefon",
     }
@@ -894,11 +902,6 @@ def _completions(given: Given) -> Body:
 def _snapshot(given: Given) -> Body:
     when = {"year": LONG_AGO.year, "as_of": str(LONG_AGO)}
     return {"name": f"kongress-{uuid4().hex}", "unit": given.home, **when}
-
-
-def _offer_to_unit(given: Given) -> Body:
-    offer = _offer(given)
-    return {"unit": given.home, **{name: offer[name] for name in ("kind", "offered_on", "via")}}
 
 
 def _letters_only() -> str:
@@ -1282,7 +1285,6 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     },
     "training POST /offers": _offer,
     "training POST /offers/batch": lambda given: {"items": [_offer(given)]},
-    "training POST /offers/unit": _offer_to_unit,
     "training POST /offers/{offer_id}/withdraw": lambda _: {},
     "training POST /obligations/open": lambda given: {
         "unit": given.home,
@@ -1317,11 +1319,9 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "training PUT /me/introduction": lambda _: {"is_completed": True},
     "training POST /completions/batch": _completions,
     "training POST /completions/{completion_id}/void": lambda _: {},
-    "training POST /sessions/{session_id}/reviews": lambda given: {
-        "id": str(uuid4()),
-        "member_id": given.participant(),
-        "grade": 4,
-    },
+    "training POST /me/enrolments/{session_id}": lambda _: {},
+    "training POST /me/enrolments/{session_id}/withdraw": lambda _: {},
+    "training POST /me/enrolments/{session_id}/grade": lambda _: {"grade": 4},
     "training POST /sessions/{session_id}/cancel": lambda _: {"reason": "illness"},
     "training PUT /study-plans/{year}/{unit}/courses/{course_id}": lambda _: {
         "sessions": 4,
@@ -1547,6 +1547,15 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
         "member_id": lambda given: given.member_id
     },
     "training GET /members/{member_id}/courses": {"member_id": lambda given: given.member_id},
+    "training POST /me/enrolments/{session_id}": {
+        "session_id": lambda given: given.upcoming_session(open=True)
+    },
+    "training POST /me/enrolments/{session_id}/withdraw": {
+        "session_id": lambda given: given.own_session(given.upcoming_session())
+    },
+    "training POST /me/enrolments/{session_id}/grade": {
+        "session_id": lambda given: given.own_session(given.session())
+    },
     "training PATCH /sessions/{session_id}": {"session_id": Given.session},
     "training POST /sessions/{session_id}/cancel": {"session_id": Given.session},
     "metrics POST /targets/{key}/{year}/{unit}/break-down": {"unit": lambda given: given.branch},

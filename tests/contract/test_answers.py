@@ -69,7 +69,7 @@ OTHERS: dict[str, dict[str, Any]] = {
     "training POST /offers": {"via": "brev"},
     "training POST /courses": {"title": "En annan"},
     "training POST /sessions": {"capacity": 5},
-    "training POST /sessions/{session_id}/reviews": {"grade": 2},
+    "training POST /me/enrolments/{session_id}/grade": {"grade": 2},
     "training POST /sessions/{session_id}/cancel": {"reason": "weather"},
     "training POST /sessions/{session_id}/completions": {
         "completed_on": str(TODAY - timedelta(days=1))
@@ -183,7 +183,8 @@ REPEATABLE = {
     "campaign PUT /campaigns/{campaign_id}/goals/{unit}",
     "campaign PUT /guides/{word}",
     "training POST /offers/batch",
-    "training POST /offers/unit",
+    "training POST /me/enrolments/{session_id}",
+    "training POST /me/enrolments/{session_id}/withdraw",
     "training POST /offers/{offer_id}/withdraw",
     "training POST /obligations/open",
     "training PATCH /courses/{course_id}",
@@ -430,8 +431,6 @@ def test_repeating_idempotent_request_changes_nothing(
     given: Given, api: Api, service: str, unchanged: Unchanged
 ) -> None:
     sent_requests = []
-    # Go in reverse order. Otherwise, replaying POST /offers/unit would recreate a withdrawn
-    # training offer.
     for op in reversed(api.of(service)):
         if str(op) in REPEATABLE and "batch" not in op.path:
             body = None if op.body is None else given.body(op)

@@ -126,6 +126,7 @@ OBLIGATION: Body = {
     "opened_on": "day",
     "due_on?": "day",
     "offered_on?": "day",
+    "completed_on?": "day",
     "on_time?": bool,
     "status": ("open", "met", "met_late", "overdue", "cancelled"),
     "version": int,

@@ -8,14 +8,16 @@ import pytest
 
 from infra import clock
 from infra.database import Database
+from infra.organisation.units import load_tree
 from tests.process import eventually
-from tests.training.factories import EDUCATION, INTRODUCTION, deliver, joined, left
+from tests.training.factories import EDUCATION, INTRODUCTION, course, deliver, joined, left
 
 TODAY = clock.today()
 TOMORROW = TODAY + timedelta(days=1)
 JOINED = TODAY - timedelta(days=10)
 LONG_AGO = TODAY - timedelta(days=400)
 IMPORTED_JOINED = date(2019, 1, 1)
+SESSION_IDS = {kind: str(uuid4()) for kind in (INTRODUCTION, EDUCATION, "leader_education")}
 
 Answer = dict[str, Any]
 
@@ -30,6 +32,8 @@ def members() -> dict[str, UUID]:
 def _members_in_units(module_database: Database, members: dict[str, UUID]) -> None:
     """Store sample members in several units."""
     with module_database.transaction() as session:
+        for kind, session_id in SESSION_IDS.items():
+            course(session, load_tree(session), id=UUID(session_id), kind=kind, always_open=True)
         at_home = [joined(JOINED, members[name]) for name in ("anna", "bertil", "cecilia")]
         in_1281 = [joined(JOINED, members[name], unit="1281") for name in ("david", "elsa")]
         deliver(session, at_home + in_1281)
@@ -45,7 +49,7 @@ def test_training_offer_creation_is_idempotent(call: Any, members: dict[str, UUI
     offer = {
         "id": str(uuid4()),
         "member_id": str(members["anna"]),
-        "kind": INTRODUCTION,
+        "session_id": SESSION_IDS[INTRODUCTION],
         "offered_on": str(TODAY),
         "via": "telefon",
     }
@@ -63,9 +67,9 @@ def test_training_offer_creation_is_idempotent(call: Any, members: dict[str, UUI
         ({"offered_on": str(JOINED - timedelta(days=1))}, 422, "offered_on"),
         ({"offered_on": "2027-02-30"}, 422, "offered_on"),
         ({"offered_on": 20260101}, 422, "offered_on"),
-        ({"kind": "leader_education"}, 422, "kind"),
-        ({"kind": "yoga"}, 422, "kind"),
-        ({"kind": None}, 422, "kind"),
+        ({"session_id": SESSION_IDS["leader_education"]}, 422, "session_id"),
+        ({"session_id": str(uuid4())}, 422, "session_id"),
+        ({"session_id": None}, 422, "session_id"),
         ({"member_id": str(uuid4())}, 422, "member_id"),
         ({"member_id": "bertil"}, 422, "member_id"),
         ({"via": "x" * 65}, 422, "via"),
@@ -79,7 +83,7 @@ def test_invalid_offer_returns_field_error(
 ) -> None:
     offer = {
         "member_id": str(members["bertil"]),
-        "kind": INTRODUCTION,
+        "session_id": SESSION_IDS[INTRODUCTION],
         "offered_on": str(TODAY),
     }
     result, answer = call("POST", "/offers", {**offer, **change})
@@ -87,15 +91,8 @@ def test_invalid_offer_returns_field_error(
 
 
 def test_offer_to_former_member_returns_409(call: Any, members: dict[str, UUID]) -> None:
-    offer = {"member_id": str(members["gone"]), "kind": EDUCATION, "offered_on": str(TODAY)}
-    assert call("POST", "/offers", offer)[0] == 409
-
-
-def test_bulk_training_offer_returns_member_count(call: Any) -> None:
-    offer = {"unit": "1281", "kind": EDUCATION, "offered_on": str(TODAY), "via": "möte"}
-    assert call("POST", "/offers/unit", offer) == (200, {"offered": 2})
-    assert call("POST", "/offers/unit", offer) == (200, {"offered": 0})
-    assert call("POST", "/offers/unit", {**offer, "unit": "9999"})[0] == 422
+    offer = {"member_id": str(members["gone"]), "offered_on": str(TODAY)}
+    assert call("POST", "/offers", {**offer, "session_id": SESSION_IDS[EDUCATION]})[0] == 409
 
 
 def test_missed_deadlines_are_marked_overdue_after_startup(
@@ -122,6 +119,7 @@ def test_obligation_response_has_expected_fields(call: Any, members: dict[str, U
         "opened_on",
         "due_on",
         "offered_on",
+        "completed_on",
         "on_time",
         "status",
         "version",
@@ -178,7 +176,7 @@ def test_withdrawing_offer_reopens_obligation(call: Any, members: dict[str, UUID
     offer = {
         "id": str(uuid4()),
         "member_id": str(members["ingrid"]),
-        "kind": EDUCATION,
+        "session_id": SESSION_IDS[EDUCATION],
         "offered_on": str(TODAY),
     }
     assert call("POST", "/offers", offer)[0] == 201

@@ -18,6 +18,7 @@ from tests.answer_links import database_of
 from tests.attacks.marks import Person, Search, word
 from tests.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.conftest import System
+from tests.course_sessions import plan_session
 from tests.membership.factories.mail import bounce, choose_calls
 from tests.process import DATA_KEY, eventually
 from tests.web.conftest import check, sign_in, site_of
@@ -73,9 +74,10 @@ def add_interest(page: Page, label: str) -> None:
 
 def choose_course(page: Page, title: str) -> None:
     """Other tests add courses for the whole party, and a long list is drawn as a menu."""
-    choice = page.locator("option, label").filter(has_text=title)
+    dialog = page.get_by_role("dialog", name="Bjud in till kurs")
+    choice = dialog.locator("option, label").filter(has_text=title)
     if value := choice.get_attribute("value"):
-        page.get_by_role("combobox").select_option(value)
+        dialog.get_by_role("combobox").select_option(value)
     else:
         choice.click()
 
@@ -176,6 +178,8 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     role = {"member_id": mentor, "unit": unit, "role": "mentor", "started_on": str(today())}
     create(embedded, "membership", "/assignments", role)
     member = add_member(embedded, unit, name, interests=["klimat"])
+    kinds = {"introduktion": "digital_introduction", "utbildning": "member_education"}
+    offered = {step: plan_session(embedded, unit, kind) for step, kind in kinds.items()}
     # The mentor's role fulfils a commitment, which a job publishes later.
     eventually(lambda: figures(embedded, unit)["commitments_fulfilled"][0], "the role is counted")
     sign_in(page, embedded, unit=unit)
@@ -185,8 +189,8 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     answer(page, name, "Svarade inte")
     press(page, "Klimat: Ta bort")
     add_interest(page, "Skola")
-    for step in ("Introduktion", "Utbildning"):
-        page.get_by_label(step).check()
+    for step, session_id in offered.items():
+        page.get_by_label(f"Jag erbjöd {step}").select_option(session_id)
     press(page, "Välj mentor")
     page.get_by_role("button", name="Maja Mentor Ledig").click()
     page.get_by_role("textbox", name="Första uppdrag").fill("Ring 070-174 06 05")

@@ -11,6 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.people import ok
 from tests.conftest import System
+from tests.course_sessions import plan_session
 from tests.process import PROJECT
 from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
 
@@ -47,6 +48,7 @@ def addresses(embedded: System) -> list[str]:
         assert response.ok, response.text
     values = {"meetings": meeting, "doors": area, "units": BRANCH, "mot-oss": BRANCH}
     values["bli-medlem"] = BRANCH
+    values["courses"] = plan_session(embedded, BRANCH, "academy", MARKUP)
     days = {"members": {"joined_on": str(today())}, "prospects": {"consent_at": rfc3339(now())}}
     for name, day in days.items():
         person = {"unit": BRANCH, "name": MARKUP, "source": "digital", **day}

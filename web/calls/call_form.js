@@ -3,16 +3,18 @@
 /** @import { Fields, Values } from "../parts/fields.js" */
 /** @import { Person } from "./cells.js" */
 /** @import { Answer, Entry } from "./entries.js" */
-import { post } from "../api/client.js";
+import { getAll, post } from "../api/client.js";
 import { newId } from "../api/requests.js";
+import { nearestFirst, sessionChoice } from "../courses/words.js";
 import { redraw } from "../frame/drawing.js";
 import { Invalid } from "../parts/errors.js";
 import { Form } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
+import { loadOnce, part } from "../parts/loading.js";
 import { addDays, formatPhone, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { missingSteps, nameOf } from "./cells.js";
-import { callEntry, interestsEntry, mentorEntry, offerEntry, taskEntry } from "./entries.js";
+import { callEntry, interestsEntry, KINDS, mentorEntry, offerEntry, taskEntry } from "./entries.js";
 import { InterestsField } from "./interests.js";
 import { MentorField } from "./mentors.js";
 
@@ -36,6 +38,8 @@ export class CallForm {
   #answer = "";
   #mentor;
   #interests;
+  /** @type {import("../parts/loading.js").Resource<Training["UpcomingSession"][]> | undefined} */
+  #sessions;
   /** The ids are made once, so that a second attempt saves nothing twice. */
   #ids = {
     member: newId(),
@@ -99,13 +103,27 @@ export class CallForm {
   /** @param {Fields} fields */
   #welcomeFields(fields) {
     const { member } = this.person;
-    const steps = missingSteps(this.person).map((value) => ({ value, label: t(`calls.${value}`) }));
     const task = { isOptional: true, maxLength: 80, hint: t("calls.task_hint"), invalid: t("calls.task_invalid") };
     return html`
       ${this.#interests.view(fields)}
-      ${steps.length ? fields.choices("offers", t("calls.offered"), steps, { values: [], isOptional: true }) : nothing}
+      ${this.#offerFields(fields)}
       ${member?.task ? nothing : fields.input("title", t("calls.task"), task)}
       ${member?.mentorship ? nothing : this.#mentor.view(fields)}`;
+  }
+
+  /** An offer is always of a real session. @param {Fields} fields */
+  #offerFields(fields) {
+    const steps = missingSteps(this.person);
+    if (!steps.length) return nothing;
+    this.#sessions ??= loadOnce(() => getAll("/training/upcoming-sessions", { query: { unit: this.person.unit } }));
+    return part(this.#sessions, (all) =>
+      steps.map((step) => {
+        const label = t("calls.offered", { training: t(`calls.${step}`).toLowerCase() });
+        const choices = nearestFirst(all, KINDS[step]).map(sessionChoice);
+        if (!choices.length) return html`<p class="soft">${t(`calls.${step}`)}: ${t("invite.none.course")}</p>`;
+        return fields.select(step, label, [{ value: "", label: "–" }, ...choices], { isOptional: true });
+      }),
+    );
   }
 
   /**
@@ -146,7 +164,8 @@ export class CallForm {
     const { changes } = this.#interests;
     if (changes.added.length || changes.removed.length) entries.set(ids.interests, interestsEntry(person, changes));
     for (const step of missingSteps(person)) {
-      if (values.all("offers").includes(step)) entries.set(ids[step], offerEntry(person, step, day));
+      const session_id = values.text(step);
+      if (session_id) entries.set(ids[step], offerEntry(person, step, { session_id, offered_on: day }));
     }
     const answer = answersFor(person).find((each) => each === this.#answer);
     if (answer) entries.set(ids.call, callEntry(person, { called_on: day, answer }, this.caller));

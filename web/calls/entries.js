@@ -7,7 +7,7 @@ import { get, patch, post } from "../api/client.js";
 /** @typedef {Membership["LatestCall"]["answer"]} Answer */
 /** @typedef {keyof typeof KINDS} Step */
 
-const KINDS = /** @type {const} */ ({ introduction: "digital_introduction", education: "member_education" });
+export const KINDS = /** @type {const} */ ({ introduction: "digital_introduction", education: "member_education" });
 const POLL_MS = 100;
 const MAX_POLLS = 20;
 
@@ -42,23 +42,32 @@ export function callEntry(person, { called_on, answer }, by) {
 }
 
 /**
+ * A conversation in which the member was offered a course session.
  * @param {Person} person
  * @param {Step} step
- * @param {string} offered_on
+ * @param {{session_id: string, offered_on: string}} offer
  * @returns {Entry}
  */
-export function offerEntry({ id: member_id }, step, offered_on) {
-  const kind = KINDS[step];
-  return {
-    add: async (id) => {
-      await post("/training/offers", { body: { id, member_id, kind, offered_on } });
-      await waitForJourney(member_id, step, true);
-    },
-    remove: async () => {
-      const owed = await post("/training/members/{member_id}/offers/withdraw", { path: { member_id }, body: { kind } });
-      await waitForJourney(member_id, step, Boolean(owed.offered_on));
-    },
-  };
+export const offerEntry = ({ id: member_id }, step, offer) => ({
+  add: async (id) => {
+    await post("/training/offers", { body: { id, member_id, ...offer } });
+    await waitForJourney(member_id, step, true);
+  },
+  remove: async (id) => {
+    await post("/training/offers/{offer_id}/withdraw", { path: { offer_id: id }, body: {} });
+    await waitForJourney(member_id, step, false);
+  },
+});
+
+/**
+ * Withdraws every offer of a step, whoever made it.
+ * @param {Person} person
+ * @param {Step} step
+ */
+export async function withdrawOffers({ id: member_id }, step) {
+  const body = { kind: KINDS[step] };
+  const owed = await post("/training/members/{member_id}/offers/withdraw", { path: { member_id }, body });
+  await waitForJourney(member_id, step, Boolean(owed.offered_on));
 }
 
 /**

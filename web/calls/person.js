@@ -9,16 +9,19 @@ import { inviteToCourse, inviteToMeeting } from "../members/invite.js";
 import { openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { button, facts, mailLink, phoneLink, rows } from "../parts/layout.js";
-import { act, report } from "../parts/notice.js";
+import { act, askAndAct, report } from "../parts/notice.js";
 import { formatDay } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { CallForm } from "./call_form.js";
 import { COLUMNS, nameOf } from "./cells.js";
-import { callEntry, mentorEntry, offerEntry, STEPS, taskEntry } from "./entries.js";
+import { callEntry, mentorEntry, STEPS, taskEntry, withdrawOffers } from "./entries.js";
 import { readMentors } from "./mentors.js";
 import { discard } from "./spam.js";
 
-/** @typedef {{id: string, title: string, day: string, by?: string | null, entry: Entry}} Recorded */
+/**
+ * @typedef {{id: string, title: string, day: string, by?: string | null, entry: Entry | (() => Promise<void>)}} Recorded
+ * A function as `entry` removes it for good.
+ */
 
 /**
  * Returns what has been recorded about a person, and can be removed.
@@ -43,7 +46,7 @@ function recordedAbout(person, caller, mentorName) {
   for (const step of STEPS) {
     const { offered_on: day, completed_on: completedOn } = member?.[step] ?? {};
     const title = t("calls.offer_made", { training: t(`calls.${step}`) });
-    if (day && !completedOn) all.push({ id: step, title, day, entry: offerEntry(person, step, day) });
+    if (day && !completedOn) all.push({ id: step, title, day, entry: () => withdrawOffers(person, step) });
   }
   if (task)
     all.push({
@@ -63,12 +66,18 @@ function recordedAbout(person, caller, mentorName) {
  * @param {Person} person
  * @param {Recorded} recorded
  */
-const removeRecorded = (person, { id, title, entry }) =>
-  act(async () => {
+function removeRecorded(person, { id, title, entry }) {
+  const done = t("calls.removed", { name: nameOf(person), what: title });
+  if (typeof entry === "function") {
+    const question = { title, consequence: t("calls.withdraw_offer"), action: t("calls.remove") };
+    return askAndAct(question, () => entry().then(() => ({ done })));
+  }
+  return act(async () => {
     await entry.remove(id);
     const againId = newId();
-    return { done: t("calls.removed", { name: nameOf(person), what: title }), undo: () => entry.add(againId) };
+    return { done, undo: () => entry.add(againId) };
   });
+}
 
 /**
  * @param {Recorded[]} all

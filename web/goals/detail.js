@@ -34,7 +34,8 @@ const DETAILS_INTERVAL_MS = 10_000;
 function figures(goal, outlook) {
   const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
   const [low, high] = [format(outlook?.forecast_low), format(outlook?.forecast_high)];
-  const { due, on_time = 0 } = goal.split;
+  const { due, on_time = 0, took_part = 0 } = goal.split;
+  const isOffer = goal.key.endsWith("_offered");
   const onTime = t(goal.key === "members_welcomed" ? "goals.called_on_time" : "goals.offered_on_time");
   return facts([
     [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
@@ -43,6 +44,7 @@ function figures(goal, outlook) {
     [t("goals.forecast_interval"), low && low !== high ? `${low}–${high}` : null],
     [t("goals.local_target"), format(goal.local_target)],
     [onTime, due && t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) })],
+    [t("courses.took_part"), isOffer && due ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(due) }) : null],
   ]);
 }
 

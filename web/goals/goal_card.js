@@ -76,6 +76,12 @@ export function figure(goal, { isLarge = false } = {}) {
   return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}</span>`;
 }
 
+/** Mail makes offering easy, so a goal about offers also shows the share who took part. @param {Goal} goal */
+function tookPart({ key, split: { due, took_part = 0 } }) {
+  if (!(key.endsWith("_offered") && due)) return nothing;
+  return html`<small class="soft took-part">${t("goals.took_part", { share: formatShare(took_part / due) })}</small>`;
+}
+
 /** @param {Result} result */
 const markOf = ({ expected, target, status }) =>
   status !== "met" && expected && target && expected !== target ? expected / target : undefined;
@@ -127,6 +133,7 @@ export const goalRows = (board, goals) => html`
     ${goals.map(
       (goal) => html`<li class="goal" data-goal=${goal.key}>
         <a href=${goalAddress(board, goal.key)}>${nameOf(goal.key)}</a>${statusTag(goal)}${figure(goal)}${goalBar(goal)}
+        ${tookPart(goal)}
       </li>`,
     )}
   </ul>`;

@@ -6,6 +6,7 @@ import { page } from "../parts/layout.js";
 import { t } from "../texts/text.js";
 import { subscriptionCard } from "./calendar.js";
 import { columns } from "./cards.js";
+import { coursesCard } from "./courses.js";
 import { meetingsCard } from "./meetings.js";
 
 /** @type {Screen} */
@@ -13,6 +14,6 @@ export default function calendar() {
   /** @type {Card[]} */
   const first = [meetingsCard()];
   /** @type {Card[]} */
-  const second = [subscriptionCard()];
+  const second = [coursesCard(), subscriptionCard()];
   return () => page({ title: t("me.calendar") }, columns(first, second));
 }

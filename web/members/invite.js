@@ -4,12 +4,13 @@
 /** @import { Selection } from "../mailings/selection.js" */
 import { getAll, post } from "../api/client.js";
 import { ApiError, newId } from "../api/requests.js";
+import { aboutSession } from "../courses/words.js";
 import { openDialog } from "../parts/dialog.js";
 import { Form } from "../parts/form.js";
 import { html } from "../parts/html.js";
 import { empty } from "../parts/layout.js";
 import { loadOnce, part } from "../parts/loading.js";
-import { formatDay, formatInstant } from "../texts/formats.js";
+import { formatInstant } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 
 /** @typedef {string[] | {selection: Selection, count: number}} Invited Members' ids, or a whole list with its size. */
@@ -47,12 +48,7 @@ async function readMeetings(unit) {
  */
 async function readSessions(unit) {
   const sessions = await getAll("/training/upcoming-sessions", { query: { unit } });
-  return sessions.map(({ id, title, starts_at, starts_on, place, unit_name }) => ({
-    id,
-    title,
-    when: starts_at ? formatInstant(starts_at) : starts_on ? formatDay(starts_on) : t("invite.any_time"),
-    where: place ?? unit_name,
-  }));
+  return sessions.map((session) => ({ id: session.id, title: session.title, when: aboutSession(session), where: null }));
 }
 
 /**

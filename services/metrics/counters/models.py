@@ -19,6 +19,7 @@ STOCKS = frozenset(
         "commitments.branch",
         "leader_education.due",
         "leader_education.on_time",
+        "leader_education.took_part",
         "mentorships",
     }
 )

@@ -20,7 +20,7 @@ from services.metrics.counting.merged_members import MergedMember, resolve_merge
 from services.metrics.counting.obligations import CANCELLED_EVENT, LEADER_EDUCATION
 from services.metrics.counting.schemas import ObligationData
 
-DUE, OFFERED = f"{LEADER_EDUCATION}.due", f"{LEADER_EDUCATION}.on_time"
+DUE, OFFERED, TOOK_PART = (f"{LEADER_EDUCATION}.{name}" for name in ("due", "on_time", "took_part"))
 
 
 class CountedOffer(LatestState):
@@ -28,6 +28,7 @@ class CountedOffer(LatestState):
 
     member_id: Mapped[UUID] = mapped_column(index=True)
     offered_on: Mapped[date | None]
+    completed_on: Mapped[date | None]
 
     @classmethod
     def from_event(cls, event: Event[ObligationData]) -> Self:
@@ -37,6 +38,7 @@ class CountedOffer(LatestState):
             version=data.version,
             member_id=data.member_id,
             offered_on=None if event.type == CANCELLED_EVENT else data.offered_on,
+            completed_on=None if event.type == CANCELLED_EVENT else data.completed_on,
         )
 
 
@@ -100,19 +102,21 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[I
 
 
 def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increment]:
-    offered: dict[UUID, date] = {}
-    query = select(CountedOffer.member_id, CountedOffer.offered_on)
-    for member_id, day in session.execute(query.where(CountedOffer.member_id.in_(members))):
-        if day is not None:
-            offered[member_id] = min(day, offered.get(member_id, day))
+    first_days: dict[UUID, dict[str, date]] = defaultdict(dict)
+    query = select(CountedOffer.member_id, CountedOffer.offered_on, CountedOffer.completed_on)
+    for member_id, *days in session.execute(query.where(CountedOffer.member_id.in_(members))):
+        first = first_days[member_id]
+        for measure, day in zip((OFFERED, TOOK_PART), days, strict=True):
+            if day is not None:
+                first[measure] = min(day, first.get(measure, day))
     return [
         increment
         for member_id, posts in _posts(session, members).items()
-        for increment in _increments(sorted(posts), offered.get(member_id))
+        for increment in _increments(sorted(posts), first_days[member_id])
     ]
 
 
-def _increments(posts: Sequence[ElectedPost], offered_on: date | None) -> Iterator[Increment]:
+def _increments(posts: Sequence[ElectedPost], first_days: dict[str, date]) -> Iterator[Increment]:
     """Yield increments that count a member once while they hold any elected post.
 
     A member with several posts is counted in the unit of the post that started first.
@@ -122,11 +126,11 @@ def _increments(posts: Sequence[ElectedPost], offered_on: date | None) -> Iterat
         unit = next((post.unit for post in posts if post.is_held(day)), None)
         if unit is None:
             return set()
-        if offered_on is None or day < offered_on:
-            return {(unit, DUE)}
-        return {(unit, DUE), (unit, OFFERED)}
+        reached = [measure for measure, first in first_days.items() if first <= day]
+        return {(unit, measure) for measure in (DUE, *reached)}
 
-    days = {offered_on, *(day for post in posts for day in (post.started_on, post.ended_on))}
+    days = {day for post in posts for day in (post.started_on, post.ended_on)}
+    days.update(first_days.values())
     before: set[tuple[str, str]] = set()
     for day in sorted(day for day in days if day is not None):
         after = measures_on(day)

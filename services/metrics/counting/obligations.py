@@ -1,4 +1,4 @@
-"""Counts the members who are owed training, and how many got an offer on time."""
+"""Counts the members who are owed training, how many got an offer on time, and took part."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -26,6 +26,7 @@ class CountedObligation(LatestState):
     due_on: Mapped[date | None]
     counted: Mapped[bool]
     on_time: Mapped[bool]
+    took_part: Mapped[bool]
 
     @classmethod
     def from_event(cls, event: Event[ObligationData]) -> Self:
@@ -38,6 +39,7 @@ class CountedObligation(LatestState):
             due_on=data.due_on,
             counted=event.type != CANCELLED_EVENT,
             on_time=bool(data.on_time),
+            took_part=data.completed_on is not None,
         )
 
     def increments(self, sign: int) -> Iterator[Increment]:
@@ -45,3 +47,5 @@ class CountedObligation(LatestState):
             yield Increment(self.unit, f"{self.kind}.due", self.due_on, sign)
             if self.on_time:
                 yield Increment(self.unit, f"{self.kind}.on_time", self.due_on, sign)
+            if self.took_part:
+                yield Increment(self.unit, f"{self.kind}.took_part", self.due_on, sign)

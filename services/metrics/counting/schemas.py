@@ -97,6 +97,7 @@ class ObligationData(UnitFact):
     kind: Annotated[str, Text(1, 40)]
     due_on: date | None = None
     offered_on: date | None = None
+    completed_on: date | None = None
     on_time: bool | None = None
     version: Version
 

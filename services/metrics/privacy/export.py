@@ -13,6 +13,8 @@ SECTIONS = {
         Assignment.member_id,
         Assignment.holder_id,
     ),
-    "leader_offers": Section(select(CountedOffer.offered_on), CountedOffer.member_id),
+    "leader_offers": Section(
+        select(CountedOffer.offered_on, CountedOffer.completed_on), CountedOffer.member_id
+    ),
     "counted_asks": Section(select(CountedAsk.asks), CountedAsk.prospect_id),
 }

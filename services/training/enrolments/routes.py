@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Forbidden
-from infra.http import Created, route
+from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.service import Service
 from infra.validation.schema import from_attributes
@@ -14,7 +14,6 @@ from services.training.calendars.use_cases import check_member_within
 from services.training.enrolments import queries, schemas, use_cases
 from services.training.enrolments.member_courses import list_member_courses
 from services.training.enrolments.models import Enrolment
-from services.training.enrolments.reviews import grade_session
 from services.training.members.locks import lock_known_members
 from services.training.obligations.queries import units_of_members
 from services.training.offers.use_cases import withdraw_offer
@@ -40,13 +39,10 @@ class EnrolmentRoutes(Service):
             items=[from_attributes(schemas.EnrolmentResponse, each) for each in enrolments]
         )
 
-    @route(
-        "GET",
-        "/sessions/<uuid:session_id>/enrolments",
-        "training:read",
-        response=schemas.EnrolmentResponse,
-    )
-    def list_enrolments(self, session_id: UUID, query: schemas.EnrolmentsQuery) -> Page[Enrolment]:
+    @route("GET", "/sessions/<uuid:session_id>/enrolments", "training:read")
+    def list_enrolments(
+        self, session_id: UUID, query: schemas.EnrolmentsQuery
+    ) -> Page[schemas.ListedEnrolment]:
         """List the enrolments in a course session, in order of enrolment."""
         with self.database.read_only() as session:
             course_session = self.get_reachable(session, CourseSession, session_id)
@@ -81,17 +77,6 @@ class EnrolmentRoutes(Service):
                 reaches = partial(self.caller.reaches, self.unit_tree(session))
                 withdraw_offer(session, reaches, enrolment.offer_id)
             return enrolment
-
-    @route("POST", "/sessions/<uuid:session_id>/reviews", "training:write")
-    def review_session(
-        self, session_id: UUID, body: schemas.SessionReviewRequest
-    ) -> Created[schemas.SessionReviewResponse]:
-        """Rate a course session. Each participant can rate a session only once."""
-        with self.database.transaction() as session:
-            course_session = self.get_reachable(session, CourseSession, session_id, lock=True)
-            enrolment, is_new = grade_session(session, course_session, body)
-        response = from_attributes(schemas.SessionReviewResponse, enrolment, id=body.id)
-        return Created(response, is_new)
 
     def _authorise(
         self, session: Session, course_session: CourseSession, members: list[UUID]

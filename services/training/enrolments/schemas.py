@@ -32,6 +32,13 @@ class EnrolmentResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
+class ListedEnrolment(EnrolmentResponse):
+    """`completion_id` is set if the member has completed the course in this session."""
+
+    completion_id: UUID | None
+
+
+@dataclass(frozen=True, kw_only=True)
 class EnrolledResponse:
     """The enrolments, in the same order as the members in the request."""
 
@@ -73,8 +80,3 @@ class SessionReviewRequest:
     id: NewId = field(default_factory=new_id)
     member_id: UUID
     grade: Annotated[int, Count(1, 5)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class SessionReviewResponse(SessionReviewRequest):
-    session_id: UUID

@@ -9,20 +9,17 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.ids import new_id
 from infra.validation.schema import from_attributes
-from services.training.courses.models import Course
 from services.training.courses.queries import required_courses
 from services.training.enrolments.events import EnrolmentRecorded, SeatAssigned
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolment_of, enrolments_of_members
 from services.training.members.queries import resolve_merged_ids
 from services.training.obligations.queries import last_membership_ends
-from services.training.offers.schemas import OfferFields
-from services.training.offers.use_cases import offer_owed
+from services.training.offers.use_cases import offer_seats
 from services.training.records.queries import completed_courses, has_completions
 from services.training.sessions.events import SessionCancelled
 from services.training.sessions.models import CourseSession
@@ -194,9 +191,7 @@ def _offer_places(
         if each.state == "enrolled" and each.member_id is not None
     }
     if places and not course_session.is_over:
-        kind = get_row(session, Course, course_session.course_id).kind
-        fields = OfferFields(kind=kind, offered_on=clock.today(), via="enrolment")
-        for offers in in_chunks(offer_owed(session, places, fields), ENROLMENTS_PER_PART):
+        for offers in in_chunks(offer_seats(session, places, course_session), ENROLMENTS_PER_PART):
             for offer in offers:
                 places[offer.member_id].offer_id = offer.id
             session.flush()

@@ -59,6 +59,7 @@ def _offer(data: MailedOfferData, kinds: dict[UUID, str]) -> Offer:
     return Offer(
         id=data.offer_id,
         member_id=data.member_id,
+        session_id=data.session_id,
         kind=kinds[data.session_id],
         offered_on=data.offered_on,
         via="mail",

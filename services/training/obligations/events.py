@@ -29,6 +29,7 @@ class ObligationFact(TrainingFact):
     version: Version
     due_on: date | None = None
     offered_on: date | None = None
+    completed_on: date | None = None
     on_time: bool | None = None
     status: Status | None = None
 
@@ -40,7 +41,10 @@ class ObligationOpened(ObligationFact, subject="obligation/{obligation_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationMet(ObligationFact, subject="obligation/{obligation_id}"):
-    """The member was offered the training. `on_time` says whether the deadline was met."""
+    """The member was offered the training. `on_time` says whether the deadline was met.
+
+    The event is published again with `completed_on` when the member has taken part.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)

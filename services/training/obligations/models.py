@@ -1,6 +1,6 @@
 """The model for the party's obligation to offer a member one kind of training."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, timedelta
 from uuid import UUID
 
@@ -39,7 +39,8 @@ class Obligation(Base):
 
     `opened_in` is the unit that the member joined. `version` increases with every change to the
     obligation. `revision` is copied from the `member_joined` event. `previous_left_on` is the day
-    the member's previous membership ended, if there was one.
+    the member's previous membership ended, if there was one. `completed_on` is the day the member
+    first completed a course of this kind.
     """
 
     __tablename__ = "obligation"
@@ -53,6 +54,7 @@ class Obligation(Base):
     previous_left_on: Mapped[date | None]
     due_on: Mapped[date | None]
     offered_on: Mapped[date | None]
+    completed_on: Mapped[date | None]
     status: Mapped[str] = mapped_column(String(20))
     version: Mapped[int]
     revision: Mapped[int] = mapped_column(server_default="0")
@@ -78,15 +80,17 @@ class Obligation(Base):
         Returns the event class to publish, or None. The result does not depend on the order in
         which the member's events arrived.
         """
-        offered_before, place_before = self.offered_on, (self.unit, self.opened_on)
+        days_before = (self.offered_on, self.completed_on)
+        place_before = (self.unit, self.opened_on)
         self._update_place(member)
         self.offered_on = self._first_offer(member)
+        self.completed_on = min(self._days(member, member.completion_days), default=None)
         status = self._status_for(member)
         if status != self.status:
             return self._change_status(status)
         if status == "cancelled":
             return None
-        if self.offered_on != offered_before:
+        if (self.offered_on, self.completed_on) != days_before:
             return self._change_status(status)
         if (self.unit, self.opened_on) != place_before:
             self.version += 1
@@ -130,16 +134,16 @@ class Obligation(Base):
         return None. A mailed offer counts only if it is earlier than that date, so that an
         invitation to everybody makes no met obligation late.
         """
+        recorded = self._days(member, member.offer_days)
+        recorded += self._days(member, member.completion_days)
+        return min(recorded[:1] + self._days(member, member.mailed_days), default=None)
+
+    def _days(self, member: MemberState, by_kind: Mapping[str, Sequence[date]]) -> list[date]:
+        """Return the days of this kind of training that are within the membership."""
         if self._is_void(member):
-            return None
+            return []
         end = self._membership_end(member)
-        offers = member.offer_days.get(self.kind, ())
-        completions = member.completion_days.get(self.kind, ())
-        recorded = [day for day in (*offers, *completions) if self.opened_on <= day <= end]
-        mailed = [
-            day for day in member.mailed_days.get(self.kind, ()) if self.opened_on <= day <= end
-        ]
-        return min(recorded[:1] + mailed, default=None)
+        return [day for day in by_kind.get(self.kind, ()) if self.opened_on <= day <= end]
 
     def _is_void(self, member: MemberState) -> bool:
         """Return whether the membership was voided as a mistake or merged as a duplicate."""

@@ -3,7 +3,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, and_, func, select
+from sqlalchemy import Row, and_, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
@@ -12,10 +12,11 @@ from infra.errors import Forbidden
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course
+from services.training.members.models import MemberDeparture
 from services.training.members.queries import is_void, leave_days, merged_ids
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.events import STATUSES
-from services.training.obligations.models import DUE_SOON, Obligation, membership_end
+from services.training.obligations.models import DUE_SOON, OPEN_STATUSES, Obligation, membership_end
 from services.training.obligations.schemas import (
     ObligationResponse,
     ObligationsQuery,
@@ -38,8 +39,19 @@ EXPORT_COLUMNS = (
     "status",
 )
 
-StatusCount = Row[str, str, int, int]
-"""A row of obligation counts: `unit`, `status`, `total` and `due_soon`."""
+HAS_LEFT = exists().where(
+    MemberDeparture.member_id == Obligation.member_id,
+    MemberDeparture.left_on >= Obligation.opened_on,
+    (MemberDeparture.left_on > MemberDeparture.rejoined_after)
+    | ((Obligation.kind != LEADERS) & (MemberDeparture.left_on > Obligation.opened_on)),
+)
+IS_AT_STAGE = {
+    "owed": Obligation.status.in_(OPEN_STATUSES),
+    "offered": Obligation.offered_on.is_not(None) & Obligation.completed_on.is_(None) & ~HAS_LEFT,
+}
+
+StatusCount = Row[str, str, int, int, int, int]
+"""Obligation counts: `unit`, `status`, `total`, `due_soon`, `offered` and `took_part`."""
 
 Reaches = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""
@@ -55,6 +67,8 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
     obligations = select(Obligation).where(
         is_within(Obligation.unit, tree, query.unit), *matches(Obligation, query, "kind", "status")
     )
+    if query.stage is not None:
+        obligations = obligations.where(IS_AT_STAGE[query.stage])
     return page(session, obligations, DUE_ORDER, query, ascending=True)
 
 
@@ -164,6 +178,8 @@ def _count_by_status(
             Obligation.status,
             func.count().label("total"),
             func.count().filter(due_soon).label("due_soon"),
+            func.count().filter(IS_AT_STAGE["offered"]).label("offered"),
+            func.count(Obligation.completed_on).label("took_part"),
         )
         .where(is_within(Obligation.unit, tree, query.unit), *matches(Obligation, query, "kind"))
         .group_by(Obligation.unit, Obligation.status)
@@ -171,7 +187,7 @@ def _count_by_status(
     return session.execute(counts).all()
 
 
-def _summary(unit: str, rows: Iterable[StatusCount]) -> SummaryResponse:
+def _summary(unit: str, rows: Sequence[StatusCount]) -> SummaryResponse:
     by_status = dict.fromkeys(STATUSES, 0)
     due_soon = 0
     for row in rows:
@@ -180,4 +196,11 @@ def _summary(unit: str, rows: Iterable[StatusCount]) -> SummaryResponse:
             due_soon += row.due_soon
     decided = by_status["met"] + by_status["met_late"] + by_status["overdue"]
     share = by_status["met"] / decided if decided else None
-    return SummaryResponse(unit=unit, due_in_30_days=due_soon, on_time_share=share, **by_status)
+    return SummaryResponse(
+        unit=unit,
+        due_in_30_days=due_soon,
+        offered=sum(row.offered for row in rows),
+        took_part=sum(row.took_part for row in rows),
+        on_time_share=share,
+        **by_status,
+    )

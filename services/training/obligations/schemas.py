@@ -27,6 +27,7 @@ class ObligationResponse:
     opened_on: date
     due_on: date | None
     offered_on: date | None
+    completed_on: date | None
     on_time: bool | None
     status: Annotated[str, Word(*STATUSES)]
     version: Annotated[int, Count(1)]
@@ -40,6 +41,9 @@ class SummaryQuery(UnitQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationsExportQuery(SummaryQuery):
+    """`stage` is `owed` until the offer, and `offered` until the member has taken part or left."""
+
+    stage: Annotated[str | None, Word("owed", "offered")] = None
     status: Annotated[str | None, Word(*STATUSES)] = None
 
 
@@ -53,7 +57,8 @@ class SummaryResponse:
     """Obligation counts by status for a unit and its descendants.
 
     `on_time_share` is `met` divided by the sum of `met`, `met_late` and `overdue`. It is null if
-    that sum is 0.
+    that sum is 0. Of those who were offered, `took_part` have completed a course, and `offered` are
+    still members but have not.
     """
 
     unit: UnitCode
@@ -63,6 +68,8 @@ class SummaryResponse:
     met: int
     met_late: int
     cancelled: int
+    offered: int
+    took_part: int
     on_time_share: float | None
 
 

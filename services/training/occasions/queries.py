@@ -1,18 +1,22 @@
+from collections.abc import Sequence
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.correspondence.occasions import OccasionDetails, Participants
 from infra.database.paging import Page, page
-from infra.database.queries import is_related, is_within
+from infra.database.queries import is_related, is_within, rows_by_id
 from infra.organisation.tree import ROOT, Tree
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.training.courses.models import INTRODUCTION_ID, Course
+from services.training.coverage.distances import municipalities_within
+from services.training.coverage.schemas import DEFAULT_KM
 from services.training.enrolments.models import Enrolment
+from services.training.enrolments.queries import count_participants
 from services.training.obligations.deadlines import INTRODUCTION
 from services.training.occasions.schemas import UpcomingSession
 from services.training.sessions.calendar import venue_of
@@ -40,26 +44,65 @@ def details_of(session: Session, tree: Tree, course_session: CourseSession) -> O
 def list_upcoming(
     session: Session, tree: Tree, query: UnitPageQuery, caller_unit: str
 ) -> Page[UpcomingSession]:
-    """Return the sessions in, above and below the unit, and the open ones of its district."""
-    district = tree.path(query.unit)[-2:][0]
-    is_open = CourseSession.open & is_related(CourseSession.unit, tree, district)
+    """Return the sessions in, above and below the unit, and the open ones around it."""
     is_own = is_related(CourseSession.unit, tree, query.unit) & is_within(
         CourseSession.unit, tree, caller_unit
     )
+    statement = select_upcoming().where(is_open_around(tree, query.unit) | is_own)
+    key = (CourseSession.starts_on, CourseSession.id)
+    sessions = page(session, statement, key, query, ascending=True)
+    return Page(describe_upcoming(session, tree, query.unit, sessions.items), sessions.next)
+
+
+def select_upcoming() -> Select[CourseSession]:
+    """Select the planned sessions from today on, and the courses that are always open."""
     is_always_open = (CourseSession.id == Course.id) & Course.always_open
     is_coming = (CourseSession.id != Course.id) & (CourseSession.starts_on >= clock.today())
     statement = select(CourseSession).join(Course, Course.id == CourseSession.course_id)
-    statement = statement.where(
-        CourseSession.status == "planned", is_always_open | is_coming, is_open | is_own
-    )
-    key = (CourseSession.starts_on, CourseSession.id)
-    sessions = page(session, statement, key, query, ascending=True)
-    details = [details_of(session, tree, each) for each in sessions.items if not each.is_over]
-    items = [
-        from_attributes(UpcomingSession, each, unit_name=tree.check_known(each.unit).name)
-        for each in details
+    return statement.where(CourseSession.status == "planned", is_always_open | is_coming)
+
+
+def is_open_around(tree: Tree, unit: str) -> ColumnElement[bool]:
+    """Build the condition for open sessions of the unit's district, above it, or nearby."""
+    district = tree.path(unit)[-2:][0]
+    is_near = func.coalesce(CourseSession.place, CourseSession.unit).in_(_distances(tree, unit))
+    return CourseSession.open & (is_related(CourseSession.unit, tree, district) | is_near)
+
+
+def describe_upcoming(
+    session: Session, tree: Tree, unit: str, course_sessions: Sequence[CourseSession]
+) -> list[UpcomingSession]:
+    """Describe the sessions that are not over, as seen from a unit."""
+    distances = _distances(tree, unit)
+    counts = count_participants(session, [each.id for each in course_sessions if each.capacity])
+    courses = rows_by_id(session, Course, {each.course_id for each in course_sessions})
+    return [
+        from_attributes(
+            UpcomingSession,
+            each,
+            title=courses[each.course_id].title,
+            kind=courses[each.course_id].kind,
+            unit_name=tree.check_known(each.unit).name,
+            place=venue_of(tree, each),
+            starts_on=None if each.always_open else each.starts_on,
+            free_seats=each.capacity and max(0, each.capacity - counts[each.id, "enrolled"]),
+            km=None
+            if each.mode == "remote"
+            else distances.get(each.place or _branch_of(tree, each.unit) or ""),
+        )
+        for each in course_sessions
+        if not each.is_over
     ]
-    return Page(items, sessions.next)
+
+
+def _distances(tree: Tree, unit: str) -> dict[str, int]:
+    """Map the municipalities near the unit's branch to their distance in kilometres."""
+    branch = _branch_of(tree, unit)
+    return {code: km for km, code in municipalities_within(branch, DEFAULT_KM)} if branch else {}
+
+
+def _branch_of(tree: Tree, unit: str) -> str | None:
+    return next((code for code in tree.path(unit) if tree.check_known(code).kind == "branch"), None)
 
 
 def participants_of(session: Session, course_session: CourseSession) -> Participants:

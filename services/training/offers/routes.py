@@ -12,9 +12,6 @@ from services.training.obligations.models import Obligation
 from services.training.offers import schemas, use_cases
 from services.training.records.models import Offer
 
-BATCH_SIZE = 200
-"""Members per transaction. Short transactions reduce the wait for other requests."""
-
 
 @dataclass(frozen=True, kw_only=True)
 class OffersBatch(Batch):
@@ -26,7 +23,7 @@ class OffersBatch(Batch):
 class OfferRoutes(Service):
     @route("POST", "/offers", "training:offer", response=schemas.OfferResponse)
     def record_offer(self, body: schemas.OfferRequest) -> Created[Offer]:
-        """Record that a member was offered training.
+        """Record a conversation in which a member was offered a course session.
 
         The first offer of each kind of training fulfils the matching obligation.
         """
@@ -43,21 +40,6 @@ class OfferRoutes(Service):
         with self.database.transaction() as session:
             reaches = partial(self.caller.reaches, self.units.tree(session))
             return use_cases.record_offers(session, reaches, part.good)
-
-    @route("POST", "/offers/unit", "training:write")
-    def offer_to_unit(self, body: schemas.UnitOfferRequest) -> schemas.UnitOfferResponse:
-        """Record a training offer for every member of a unit who still needs one.
-
-        Members of sub-units are included. Each batch is committed separately, so repeating an
-        interrupted request resumes the work.
-        """
-        offered = 0
-        while True:
-            with self.transaction_in(body.unit) as (session, tree):
-                batch_result = use_cases.offer_to_unit(session, tree, body, BATCH_SIZE)
-            offered += batch_result.changed
-            if batch_result.selected < BATCH_SIZE:
-                return schemas.UnitOfferResponse(offered=offered)
 
     @route(
         "POST", "/offers/<uuid:offer_id>/withdraw", "training:offer", response=schemas.OfferResponse

@@ -9,32 +9,34 @@ from datetime import timedelta
 from functools import partial
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, select, update
+from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
 from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome, create_all
-from infra.database.queries import get_row, is_within, rows_by_id
-from infra.errors import Conflict, NotFound, invalid
-from infra.ids import new_id
-from infra.organisation.tree import Tree
+from infra.database.queries import get_row, rows_by_id
+from infra.errors import Conflict, Forbidden, NotFound, invalid
 from infra.validation.date_checks import check_not_before, check_not_future
+from services.training.courses.models import Course
 from services.training.members.locks import lock_known_members
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.member_state import MemberState, member_states
 from services.training.obligations.models import LOCK_ORDER, OPEN_STATUSES, Obligation
 from services.training.obligations.queries import Reaches, check_reach
 from services.training.obligations.recompute import (
-    BatchResult,
     lock_obligations,
     recompute_obligations,
 )
-from services.training.offers.schemas import OfferFields, OfferRequest, UnitOfferRequest
+from services.training.offers.schemas import OfferRequest
 from services.training.records.models import Offer
+from services.training.sessions.models import CourseSession
 
 OFFERS_PER_PART = 100
+
+OfferedSessions = dict[UUID, tuple[CourseSession, str]]
+"""Sessions by id, each with the kind of its course."""
 
 
 def record_offer(session: Session, reaches: Reaches, request: OfferRequest) -> tuple[Offer, bool]:
@@ -52,14 +54,16 @@ def record_offers(
     current_ids = lock_known_members(session, {each.member_id for each in requests})
     members = set(current_ids.values())
     obligations, states = lock_obligations(session, members), member_states(session, members)
+    offered = _sessions_with_kinds(session, {each.session_id for each in requests})
     chosen: dict[UUID, Obligation] = {}
 
     def check(request: OfferRequest) -> None:
         owed, state = obligations[request.member_id], states[request.member_id]
-        chosen.setdefault(request.id, _choose_obligation(request, owed, state, reaches))
+        kind = _check_session(request, offered, reaches)
+        chosen.setdefault(request.id, _choose_obligation(request, kind, owed, state, reaches))
 
     def insert(requests: list[OfferRequest]) -> dict[UUID, Offer]:
-        offers = [_new_offer(request.id, chosen[request.id], request) for request in requests]
+        offers = [_new_offer(chosen[request.id], request) for request in requests]
         return _insert(session, offers, chosen.values())
 
     def is_replay(offer: Offer, request: OfferRequest) -> bool:
@@ -75,48 +79,24 @@ def record_offers(
     )
 
 
-def offer_to_unit(
-    session: Session, tree: Tree, request: UnitOfferRequest, limit: int = 500
-) -> BatchResult:
-    """Record a training offer for up to `limit` members who still need one.
-
-    Members of sub-units are included. Members who joined after the offer date are skipped. Call
-    again until the result's `selected` count is less than `limit`.
-    """
-    check_not_future("offered_on", request.offered_on)
-    tree.check_active_on(request.unit, request.offered_on)
-    owed = (
-        Obligation.kind == request.kind,
-        Obligation.opened_on <= request.offered_on,
-        is_within(Obligation.unit, tree, request.unit),
-    )
-    members: list[UUID] = []
-    # Query one status at a time, because the index is sorted only within each status.
-    for status in ("overdue", "open"):
-        query = select(Obligation.member_id).where(*owed, Obligation.status == status)
-        members += session.scalars(query.order_by(*LOCK_ORDER).limit(limit - len(members)))
-    lock_known_members(session, members)
-    offers = offer_owed(session, members, request, *owed)
-    return BatchResult(len(members), len(offers))
-
-
-def offer_owed(
-    session: Session,
-    members: Collection[UUID],
-    fields: OfferFields,
-    *conditions: ColumnElement[bool],
+def offer_seats(
+    session: Session, members: Collection[UUID], course_session: CourseSession
 ) -> Collection[Offer]:
-    """Record and return a training offer for each member with an unmet obligation."""
+    """Record and return an offer for each of these seated members who is owed such a course."""
+    kind = get_row(session, Course, course_session.course_id).kind
     owed = (
         select(Obligation)
-        .where(Obligation.member_id.in_(members), Obligation.kind == fields.kind, *conditions)
+        .where(Obligation.member_id.in_(members), Obligation.kind == kind)
         .where(Obligation.status.in_(OPEN_STATUSES))
         .order_by(*LOCK_ORDER)
     )
     obligations = session.scalars(owed.with_for_update()).all()
+    seat = partial(
+        OfferRequest, session_id=course_session.id, offered_on=clock.today(), via="enrolment"
+    )
     stored: list[Offer] = []
     for part in in_chunks(obligations, OFFERS_PER_PART):
-        offers = [_new_offer(new_id(), obligation, fields) for obligation in part]
+        offers = [_new_offer(each, seat(member_id=each.member_id)) for each in part]
         stored += _insert(session, offers, part).values()
     return stored
 
@@ -168,22 +148,46 @@ def erase_offer_details(session: Session, members: Collection[UUID]) -> None:
     session.execute(update(Offer).where(has_details).values(via=None))
 
 
+def _sessions_with_kinds(session: Session, ids: Collection[UUID]) -> OfferedSessions:
+    query = select(CourseSession, Course.kind).join(Course, Course.id == CourseSession.course_id)
+    rows = session.execute(query.where(CourseSession.id.in_(ids)))
+    return {course_session.id: (course_session, kind) for course_session, kind in rows}
+
+
+def _check_session(request: OfferRequest, offered: OfferedSessions, reaches: Reaches) -> str:
+    """Check that the member could take the session on the day of the offer. Returns its kind."""
+    check_not_future("offered_on", request.offered_on)
+    if request.session_id not in offered:
+        raise invalid("session_id", "There is no such session. Use one from /upcoming-sessions.")
+    course_session, kind = offered[request.session_id]
+    if not (course_session.open or reaches(course_session.unit)):
+        raise Forbidden("The session is only for another unit. Offer one that is open.")
+    if course_session.status == "cancelled":
+        raise invalid("session_id", "The session was cancelled. Offer another one.")
+    if not course_session.always_open and course_session.starts_on < request.offered_on:
+        raise invalid("session_id", "The session began before the offer. Offer a later one.")
+    return kind
+
+
 def _choose_obligation(
-    request: OfferRequest, obligations: Sequence[Obligation], state: MemberState, reaches: Reaches
+    request: OfferRequest,
+    kind: str,
+    obligations: Sequence[Obligation],
+    state: MemberState,
+    reaches: Reaches,
 ) -> Obligation:
     """Return the member's obligation that the training offer applies to.
 
     Only obligations in units that the caller's token covers are considered.
     """
-    check_not_future("offered_on", request.offered_on)
     if not obligations:
         raise invalid("member_id", "No training is owed to this member. Check the id.")
     check_reach(reaches, obligations)
     reachable = [each for each in obligations if reaches(each.unit)]
-    of_kind = [each for each in reachable if each.kind == request.kind]
+    of_kind = [each for each in reachable if each.kind == kind]
     if not of_kind:
         raise invalid(
-            "kind",
+            "session_id",
             "This kind of training is not owed to the member. `GET /obligations` lists what is.",
         )
     opened_on = of_kind[0].opened_on
@@ -194,7 +198,7 @@ def _choose_obligation(
         if each.opened_on <= request.offered_on and not each.has_ended(state)
     ]
     if not current:
-        if request.kind == LEADERS:
+        if kind == LEADERS:
             raise Conflict("The member no longer holds an elected post.")
         raise Conflict("The member has left.")
     return current[-1]
@@ -213,15 +217,8 @@ def _obligations_of_offer(offer: Offer, obligations: Sequence[Obligation]) -> li
     return [each for each in of_kind if each.id == offer.obligation_id] or of_kind
 
 
-def _new_offer(offer_id: UUID, obligation: Obligation, fields: OfferFields) -> Offer:
-    return Offer(
-        id=offer_id,
-        obligation_id=obligation.id,
-        member_id=obligation.member_id,
-        kind=fields.kind,
-        offered_on=fields.offered_on,
-        via=fields.via,
-    )
+def _new_offer(obligation: Obligation, request: OfferRequest) -> Offer:
+    return Offer(**vars(request), obligation_id=obligation.id, kind=obligation.kind)
 
 
 def _insert(

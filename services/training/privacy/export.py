@@ -20,6 +20,7 @@ SECTIONS = {
             Obligation.unit,
             Obligation.due_on,
             Obligation.offered_on,
+            Obligation.completed_on,
             Obligation.status,
         ),
         Obligation.member_id,

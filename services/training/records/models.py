@@ -7,11 +7,11 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Instant
 from infra.database.idempotent_create import Replayable
 
-REQUEST_FIELDS = ("member_id", "kind", "offered_on", "via")
+REQUEST_FIELDS = ("member_id", "session_id", "offered_on", "via")
 
 
 class Offer(Replayable):
-    """A record that a member was offered a kind of training.
+    """A record that a member was offered a course session.
 
     `via` says how the offer was made. A mailed offer has no `obligation_id`, because its event can
     arrive before the member's join.
@@ -22,6 +22,7 @@ class Offer(Replayable):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     obligation_id: Mapped[UUID | None]
     member_id: Mapped[UUID]
+    session_id: Mapped[UUID]
     kind: Mapped[str] = mapped_column(String(40))
     offered_on: Mapped[date]
     via: Mapped[str | None] = mapped_column(String(64))

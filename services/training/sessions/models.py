@@ -1,7 +1,7 @@
 from datetime import date, datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import String
+from sqlalchemy import ColumnElement, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
@@ -64,6 +64,14 @@ class CourseSession(Replayable):
         if self.starts_at is None:
             return self.starts_on <= clock.today()
         return self.starts_at <= clock.now()
+
+    @classmethod
+    def has_begun_now(cls) -> ColumnElement[bool]:
+        """`has_begun` as an SQL condition."""
+        is_timed = cls.starts_at.is_not(None)
+        return (is_timed & (cls.starts_at <= clock.now())) | (
+            ~is_timed & (cls.starts_on <= clock.today())
+        )
 
     @property
     def is_over(self) -> bool:

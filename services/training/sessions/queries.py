@@ -17,5 +17,11 @@ def list_sessions(session: Session, tree: Tree, query: SessionsQuery) -> Page[Co
         CourseSession.starts_on >= (query.from_ or date.min),
         *matches(CourseSession, query, "course_id"),
     )
+    if query.stage is not None:
+        has_begun = CourseSession.has_begun_now()
+        course_sessions = course_sessions.where(
+            CourseSession.id != CourseSession.course_id,
+            has_begun if query.stage == "begun" else ~has_begun,
+        )
     key = (CourseSession.starts_on, CourseSession.id)
-    return page(session, course_sessions, key, query, ascending=True)
+    return page(session, course_sessions, key, query, ascending=query.stage != "begun")

@@ -1,13 +1,17 @@
+from collections.abc import Sequence
 from uuid import UUID
+
+from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page
-from infra.database.queries import get_row
+from infra.database.queries import get_row, rows_by_id
 from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
 from infra.service import Service
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course
+from services.training.enrolments.queries import count_participants
 from services.training.enrolments.reviews import grade_of_session
 from services.training.enrolments.use_cases import cancel_session, fit_capacity
 from services.training.sessions import queries, schemas, use_cases
@@ -21,7 +25,7 @@ class SessionRoutes(Service):
         """Plan a session of a course."""
         with self.transaction_in(body.unit) as (session, tree):
             course_session, new = use_cases.plan_session(session, tree, body)
-        return Created(_response(course_session), new)
+            return Created(_responses(session, [course_session])[0], new)
 
     @route("PATCH", "/sessions/<uuid:session_id>", "training:write")
     def change_session(
@@ -33,14 +37,14 @@ class SessionRoutes(Service):
             tree = self.authorise_unit(session, course_session.unit)
             if use_cases.change_session(session, tree, course_session, body):
                 fit_capacity(session, course_session)
-        return _response(course_session)
+            return _responses(session, [course_session])[0]
 
     @route("GET", "/sessions", "training:read")
     def list_sessions(self, query: schemas.SessionsQuery) -> Page[schemas.SessionResponse]:
         """List the course sessions of a unit and its sub-units, earliest first."""
         with self.read_only_in(query.unit) as (session, tree):
             page = queries.list_sessions(session, tree, query)
-        return Page([_response(course_session) for course_session in page.items], page.next)
+            return Page(_responses(session, page.items), page.next)
 
     @route("GET", "/sessions/<uuid:session_id>", "training:read")
     def get_session(self, session_id: UUID) -> schemas.SessionResponse:
@@ -52,7 +56,7 @@ class SessionRoutes(Service):
             course_session = get_row(session, CourseSession, session_id)
             if not course_session.open:
                 self.authorise_unit(session, course_session.unit)
-        return _response(course_session)
+            return _responses(session, [course_session])[0]
 
     @route("GET", "/sessions/<uuid:session_id>/calendar.ics", "training:read")
     def get_session_calendar(self, session_id: UUID) -> Raw:
@@ -75,10 +79,22 @@ class SessionRoutes(Service):
         with self.database.transaction() as session:
             course_session = self.get_reachable(session, CourseSession, session_id, lock=True)
             cancel_session(session, course_session, body.reason)
-        return _response(course_session)
+            return _responses(session, [course_session])[0]
 
 
-def _response(course_session: CourseSession) -> schemas.SessionResponse:
-    return from_attributes(
-        schemas.SessionResponse, course_session, **grade_of_session(course_session)._asdict()
-    )
+def _responses(
+    session: Session, course_sessions: Sequence[CourseSession]
+) -> list[schemas.SessionResponse]:
+    counts = count_participants(session, [each.id for each in course_sessions])
+    courses = rows_by_id(session, Course, {each.course_id for each in course_sessions})
+    return [
+        from_attributes(
+            schemas.SessionResponse,
+            each,
+            title=courses[each.course_id].title,
+            kind=courses[each.course_id].kind,
+            **{name: counts[each.id, name] for name in ("enrolled", "waiting", "completed")},
+            **grade_of_session(each)._asdict(),
+        )
+        for each in course_sessions
+    ]

@@ -11,6 +11,7 @@ from infra.security.cell_suppression import MIN_PEOPLE
 from infra.validation.fields import Count, Day, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
+from services.training.courses.models import CourseKind
 from services.training.courses.schemas import Link
 from services.training.sessions.models import CANCEL_REASONS, MODES, STATUSES
 
@@ -65,8 +66,16 @@ class SessionChange:
 
 @dataclass(frozen=True, kw_only=True)
 class SessionResponse(SessionRequest):
-    """A course session. `grade` is its mean rating, or null with too few reviews."""
+    """A course session, with its numbers of participants.
 
+    `grade` is its mean rating, or null with too few reviews.
+    """
+
+    title: str
+    kind: CourseKind
+    enrolled: int
+    waiting: int
+    completed: int
     status: Annotated[str, Word(*STATUSES)]
     cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS)]
     version: Annotated[int, Count(1)]
@@ -76,6 +85,9 @@ class SessionResponse(SessionRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class SessionsQuery(UnitPageQuery):
+    """`stage` leaves out courses that are always open. `begun` lists the latest first."""
+
+    stage: Annotated[str | None, Word("upcoming", "begun")] = None
     course_id: UUID | None = None
     from_: Annotated[date | None, Day(data_key="from")] = None
 

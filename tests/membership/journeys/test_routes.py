@@ -4,13 +4,15 @@ from uuid import uuid4
 
 from infra import clock
 from tests.conftest import System
+from tests.course_sessions import plan_session
 
 
 def test_training_offer_appears_in_journey(system: System) -> None:
     today = clock.today().isoformat()
     member = str(uuid4())
     joining = {"unit": "2480", "joined_on": today, "source": "digital", "name": "Åsa Öberg"}
-    offer = {"member_id": member, "kind": "digital_introduction", "offered_on": today}
+    session_id = plan_session(system, "2480", "digital_introduction")
+    offer = {"member_id": member, "session_id": session_id, "offered_on": today}
     joined = system.call("POST", "membership", "/members", {"id": member, **joining})
     system.settle()
     offered = system.call("POST", "training", "/offers", offer)

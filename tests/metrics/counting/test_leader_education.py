@@ -16,6 +16,7 @@ from services.metrics.trends.series import goal_series
 from tests import people
 from tests.concurrency import during
 from tests.conftest import System
+from tests.course_sessions import plan_session
 from tests.example_counts import tried
 from tests.metrics.factories import (
     ANNA,
@@ -277,7 +278,8 @@ def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
     system.settle()
     assert fetch_goal(system, GOAL, unit, year)["value"] == 0
 
-    offer = {"member_id": member, "kind": "leader_education", "offered_on": day}
+    session_id = plan_session(system, unit, "leader_education")
+    offer = {"member_id": member, "session_id": session_id, "offered_on": day}
     response = system.call("POST", "training", "/offers", offer)
     assert response.status_code == 201, response.text
     system.settle()

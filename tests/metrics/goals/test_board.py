@@ -8,6 +8,7 @@ import pytest
 
 from services.metrics.programme.goals import GOALS, Kind
 from tests.conftest import IN_BOTH_MODES, System
+from tests.course_sessions import plan_session
 from tests.metrics.factories import fetch_goal
 from tests.process import eventually
 
@@ -80,7 +81,8 @@ def test_training_offer_is_counted_in_year_of_its_deadline(system: System) -> No
     body = {"id": member, "unit": unit, "joined_on": "2021-08-31", "source": "digital"}
     assert system.call("POST", "membership", "/members", {**body, "name": "Bo"}).status_code == 201
     system.settle()
-    offer = {"member_id": member, "kind": "member_education", "offered_on": "2022-02-28"}
+    session_id = plan_session(system, unit, "member_education")
+    offer = {"member_id": member, "session_id": session_id, "offered_on": "2022-02-28"}
     response = system.call("POST", "training", "/offers", offer)
     assert response.status_code == 201, response.text
     system.settle()

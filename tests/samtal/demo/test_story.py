@@ -32,7 +32,11 @@ def played(story: Story, until: date) -> Counter[str]:
     items = [
         *((member.joined_on, member.body()) for member in story.members),
         *((report.held_on, report.body) for report in story.reports),
-        *((owed.offered_on, owed.body()) for owed in story.obligations if owed.offered_on),
+        *(
+            (owed.offered_on, owed.body(story.plan))
+            for owed in story.obligations
+            if owed.offered_on
+        ),
     ]
     steps = (step for fact in facts(story) if fact.on <= until for step in fact.steps)
     requests = Counter(str(step) for step in steps if isinstance(step, Request))

@@ -142,8 +142,9 @@ def test_offer_date_takes_precedence_over_completion_date(
     if not offered_first:
         offer_training(session, day)
     assert get_obligation(session, EDUCATION).offered_on == day
-    name, last = published(session)[-1 if not offered_first else -2]
+    name, last = published(session)[-1]
     assert (name, last["offered_on"]) == ("obligation_met", "2026-03-01")
+    assert last["completed_on"] == str(ENDS)
 
 
 def test_obligation_stays_cancelled_if_former_member_completes_course(

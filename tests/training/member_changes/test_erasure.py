@@ -22,6 +22,7 @@ from tests.training.factories import (
     joined,
     left,
     obligation_statuses,
+    offerable,
     published,
 )
 from tests.typed_requests import request_of
@@ -34,7 +35,7 @@ def offer(session: Session, member_id: UUID = MEMBER) -> Offer:
     fields: dict[str, Any] = {
         "id": uuid4(),
         "member_id": member_id,
-        "kind": INTRODUCTION,
+        "session_id": offerable(session, INTRODUCTION),
         "offered_on": date(2026, 2, 1),
         "via": "samtal med Åsa",
     }

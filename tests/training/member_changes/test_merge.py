@@ -35,6 +35,7 @@ from tests.training.factories import (
     merged,
     obligation_statuses,
     offer_training,
+    offerable,
     published,
 )
 from tests.typed_requests import request_of
@@ -94,7 +95,7 @@ def test_offer_to_duplicate_member_is_credited_to_surviving_member(
     offer = {
         "id": uuid4(),
         "member_id": MEMBER,
-        "kind": EDUCATION,
+        "session_id": offerable(session),
         "offered_on": date(2026, 2, 1),
         "via": None,
     }

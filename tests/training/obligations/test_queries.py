@@ -126,6 +126,8 @@ def test_summary_contains_counts_by_status_and_upcoming_deadlines(
         met=1,
         met_late=1,
         cancelled=2,
+        offered=2,
+        took_part=0,
         on_time_share=0.5,
     )
 

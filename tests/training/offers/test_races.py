@@ -23,6 +23,7 @@ from tests.training.factories import (
     joined,
     left,
     obligation_statuses,
+    offerable,
     published,
 )
 from tests.typed_requests import request_of
@@ -91,10 +92,12 @@ def test_concurrent_duplicate_offer_is_stored_once(
 ) -> None:
     member = uuid4()
     handle(postgresql, [joined(JOINED, member)])
+    with postgresql.transaction() as session:
+        session_id = offerable(session)
     sent = {
         "id": uuid4(),
         "member_id": member,
-        "kind": EDUCATION,
+        "session_id": session_id,
         "offered_on": date(2026, 2, 1),
         "via": None,
     }

@@ -1,5 +1,6 @@
 """Tests that offering a member training fulfils the obligation, on time or late."""
 
+from dataclasses import replace
 from datetime import date
 from typing import Any
 from uuid import UUID, uuid4
@@ -10,32 +11,41 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Forbidden, Invalid
 from infra.organisation.tree import Tree
+from services.training.courses.models import Course
 from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.models import Obligation
-from services.training.offers.schemas import OfferRequest, UnitOfferRequest
-from services.training.offers.use_cases import offer_to_unit, record_offer, record_offers
+from services.training.offers.schemas import OfferRequest
+from services.training.offers.use_cases import record_offer, record_offers
 from services.training.records.models import Offer
 from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
     MEMBER,
     OTHER,
+    course,
     deliver,
     elected,
     get_obligation,
     joined,
     left,
     obligation_statuses,
+    plan_day,
     published,
     resigned,
 )
-from tests.typed_requests import request_of
 
 pytestmark = pytest.mark.usefixtures("fixed_today")
 
 JOINED = date(2026, 1, 31)
 DUE = date(2026, 2, 28)
 LATE = date(2026, 3, 1)
+SESSION_IDS = {kind: uuid4() for kind in (INTRODUCTION, EDUCATION, "leader_education")}
+
+
+@pytest.fixture(autouse=True)
+def _courses(session: Session, tree: Tree) -> None:
+    for kind, session_id in SESSION_IDS.items():
+        course(session, tree, id=session_id, kind=kind, always_open=True)
 
 
 def everywhere(unit: str) -> bool:
@@ -51,7 +61,7 @@ def offer_request(
     return OfferRequest(
         id=offer_id or uuid4(),
         member_id=member_id,
-        kind=kind,
+        session_id=SESSION_IDS[kind],
         offered_on=offered_on,
         via="phone",
     )
@@ -129,7 +139,7 @@ def test_id_cannot_be_reused_for_different_offer(session: Session) -> None:
         (offer_request(date(2026, 6, 2)), "offered_on"),
         (offer_request(date(2026, 1, 30)), "offered_on"),
         (offer_request(DUE, member_id=OTHER), "member_id"),
-        (offer_request(DUE, kind="leader_education"), "kind"),
+        (offer_request(DUE, kind="leader_education"), "session_id"),
     ],
     ids=["in the future", "before the join", "unknown member", "kind not owed"],
 )
@@ -229,47 +239,23 @@ def test_invalid_offer_does_not_affect_rest_of_batch(
     assert obligation_statuses(session) == {INTRODUCTION: "met", EDUCATION: "met"}
 
 
-def test_bulk_offer_reaches_all_eligible_members_in_subtree(session: Session, tree: Tree) -> None:
-    elsewhere, done, late, gone, new = (uuid4() for _ in range(5))
-    deliver(
-        session,
-        [
-            joined(JOINED),
-            joined(JOINED, elsewhere, unit="0180"),
-            joined(JOINED, done, unit="1281"),
-            joined(date(2025, 1, 1), late, unit="1281"),
-            joined(JOINED, gone),
-            left(LATE, gone),
-            joined(date(2026, 5, 1), new),
-        ],
-    )
-    mark_overdue(session, date(2026, 2, 10), 500)
-    record_offer(session, everywhere, offer_request(DUE, member_id=done))
-    fields = {"unit": "skane", "kind": INTRODUCTION, "offered_on": DUE, "via": None}
-    assert offer_to_unit(session, tree, request_of(UnitOfferRequest, fields), limit=1) == (1, 1)
-    assert offer_to_unit(session, tree, request_of(UnitOfferRequest, fields)) == (1, 1)
-    assert offer_to_unit(session, tree, request_of(UnitOfferRequest, fields)) == (0, 0)
-    statuses = [
-        obligation_statuses(session, each)[INTRODUCTION]
-        for each in (MEMBER, elsewhere, done, late, gone, new)
-    ]
-    assert statuses == ["met", "open", "met", "met_late", "cancelled", "open"]
-
-
-@pytest.mark.parametrize(
-    ("change", "field"),
-    [
-        ({"unit": "9999"}, "unit"),
-        ({"unit": "0181"}, "unit"),
-        ({"unit": "ssu"}, "unit"),
-        ({"offered_on": date(2026, 6, 2)}, "offered_on"),
-    ],
-    ids=["unknown", "closed", "side organisation", "in the future"],
-)
-def test_invalid_bulk_offer_raises_field_error(
-    session: Session, tree: Tree, change: dict[str, Any], field: str
+def test_offer_needs_session_that_member_could_take(
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
-    fields = {"unit": "SE", "kind": INTRODUCTION, "offered_on": DUE, "via": None}
-    with pytest.raises(Invalid) as refused:
-        offer_to_unit(session, tree, request_of(UnitOfferRequest, fields | change))
-    assert list(refused.value.errors) == [field]
+    def offer(session_id: UUID) -> Offer:
+        request = replace(offer_request(LATE), session_id=session_id)
+        return record_offer(session, lambda unit: unit == "1280", request)[0]
+
+    deliver(session, [joined(JOINED)])
+    past, cancelled, held = (plan_day(session, tree, basic_course, on) for on in (DUE, LATE, LATE))
+    cancelled.cancel("weather")
+    for session_id in (uuid4(), past.id, cancelled.id):
+        with pytest.raises(Invalid) as refused:
+            offer(session_id)
+        assert list(refused.value.errors) == ["session_id"]
+    with pytest.raises(Forbidden):
+        offer(plan_day(session, tree, basic_course, LATE, unit="1281", open=False).id)
+    assert obligation_statuses(session)[EDUCATION] == "open"
+
+    assert offer(held.id).kind == EDUCATION
+    assert obligation_statuses(session)[EDUCATION] == "met"

@@ -9,6 +9,7 @@ from icalendar import Calendar
 
 from infra import clock
 from infra.database import Database
+from infra.security.caller import NO_UNIT, Person
 from tests.process import Running
 from tests.training.factories import LONG_AGO, deliver, joined, left, people
 
@@ -171,25 +172,24 @@ def test_cancelling_session_withdraws_enrolments(call: Any, training: Running) -
     assert (event.sequence, str(event["STATUS"])) == (2, "CANCELLED")
 
 
-def test_mean_grade_appears_after_five_reviews(call: Any) -> None:
-    course_session = post_session(call, **all_day_fields())
-    members = [each for each in people(9) if each != GONE][:5]
-    call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(*members))
-    reviews = [{"id": str(uuid4()), "member_id": str(each), "grade": 4} for each in members]
-    statuses = [
-        call("POST", f"/sessions/{course_session}/reviews", each)[0] for each in reviews[:4]
-    ]
-    few = call("GET", f"/sessions/{course_session}")[1]
-    statuses += [
-        call("POST", f"/sessions/{course_session}/reviews", reviews[4])[0] for _ in range(2)
-    ]
-    enough = call("GET", f"/sessions/{course_session}")[1]
-    other = call("POST", f"/sessions/{course_session}/reviews", {**reviews[0], "grade": 1})[0]
-    none = call("POST", f"/sessions/{course_session}/reviews", {**reviews[0], "grade": 6})[0]
+def test_mean_grade_appears_after_five_reviews(call: Any, training: Running) -> None:
+    def grade(member_id: UUID, value: int) -> int:
+        person = Person(member_id, uuid4())
+        token = training.token("me", NO_UNIT, subject=str(member_id), person=person)
+        path = f"/me/enrolments/{course_session}/grade"
+        return training.call("POST", "training", path, {"grade": value}, token).status_code
 
-    assert statuses == [201] * 5 + [200]
+    course_session = post_session(call, **all_day_fields())
+    *members, stranger = [each for each in people(9) if each != GONE][:6]
+    call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(*members))
+    statuses = [grade(each, 4) for each in members[:4]]
+    few = call("GET", f"/sessions/{course_session}")[1]
+    statuses += [grade(members[4], 4) for _ in range(2)]
+    enough = call("GET", f"/sessions/{course_session}")[1]
+
+    assert statuses == [200] * 6
     assert (few["grade"], few["reviews"], enough["grade"], enough["reviews"]) == (None, None, 4, 5)
-    assert (other, none) == (409, 422)
+    assert (grade(members[0], 1), grade(members[0], 6), grade(stranger, 4)) == (409, 422, 404)
     assert call("GET", f"/courses/{enough['course_id']}")[1]["grade"] == 4
 
 
@@ -227,10 +227,9 @@ def test_other_units_cannot_access_restricted_session(call: Any) -> None:
         f"/sessions/{course_session}/enrolments",
     ):
         assert call("GET", path, unit="1281")[0] == 403
-    for verb in ("enrolments", "reviews", "completions", "cancel"):
+    for verb in ("enrolments", "completions", "cancel"):
         body = {
             "enrolments": enrolment_body(ANNA),
-            "reviews": {"member_id": str(ANNA), "grade": 1},
             "completions": {"member_id": str(ANNA), "completed_on": YESTERDAY},
             "cancel": {"reason": "other"},
         }[verb]

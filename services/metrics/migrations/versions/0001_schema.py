@@ -76,6 +76,7 @@ def upgrade() -> None:
         sa.Column("due_on", sa.Date),
         sa.Column("counted", sa.Boolean, nullable=False),
         sa.Column("on_time", sa.Boolean, nullable=False),
+        sa.Column("took_part", sa.Boolean, nullable=False),
     )
     op.create_table(
         "counted_offer",
@@ -83,6 +84,7 @@ def upgrade() -> None:
         sa.Column("member_id", sa.Uuid, nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
         sa.Column("offered_on", sa.Date),
+        sa.Column("completed_on", sa.Date),
     )
     op.create_index("ix_counted_offer_member_id", "counted_offer", ["member_id"])
     op.create_table(

@@ -130,6 +130,7 @@ def upgrade() -> None:
         sa.Column("previous_left_on", sa.Date),
         sa.Column("due_on", sa.Date),
         sa.Column("offered_on", sa.Date),
+        sa.Column("completed_on", sa.Date),
         sa.Column("status", sa.String(20), nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
         sa.Column(
@@ -173,6 +174,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("obligation_id", sa.Uuid),
         sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("session_id", sa.Uuid, nullable=False),
         sa.Column("kind", sa.String(40), nullable=False),
         sa.Column("offered_on", sa.Date, nullable=False),
         sa.Column("via", sa.String(64)),

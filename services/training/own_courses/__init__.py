@@ -1,0 +1,1 @@
+"""The courses on a member's own pages: enrol, withdraw and grade."""

@@ -1,0 +1,55 @@
+"""Who waits for an offer, who has had one, and who took part."""
+
+from datetime import date
+from uuid import UUID
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Tree
+from services.training.completions.use_cases import void_completion
+from services.training.courses.models import Course
+from services.training.obligations.queries import list_obligations, summarise
+from services.training.obligations.schemas import ObligationsQuery
+from tests.training.factories import (
+    EDUCATION,
+    NOW,
+    deliver,
+    join,
+    left,
+    offer_training,
+    people,
+    plan_day,
+    published,
+    record_completion,
+)
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
+
+DAY = date(2023, 5, 20)
+
+
+def test_member_moves_from_owed_to_offered_to_took_part(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    def listed(stage: str) -> set[UUID]:
+        query = ObligationsQuery(unit="1280", kind=EDUCATION, stage=stage)
+        return {each.member_id for each in list_obligations(session, tree, query).items}
+
+    def counts() -> tuple[int, int]:
+        summary = summarise(session, tree, ObligationsQuery(unit="SE", kind=EDUCATION), NOW.date())
+        return summary.offered, summary.took_part
+
+    waiting, offered, done, gone = people(4)
+    join(session, waiting, offered, done, gone)
+    for member_id in (offered, done, gone):
+        offer_training(session, DAY, member_id=member_id)
+    deliver(session, [left(NOW.date(), gone)])
+    held = plan_day(session, tree, basic_course, DAY)
+    completion, _ = record_completion(session, held, done, DAY)
+    assert (listed("owed"), listed("offered"), counts()) == ({waiting}, {offered}, (1, 1))
+
+    void_completion(session, lambda _: True, completion.id)
+    assert (listed("offered"), counts()) == ({offered, done}, (2, 0))
+    name, data = published(session)[-1]
+    assert (name, data.get("completed_on")) == ("obligation_met", None)

@@ -1,0 +1,139 @@
+"""A study organiser's story on `/courses`, and a member's own courses."""
+
+import re
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import add_months, today
+from tests.conftest import System
+from tests.course_sessions import plan_session
+from tests.process import eventually
+from tests.web.conftest import check, sign_in
+from tests.web.test_calls import add_member, press, row_of
+from tests.web.test_mailings import recipients
+
+pytestmark = pytest.mark.long
+
+
+def choose(page: Page, *names: str) -> None:
+    for name in names:
+        page.get_by_label(f"Välj {name}").check()
+
+
+def choose_session(page: Page, session_id: str, submit: str) -> None:
+    page.get_by_role("dialog").get_by_label("Kurstillfälle").select_option(session_id)
+    press(page, submit)
+    expect(page.get_by_role("dialog")).to_have_count(0)
+
+
+def plan_in_browser(page: Page, title: str) -> str:
+    """Create a course, and a session of it tomorrow with two seats. Returns the session's id."""
+    page.goto("/courses/catalogue")
+    press(page, "Ny kurs")
+    page.get_by_role("dialog").get_by_label("Namn").fill(title)
+    press(page, "Spara")
+    expect(row_of(page, title)).to_contain_text("Medlemsutbildning")
+    page.get_by_role("link", name="Att erbjuda").click()
+    press(page, "Planera kurstillfälle")
+    page.get_by_label("Kurs", exact=True).select_option(label=title)
+    page.get_by_label("Dag", exact=True).fill(str(today() + timedelta(days=1)))
+    page.get_by_label("Lokal").fill("Folkets hus")
+    page.get_by_label("Antal platser").fill("2")
+    page.get_by_label("Medlemmar från andra enheter").uncheck()
+    check(page)
+    press(page, "Planera")
+    page.wait_for_url("/courses/sessions/*")
+    return page.url.rpartition("/")[2]
+
+
+def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedded: System) -> None:
+    unit, title, email = "2260", "Ny i Ånge", f"{uuid4().hex}@example.se"
+    names = ("Alva Ahl", "Bo Berg", "Cilla Carp", "Dan Dahl")
+    joined_on = str(add_months(today() + timedelta(days=3), -6))
+    for name in names:
+        address = email if name == "Alva Ahl" else None
+        add_member(embedded, unit, name, joined_on=joined_on, email=address)
+    sign_in(page, embedded, "study_organiser", unit, joined_on="2020-01-01", name="Stina Studie")
+    embedded.settle()
+    session_id = plan_in_browser(page, title)
+
+    page.get_by_role("link", name="Välj vilka som bjuds in").click()
+    expect(page.get_by_role("listitem").filter(has_text=title)).to_contain_text("2 lediga platser")
+    choose(page, "Alva Ahl")
+    check(page)
+    press(page, "Bjud in")
+    choose_session(page, session_id, "Bjud in 1 medlem")
+    eventually(lambda: email in recipients(embedded, title), "the invitation arrives")
+    choose(page, "Dan Dahl")
+    press(page, "Erbjudna i samtal")
+    choose_session(page, session_id, "Spara för 1 medlem")
+    expect(row_of(page, "Dan Dahl")).to_have_count(0)
+    choose(page, "Bo Berg", "Cilla Carp")
+    press(page, "Anmäl")
+    choose_session(page, session_id, "Anmäl 2 medlemmar")
+
+    page.goto(f"/courses/sessions/{session_id}")
+    press(page, "Lägg till deltagare")
+    page.get_by_role("searchbox").fill("Alva")
+    page.get_by_role("button", name="Alva Ahl").click()
+    expect(page.get_by_role("table", name="Kö")).to_contain_text("Alva Ahl")
+    check(page)
+    press(page, "Avanmäl: Bo Berg")
+    press(page, "Avanmäl")
+    expect(page.get_by_role("table", name="Deltagare")).to_contain_text("Alva Ahl")
+
+    press(page, "Ändra")
+    page.get_by_label("Dag", exact=True).fill(str(today()))
+    page.get_by_label("Från", exact=True).fill("00:00")
+    press(page, "Spara")
+    press(page, "Alla gick kursen")
+    expect(page.get_by_text("2 deltagare är klara.")).to_be_visible()
+    press(page, "Gick inte: Cilla Carp")
+    expect(page.get_by_role("button", name="Gick kursen: Cilla Carp")).to_be_visible()
+
+    embedded.settle()
+    board = embedded.call("GET", "metrics", f"/goals?unit={unit}").json()
+    (goal,) = (each for each in board["goals"] if each["key"] == "member_education_offered")
+    assert (goal["split"]["due"], goal["split"]["took_part"]) == (4, 1)
+    assert board["counters"]["courses_completed"] == 1
+    page.goto("/goals")
+    shown = page.locator("[data-goal=member_education_offered]")
+    expect(shown).to_contain_text(re.compile(r"100\s%.*25\s% har deltagit", re.DOTALL))
+
+
+def test_study_plan_is_set_and_undone(page: Page, embedded: System) -> None:
+    unit, title = "2262", "Tala i Timrå"
+    plan_session(embedded, unit, "academy", title)
+    sign_in(page, embedded, "study_organiser", unit)
+    page.goto("/courses/plan")
+    press(page, "Lägg till i planen")
+    page.get_by_label("Kurs", exact=True).select_option(label=title)
+    page.get_by_label("Antal gånger").fill("7")
+    press(page, "Spara")
+    expect(row_of(page, title)).to_contain_text("7")
+    press(page, "Ångra")
+    expect(row_of(page, title)).to_have_count(0)
+
+
+def test_member_enrols_and_withdraws(page: Page, embedded: System) -> None:
+    unit, title = "2282", "Ny i Kramfors"
+    plan_session(embedded, unit, "member_education", title)
+    sign_in(page, embedded, "member", unit)
+    embedded.settle()
+    page.goto("/me/calendar")
+    courses = page.locator("section").filter(has=page.get_by_role("heading", name="Kurser"))
+    expect(courses.get_by_role("listitem").first).to_be_visible()
+    # Other tests add sessions for the whole party.
+    for more in courses.get_by_role("button", name="Visa alla").all():
+        more.click()
+    page.get_by_role("button", name=f"Anmäl mig: {title}").click()
+    expect(courses.get_by_role("listitem").first).to_contain_text(
+        re.compile(f"{title}.*Anmäld", re.DOTALL)
+    )
+    check(page)
+    page.get_by_role("button", name=f"Avanmäl: {title}").click()
+    press(page, "Avanmäl")
+    expect(page.get_by_role("button", name=f"Anmäl mig: {title}")).to_be_visible()

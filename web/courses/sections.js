@@ -1,0 +1,53 @@
+/** The tabs of `/courses`, and what they say about sessions and people. */
+
+/** @import { Content, Unit } from "../frame/types.js" */
+import { post } from "../api/client.js";
+import { addressOf } from "../frame/address.js";
+import { html } from "../parts/html.js";
+import { page, tabs } from "../parts/layout.js";
+import { t } from "../texts/text.js";
+
+/** People can read these in their access log, so they are Swedish in both languages. */
+export const PURPOSES = { owed: "Erbjudande om utbildning", participants: "Deltagare i kurs" };
+
+const SECTIONS = /** @type {const} */ ([
+  ["owed", "/courses"],
+  ["sessions", "/courses/sessions"],
+  ["catalogue", "/courses/catalogue"],
+  ["plan", "/courses/plan"],
+]);
+const NAMES_PER_REQUEST = 500;
+
+/**
+ * @param {{section: (typeof SECTIONS)[number][0], unit: Unit, actions?: Content}} heading
+ * @param {Content} content
+ */
+export function sectionPage({ section, unit, actions }, content) {
+  const entries = SECTIONS.map(([name, path]) => ({
+    label: t(`courses.section.${name}`),
+    address: addressOf(path),
+    isCurrent: name === section,
+  }));
+  return page(
+    { title: t("courses.title"), subtitle: unit.name, actions },
+    html`${tabs(t("courses.sections"), entries)}${content}`,
+  );
+}
+
+/**
+ * Adds each member's name. It is missing if the member is protected, or belongs to another unit.
+ * @template {{member_id: string | null}} Row
+ * @param {Row[]} rows
+ * @param {string} purpose
+ */
+export async function withNames(rows, purpose) {
+  const ids = [...new Set(rows.flatMap((row) => row.member_id ?? []))];
+  /** @type {Map<string | null, string>} */
+  const names = new Map();
+  for (let start = 0; start < ids.length; start += NAMES_PER_REQUEST) {
+    const members = ids.slice(start, start + NAMES_PER_REQUEST);
+    const { items } = await post("/membership/names/search", { body: { members }, purpose });
+    for (const { id, name } of items) names.set(id, name);
+  }
+  return rows.map((row) => ({ ...row, name: names.get(row.member_id) }));
+}

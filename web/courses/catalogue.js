@@ -36,21 +36,28 @@ export default function catalogue({ unit }) {
   );
   /** @type {Table<Course>} */
   const table = new Table({
-      label: t("courses.section.catalogue"),
-      key: (each) => each.id ?? "",
-      empty: empty(t("courses.no_course")),
-      columns: [
-        { label: t("invite.which.course"), cell: titleCell, sortBy: (each) => each.title },
-        { label: t("courses.kind"), cell: (each) => t(`courses.kind.${each.kind}`), sortBy: (each) => each.kind },
-        { label: t("courses.owner"), cell: (each) => unitName(each.unit ?? "") },
-        { label: t("courses.grade"), cell: ({ grade }) => grade && formatNumber(grade), isNumber: true },
-        { cell: (each) => (each.unit === unit.code ? changeButton(each, courses) : nothing) },
-      ],
-    });
+    label: t("courses.section.catalogue"),
+    key: (each) => each.id ?? "",
+    empty: empty(t("courses.no_course")),
+    columns: [
+      { label: t("invite.which.course"), cell: titleCell, sortBy: (each) => each.title },
+      { label: t("courses.kind"), cell: (each) => t(`courses.kind.${each.kind}`), sortBy: (each) => each.kind },
+      { label: t("courses.owner"), cell: (each) => unitName(each.unit ?? "") },
+      { label: t("courses.grade"), cell: ({ grade }) => grade && formatNumber(grade), isNumber: true },
+      { cell: (each) => (each.unit === unit.code ? changeButton(each, courses) : nothing) },
+    ],
+  });
   return () => {
     const all = courses.value;
-    const actions = all && button(t("courses.new_course"), () => create(unit, all), { variant: "primary", icon: "plus" });
-    return sectionPage({ section: "catalogue", unit, actions }, card({}, part(courses, (rows) => table.view(rows))));
+    const actions =
+      all && button(t("courses.new_course"), () => create(unit, all), { variant: "primary", icon: "plus" });
+    return sectionPage(
+      { section: "catalogue", unit, actions },
+      card(
+        {},
+        part(courses, (rows) => table.view(rows)),
+      ),
+    );
   };
 }
 
@@ -65,7 +72,13 @@ const changeButton = (course, { value: all }) =>
 /** @type {(fields: Fields, course: Partial<Course>, all: Course[]) => unknown} */
 function courseFields(fields, { id, description, partners, always_open, link, required = [] }, all) {
   const others = all.filter((each) => each.id !== id).map((each) => ({ value: each.id ?? "", label: each.title }));
-  const linkOptions = { type: "url", value: link, isOptional: true, maxLength: 500, invalid: t("courses.link_invalid") };
+  const linkOptions = {
+    type: "url",
+    value: link,
+    isOptional: true,
+    maxLength: 500,
+    invalid: t("courses.link_invalid"),
+  };
   const requiredOptions = { values: required, isOptional: true, invalid: t("courses.required_invalid") };
   return html`
     ${fields.textarea("description", t("courses.description"), { value: description, isOptional: true, maxLength: 20_000 })}
@@ -112,7 +125,8 @@ function change(course, all) {
   };
   return openForm({
     title,
-    fields: (fields) => html`${fields.input("title", t("calls.name"), { value: title, maxLength: 200 })}${courseFields(fields, course, all)}`,
+    fields: (fields) =>
+      html`${fields.input("title", t("calls.name"), { value: title, maxLength: 200 })}${courseFields(fields, course, all)}`,
     save: async (values) => {
       const { changes, earlier } = difference({ title, description, partners, always_open, link }, readCourse(values));
       await save(changes, values.all("required"));

@@ -75,7 +75,8 @@ async function recordOffers(items) {
   const saved = items.filter((_, index) => results[index]?.status !== "rejected");
   if (!saved.length) throw new Invalid({ session_id: t("invite.over") });
   const undo = async () => {
-    for (const { id } of saved) await post("/training/offers/{offer_id}/withdraw", { path: { offer_id: id }, body: {} });
+    for (const { id } of saved)
+      await post("/training/offers/{offer_id}/withdraw", { path: { offer_id: id }, body: {} });
   };
   return { done: t("courses.talked", { count: saved.length }), undo };
 }

@@ -96,12 +96,20 @@ const voidCompletion = (completion_id) =>
 /** @type {(session: Session, participants: Participant[]) => Promise<import("../parts/notice.js").Outcome>} */
 async function complete({ id: session_id, starts_on, ends_at }, participants) {
   const lastDay = ends_at ? dayOf(ends_at) : (starts_on ?? today());
-  const completed_on = lastDay < today() ? lastDay : today();
-  const items = participants.map(({ member_id }) => ({ id: newId(), member_id: member_id ?? "", session_id, completed_on }));
+  const [completed_on = lastDay] = [lastDay, today()].sort();
+  const items = participants.map(({ member_id }) => ({
+    id: newId(),
+    member_id: member_id ?? "",
+    session_id,
+    completed_on,
+  }));
   const { results } = await post("/training/completions/batch", { body: { items } });
   const saved = items.filter((_, index) => results[index]?.status !== "rejected");
   const refused = items.length - saved.length;
-  const done = [t("courses.completed", { count: saved.length }), refused && t("courses.not_completed", { count: refused })];
+  const done = [
+    t("courses.completed", { count: saved.length }),
+    refused && t("courses.not_completed", { count: refused }),
+  ];
   const undo = async () => {
     for (const { id } of saved) await voidCompletion(id);
   };
@@ -151,13 +159,18 @@ export function participantCards(first) {
   let session = first;
   const participants = load(async () => {
     const all = await getAll("/training/sessions/{session_id}/enrolments", { path: { session_id: first.id } });
-    return withNames(all.filter(({ state }) => state !== "withdrawn"), purpose);
+    return withNames(
+      all.filter(({ state }) => state !== "withdrawn"),
+      purpose,
+    );
   });
   const [seats, queue] = [newTable("enrolled", () => session), newTable("waiting", () => session)];
   return (latest) => {
     session = latest;
     return part(participants, (all) => {
-      const [seated = [], waiting = []] = ["enrolled", "waiting"].map((state) => all.filter((each) => each.state === state));
+      const [seated = [], waiting = []] = ["enrolled", "waiting"].map((state) =>
+        all.filter((each) => each.state === state),
+      );
       const left = seated.filter((each) => each.member_id && !each.completion_id).slice(0, MAX_BATCH);
       const completeAll = button(t("courses.complete_all"), () => act(() => complete(session, left)));
       const actions = hasBegun(session) && left.length > 1 && completeAll;

@@ -24,6 +24,7 @@ const kind = "member_education";
 /** @type {Screen} */
 export default function studyPlan({ unit, query }) {
   const isAboveBranches = unit.kind === "party" || unit.kind === "district";
+  /** @type {Plan["level"]} */
   const level = isAboveBranches && query.get("level") === "branch" ? "branch" : undefined;
   const plan = load(async () => {
     const request = { path: { year: FIRST_YEAR }, query: { unit: unit.code, level } };
@@ -37,11 +38,15 @@ export default function studyPlan({ unit, query }) {
   const below = isAboveBranches ? [sharesCard(unit), coverageCard(unit)] : [];
   return () => {
     const { value } = plan;
-    const actions = value && button(t("courses.add_to_plan"), () => setSessions(value), { variant: "primary", icon: "plus" });
+    const actions =
+      value && button(t("courses.add_to_plan"), () => setSessions(value), { variant: "primary", icon: "plus" });
     const content = html`${isAboveBranches ? tabs(t("courses.section.plan"), levels) : nothing}
       ${part(plan, ({ entries }) => table.view(entries))}`;
     const title = t("courses.term", { first: String(FIRST_YEAR), last: String(FIRST_YEAR + 3) });
-    return sectionPage({ section: "plan", unit, actions }, html`${card({ title }, content)}${below.map((draw) => draw())}`);
+    return sectionPage(
+      { section: "plan", unit, actions },
+      html`${card({ title }, content)}${below.map((draw) => draw())}`,
+    );
   };
 }
 
@@ -59,7 +64,10 @@ const planTable = (plan) =>
       { label: t("courses.decided_by"), cell: (each) => unitName(each.said_by) },
       {
         cell: (each) =>
-          button(t("courses.change"), () => plan.value && setSessions(plan.value, each), { variant: "tertiary", about: each.title }),
+          button(t("courses.change"), () => plan.value && setSessions(plan.value, each), {
+            variant: "tertiary",
+            about: each.title,
+          }),
       },
     ],
   });
@@ -73,10 +81,14 @@ function setSessions({ unit, level, entries }, entry) {
       path: { year: FIRST_YEAR, unit: unit.code, course_id },
       body: { sessions, level: level ?? null },
     });
-  const choices = () => courses.value?.filter((each) => !each.always_open).map((each) => ({ value: each.id ?? "", label: each.title })) ?? [];
+  const choices = () =>
+    courses.value?.filter((each) => !each.always_open).map((each) => ({ value: each.id ?? "", label: each.title })) ??
+    [];
   const times = { type: "number", min: 0, max: 1000, value: entry?.sessions, hint: t("courses.times_hint") };
   const form = new Form({
-    fields: (fields) => html`${entry ? nothing : fields.select("course_id", t("invite.which.course"), choices(), { invalid: t("courses.of_unit_below") })}
+    fields: (
+      fields,
+    ) => html`${entry ? nothing : fields.select("course_id", t("invite.which.course"), choices(), { invalid: t("courses.of_unit_below") })}
       ${fields.input("sessions", t("courses.planned_times"), times)}`,
     save: async (values) => {
       const id = entry?.course_id ?? values.text("course_id");
@@ -114,12 +126,18 @@ function sharesCard(unit) {
       share(t("courses.took_part"), (row) => row.took_part),
     ],
   });
-  return () => card({ title: t("courses.by_unit") }, part(summaries, ({ items }) => table.view(items)));
+  return () =>
+    card(
+      { title: t("courses.by_unit") },
+      part(summaries, ({ items }) => table.view(items)),
+    );
 }
 
 /** @param {Unit} unit */
 function coverageCard(unit) {
-  const coverage = loadPages((cursor) => get("/training/coverage", { query: { unit: unit.code, kind, cursor, limit: 500 } }));
+  const coverage = loadPages((cursor) =>
+    get("/training/coverage", { query: { unit: unit.code, kind, cursor, limit: 500 } }),
+  );
   /** @param {Training["CoverageResponse"]} row */
   const nearest = ({ offers }) => {
     const [first] = offers.filter((each) => !each.remote).sort((a, b) => (a.km ?? 0) - (b.km ?? 0));
@@ -136,5 +154,9 @@ function coverageCard(unit) {
       { label: t("courses.session"), cell: nearest },
     ],
   });
-  return () => card({ title: t("courses.coverage") }, part(coverage, ({ items, more }) => table.view(items, { more })));
+  return () =>
+    card(
+      { title: t("courses.coverage") },
+      part(coverage, ({ items, more }) => table.view(items, { more })),
+    );
 }

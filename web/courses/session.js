@@ -38,7 +38,9 @@ export default function sessionScreen({ path }) {
   };
   return () => {
     const shown = session.value;
-    const add = shown?.status === "planned" && button(t("courses.add_participant"), () => addParticipant(shown), { variant: "primary", icon: "plus" });
+    const add =
+      shown?.status === "planned" &&
+      button(t("courses.add_participant"), () => addParticipant(shown), { variant: "primary", icon: "plus" });
     const back = { label: t("courses.section.sessions"), address: addressOf("/courses/sessions") };
     const heading = { title: shown?.title ?? t("courses.session"), subtitle: shown && unitName(shown.unit) };
     return page({ ...heading, back, actions: add }, part(session, content));
@@ -89,7 +91,8 @@ function cancel(session_id) {
   return openForm({
     title: t("courses.cancel"),
     submit: t("courses.cancel"),
-    fields: (fields) => html`<p>${t("courses.cancel_about")}</p>${fields.choices("reason", t("courses.reason"), reasons)}`,
+    fields: (fields) =>
+      html`<p>${t("courses.cancel_about")}</p>${fields.choices("reason", t("courses.reason"), reasons)}`,
     save: async (values) => {
       const reason = REASONS.find((each) => each === values.text("reason")) ?? "other";
       await post("/training/sessions/{session_id}/cancel", { path: { session_id }, body: { reason } });

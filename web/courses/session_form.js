@@ -47,7 +47,14 @@ function venueFields(fields, mode, places, { address, place, link, capacity, ope
     ${fields.input("address", t("courses.address"), { value: address, isOptional: true, maxLength: 200 })}
     ${fields.select("place", t("courses.municipality"), places, { value: place, isOptional: true })}</div>`;
   const linkOptions = { type: "url", value: link, maxLength: 500, invalid: t("courses.link_invalid") };
-  const seats = { type: "number", value: capacity, min: 1, max: 10_000, isOptional: true, hint: t("courses.seats_hint") };
+  const seats = {
+    type: "number",
+    value: capacity,
+    min: 1,
+    max: 10_000,
+    isOptional: true,
+    hint: t("courses.seats_hint"),
+  };
   return html`${mode === "remote" ? nothing : venue()}
     ${mode === "physical" ? nothing : fields.input("link", t("courses.link"), linkOptions)}
     ${fields.input("capacity", t("courses.seats"), seats)}
@@ -76,7 +83,10 @@ function readDetails(values) {
  */
 export function planSession(unit, kind) {
   const choices = loadOnce(async () => {
-    const [all, places] = await Promise.all([getAll("/training/courses", { query: { unit: unit.code } }), readPlaces()]);
+    const [all, places] = await Promise.all([
+      getAll("/training/courses", { query: { unit: unit.code } }),
+      readPlaces(),
+    ]);
     const courses = all.filter((each) => !each.always_open).sort((a, b) => compareTexts(a.title, b.title));
     return { courses, places };
   });
@@ -103,7 +113,10 @@ export function planSession(unit, kind) {
       return leaveFor(addressOf(`/courses/sessions/${id}`), t("courses.planned"));
     },
   });
-  const noCourse = empty(t("courses.no_course"), button(t("courses.section.catalogue"), addressOf("/courses/catalogue")));
+  const noCourse = empty(
+    t("courses.no_course"),
+    button(t("courses.section.catalogue"), addressOf("/courses/catalogue")),
+  );
   return openDialog(t("courses.plan_session"), (close) =>
     part(choices, ({ courses }) => (courses.length ? form.view(close) : noCourse)),
   );
@@ -113,13 +126,18 @@ export function planSession(unit, kind) {
 export function changeSession(session) {
   const places = loadOnce(readPlaces);
   const { id: session_id, address = null, place = null, link = null, capacity = null, open = true } = session;
-  const [starts_at = "", ends_at = ""] = [session.starts_at, session.ends_at].map((at) => (at ? new Date(at).toISOString() : ""));
+  const [starts_at = "", ends_at = ""] = [session.starts_at, session.ends_at].map((at) =>
+    at ? new Date(at).toISOString() : "",
+  );
   const form = new Form({
-    fields: (fields) => html`${timeFields(fields, session)}${venueFields(fields, session.mode, places.value ?? [], session)}
+    fields: (
+      fields,
+    ) => html`${timeFields(fields, session)}${venueFields(fields, session.mode, places.value ?? [], session)}
       <p class="soft">${t("courses.change_about")}</p>`,
     save: async (values) => {
       const { changes } = difference({ starts_at, ends_at, address, place, link, capacity, open }, readDetails(values));
-      if (changes.capacity && changes.capacity < session.enrolled) throw new Invalid({ capacity: t("courses.too_few_seats") });
+      if (changes.capacity && changes.capacity < session.enrolled)
+        throw new Invalid({ capacity: t("courses.too_few_seats") });
       await patch("/training/sessions/{session_id}", { path: { session_id }, body: changes });
       return { done: t("courses.changed") };
     },

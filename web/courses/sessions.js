@@ -26,13 +26,15 @@ function seats({ status, enrolled, capacity, waiting }) {
 }
 
 /** @param {Session} session */
-const completed = ({ completed, enrolled }) => (enrolled && !completed ? tag(t("courses.to_record"), "warning") : completed);
+const completed = ({ completed, enrolled }) =>
+  enrolled && !completed ? tag(t("courses.to_record"), "warning") : completed;
 
 /** @type {(unit: Unit, stage: string) => Column<Session>[]} */
 const columns = (unit, stage) => [
   {
     label: t("invite.which.course"),
-    cell: (each) => withUnit(html`<a href=${addressOf(`/courses/sessions/${each.id}`)}>${each.title}</a>`, each.unit, unit),
+    cell: (each) =>
+      withUnit(html`<a href=${addressOf(`/courses/sessions/${each.id}`)}>${each.title}</a>`, each.unit, unit),
   },
   { label: t("courses.when"), cell: whenOf },
   { label: t("courses.where"), cell: (each) => each.address ?? t(`courses.mode.${each.mode}`) },
@@ -43,7 +45,9 @@ const columns = (unit, stage) => [
 /** @type {Screen} */
 export default function sessions({ unit, query }) {
   const stage = STAGES.find((each) => each === query.get("stage")) ?? STAGES[0];
-  const list = loadPages((cursor) => get("/training/sessions", { query: { unit: unit.code, stage, cursor, limit: 100 } }));
+  const list = loadPages((cursor) =>
+    get("/training/sessions", { query: { unit: unit.code, stage, cursor, limit: 100 } }),
+  );
   /** @type {Table<Session>} */
   const table = new Table({
     label: t("courses.section.sessions"),
@@ -59,5 +63,8 @@ export default function sessions({ unit, query }) {
   const actions = button(t("courses.plan_session"), () => planSession(unit), { variant: "primary", icon: "plus" });
   const rows = () => part(list, ({ items, more }) => table.view(items, { more }));
   return () =>
-    sectionPage({ section: "sessions", unit, actions }, card({}, html`${tabs(t("courses.section.sessions"), entries)}${rows()}`));
+    sectionPage(
+      { section: "sessions", unit, actions },
+      card({}, html`${tabs(t("courses.section.sessions"), entries)}${rows()}`),
+    );
 }

@@ -44,7 +44,10 @@ function figures(goal, outlook) {
     [t("goals.forecast_interval"), low && low !== high ? `${low}–${high}` : null],
     [t("goals.local_target"), format(goal.local_target)],
     [onTime, due && t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) })],
-    [t("courses.took_part"), isOffer && due ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(due) }) : null],
+    [
+      t("courses.took_part"),
+      isOffer && due ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(due) }) : null,
+    ],
   ]);
 }
 

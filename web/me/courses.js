@@ -29,7 +29,8 @@ export const loadNextCourse = () =>
   });
 
 /** @param {string} session_id */
-const withdraw = (session_id) => post("/training/me/enrolments/{session_id}/withdraw", { path: { session_id }, body: {} });
+const withdraw = (session_id) =>
+  post("/training/me/enrolments/{session_id}/withdraw", { path: { session_id }, body: {} });
 
 /** Enrols the member, and reports it with undo. @param {Pick<Session, "id" | "title">} session */
 export const enrol = ({ id, title }) =>
@@ -64,7 +65,8 @@ function sessionEnd(session) {
       ${link ? button(t("courses.own.open"), link, { about }) : nothing}
       ${button(t("courses.withdraw"), () => askToWithdraw(session), { variant: "tertiary", about })}`;
   }
-  if (required.length) return html`<span class="soft">${t("courses.own.requires", { titles: required.join(", ") })}</span>`;
+  if (required.length)
+    return html`<span class="soft">${t("courses.own.requires", { titles: required.join(", ") })}</span>`;
   return button(t(free_seats === 0 ? "courses.own.queue" : "courses.own.enrol"), () => enrol(session), { about });
 }
 
@@ -79,12 +81,19 @@ const sessionRow = (session) => ({
 
 /** @param {Training["OwnCompletion"]} completion */
 function grade({ session_id, title }) {
-  const grades = /** @type {const} */ (["5", "4", "3", "2", "1"]).map((value) => ({ value, label: t(`courses.own.grade.${value}`) }));
+  const grades = /** @type {const} */ (["5", "4", "3", "2", "1"]).map((value) => ({
+    value,
+    label: t(`courses.own.grade.${value}`),
+  }));
   return openForm({
     title,
-    fields: (fields) => fields.choices("grade", t("courses.own.how_was_it"), grades, { hint: t("courses.own.grade_about") }),
+    fields: (fields) =>
+      fields.choices("grade", t("courses.own.how_was_it"), grades, { hint: t("courses.own.grade_about") }),
     save: async (values) => {
-      await post("/training/me/enrolments/{session_id}/grade", { path: { session_id }, body: { grade: values.number("grade") } });
+      await post("/training/me/enrolments/{session_id}/grade", {
+        path: { session_id },
+        body: { grade: values.number("grade") },
+      });
       return { done: t("courses.own.graded") };
     },
   });
@@ -95,7 +104,8 @@ const completionRow = (completion) => ({
   lead: icon("check"),
   title: completion.title,
   about: t("person.course.completed", { day: formatDay(completion.completed_on) }),
-  end: completion.can_grade && button(t("courses.own.give_grade"), () => grade(completion), { about: completion.title }),
+  end:
+    completion.can_grade && button(t("courses.own.give_grade"), () => grade(completion), { about: completion.title }),
 });
 
 export function coursesCard() {

@@ -48,7 +48,12 @@ async function readMeetings(unit) {
  */
 async function readSessions(unit) {
   const sessions = await getAll("/training/upcoming-sessions", { query: { unit } });
-  return sessions.map((session) => ({ id: session.id, title: session.title, when: aboutSession(session), where: null }));
+  return sessions.map((session) => ({
+    id: session.id,
+    title: session.title,
+    when: aboutSession(session),
+    where: null,
+  }));
 }
 
 /**

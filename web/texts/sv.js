@@ -201,7 +201,8 @@ export default {
   "courses.submit.invite": { one: "Bjud in {count} medlem", other: "Bjud in {count} medlemmar" },
   "courses.submit.talked": { one: "Spara för {count} medlem", other: "Spara för {count} medlemmar" },
   "courses.submit.enrol": { one: "Anmäl {count} medlem", other: "Anmäl {count} medlemmar" },
-  "courses.about.invite": "Inbjudan går med e-post och kan inte tas tillbaka. Den räknas som ett erbjudande när den har skickats. De som inte nås står kvar i listan.",
+  "courses.about.invite":
+    "Inbjudan går med e-post och kan inte tas tillbaka. Den räknas som ett erbjudande när den har skickats. De som inte nås står kvar i listan.",
   "courses.about.talked": "Välj det kurstillfälle som ni talade om. Erbjudandet får dagens datum.",
   "courses.about.enrol": "Var och en får en bekräftelse med e-post. De som inte får plats ställs i kö.",
   "courses.invited": "Inbjudan är på väg. Medlemmarna räknas som erbjudna när den har skickats.",
@@ -243,7 +244,8 @@ export default {
   "courses.grade": "Betyg",
   "courses.mean_grade": "{grade} av 5, från {reviews} deltagare",
   "courses.change": "Ändra",
-  "courses.change_about": "De anmälda får e-post om tiden eller platsen ändras. Nya platser går till dem som står i kö.",
+  "courses.change_about":
+    "De anmälda får e-post om tiden eller platsen ändras. Nya platser går till dem som står i kö.",
   "courses.changed": "Ändringen är sparad.",
   "courses.choose_invited": "Välj vilka som bjuds in",
   "courses.calendar": "Kalenderfil",
@@ -260,7 +262,8 @@ export default {
   "courses.reason.other": "Annat",
   "courses.list.enrolled": "Deltagare",
   "courses.list.waiting": "Kö",
-  "courses.queue_about": "Den som står först får nästa lediga plats, och ett mejl om det. Avanmäl någon, eller ändra antalet platser.",
+  "courses.queue_about":
+    "Den som står först får nästa lediga plats, och ett mejl om det. Avanmäl någon, eller ändra antalet platser.",
   "courses.no_participants": "Ingen är anmäld än. Bjud in medlemmar, eller lägg till en deltagare.",
   "courses.add_participant": "Lägg till deltagare",
   "courses.now_seated": "{name} har en plats.",
@@ -276,7 +279,10 @@ export default {
   "courses.complete_all": "Alla gick kursen",
   "courses.has_completed": "Klar",
   "courses.completed": { one: "{count} deltagare är klar.", other: "{count} deltagare är klara." },
-  "courses.not_completed": { one: "{count} kunde inte sparas. En kurs räknas en gång per år.", other: "{count} kunde inte sparas. En kurs räknas en gång per år." },
+  "courses.not_completed": {
+    one: "{count} kunde inte sparas. En kurs räknas en gång per år.",
+    other: "{count} kunde inte sparas. En kurs räknas en gång per år.",
+  },
   "courses.void": "Gick inte",
   "courses.voided": "{name} står inte längre som klar.",
   "courses.no_course": "Det finns ingen kurs att hålla än. Skapa en under Kurser.",
@@ -821,7 +827,8 @@ export default {
   "calls.late": "{step} (sen)",
   "calls.tasks": "Uppdrag",
   "calls.offered": "Jag erbjöd {training}",
-  "calls.withdraw_offer": "Medlemmen räknas inte längre som erbjuden, inte heller genom en inbjudan. Det går inte att ångra.",
+  "calls.withdraw_offer":
+    "Medlemmen räknas inte längre som erbjuden, inte heller genom en inbjudan. Det går inte att ångra.",
   "calls.offer_made": "{training} erbjuden",
   "calls.task": "Första uppdrag",
   "calls.task_hint": "Till exempel: dela ut flygblad",

@@ -124,7 +124,7 @@ def take_all(browser: Browser) -> None:
         take(page, "import", "/members/import")
     with visit(browser, "member") as page:
         take(page, "me", "/me")
-        for name in ("introduction", "help", "details"):
+        for name in ("introduction", "calendar", "help", "details"):
             take(page, f"me-{name}", f"/me/{name}")
     with visit(browser, "volunteer") as page:
         take(page, "ute", "/ute")

@@ -230,6 +230,25 @@ export const ROUTES = [
     screen: () => import("./courses/session.js"),
   },
   {
+    path: "/consultations",
+    title: "consultations.title",
+    scope: "mail:send",
+    menu: { icon: "messages-square", group: "activity" },
+    screen: () => import("./consultations/page.js"),
+  },
+  {
+    path: "/consultations/inputs",
+    title: "consultations.title",
+    scope: "mail:send",
+    screen: () => import("./consultations/inputs.js"),
+  },
+  {
+    path: "/consultations/{id}",
+    title: "consultations.title",
+    scope: "mail:send",
+    screen: () => import("./consultations/consultation.js"),
+  },
+  {
     path: "/plan",
     title: "plan.title",
     scope: "membership:organise",
@@ -318,6 +337,7 @@ export const ROUTES = [
     screen: () => import("./me/details_page.js"),
   },
   { path: "/me/introduction", title: "me.introduction", scope: "me", screen: () => import("./me/introduction.js") },
+  { path: "/harassment", title: "harassment.title", scope: "me", screen: () => import("./harassment/page.js") },
   { path: "/mot-oss", title: "meet.title", scope: null, screen: () => import("./mot-oss/page.js") },
   { path: "/mot-oss/{unit}", title: "meet.title", scope: null, screen: () => import("./mot-oss/page.js") },
   { path: "/bli-medlem", title: "join.title", scope: null, screen: () => import("./bli-medlem/page.js") },

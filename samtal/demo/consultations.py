@@ -24,12 +24,13 @@ class Question(NamedTuple):
 
 
 def questions(plan: Plan) -> tuple[Question, ...]:
-    """Return one party-wide question and one for the largest branch's district."""
+    """Return a question each from the party, the largest branch's district and the tried branch."""
     focus = ("Samtal vid dörren", "Öppna möten", "Studiecirklar")
     district = plan.largest(1)[0].district
     return (
         Question(ROOT, "Vad ska vi lägga mest kraft på i vår?", focus, 1_200),
         Question(district, "Ska bussen bli gratis för unga?", ("Ja", "Nej"), 400),
+        Question(plan.tried.code, "Ska skoldagen börja senare?", ("Ja", "Nej", "Vet inte"), 600),
     )
 
 

@@ -16,6 +16,7 @@ from samtal.demo import (
     consultations,
     conversations,
     courses,
+    harassment,
     mailings,
     obligations,
     organisation,
@@ -89,6 +90,7 @@ class Player:
             self._play_panel(wave, min(count, len(wave.answers)))
         self._play_facts("Transfers and leaves", story.endings)
         self._play_facts("Applications", applications.generate(story.plan, story.members))
+        self._play_facts("Harassment reports", harassment.generate(story.plan, story.assignments))
         self._play_facts("Mailings", mailings.generate(story.plan))
 
     def _is_new(self, day: date | None) -> bool:

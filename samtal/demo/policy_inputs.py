@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from functools import partial
 
+from infra.organisation.tree import ROOT
 from samtal.client import Client
 from samtal.demo.facts import Fact
 from samtal.demo.plan import Plan
@@ -25,6 +26,7 @@ def generate(plan: Plan) -> Iterator[Fact]:
 
     All are dated the day of the first demo run.
     """
+    yield from _of_tried(plan)
     for number, branch in enumerate(plan.largest(BRANCHES)):
         topic, origin, text = INPUTS[number % len(INPUTS)]
         body = {
@@ -35,6 +37,16 @@ def generate(plan: Plan) -> Iterator[Fact]:
             "text": text,
         }
         chance = plan.random(branch.code, "policy input").random()
+        yield Fact(plan.imported_on, [partial(_play, plan=plan, body=body, chance=chance)])
+
+
+def _of_tried(plan: Plan) -> Iterator[Fact]:
+    """Yield the tried branch's inputs: waiting at each level, and answered by the district."""
+    branch, district = plan.tried.code, plan.tried.district
+    cases = ((district, 0), (ROOT, 1), (district, 1), (branch, 1))
+    for (topic, origin, text), (to_unit, chance) in zip(INPUTS, cases, strict=False):
+        body = {"id": plan.id("tried policy input", topic), "unit": branch, "to_unit": to_unit}
+        body |= {"topic": topic, "from": origin, "text": text}
         yield Fact(plan.imported_on, [partial(_play, plan=plan, body=body, chance=chance)])
 
 

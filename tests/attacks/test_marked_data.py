@@ -28,6 +28,7 @@ import pytest
 import requests
 
 from infra import clock
+from infra.security.caller import Person as Reporter
 from infra.config import SERVICES
 from infra.security.caller import Person as SignedIn
 from tests import fork_server, process
@@ -218,9 +219,12 @@ def search_and_report(site: Site, person: Person, member_id: str) -> None:
     members = site.tell("GET", "membership", f"/members?unit={site.unit}").json()["items"]
     contacts = {"members": [member["id"] for member in members[:2]]}
     assert site.tell("PUT", "membership", "/units/skane/harassment-contacts", contacts).ok
+    reporter = Reporter(UUID(member_id), uuid4())
+    token = site.system.token("me", "", subject=member_id, person=reporter)
+    own = {"Authorization": f"Bearer {token}"}
     for unit, status in (("skane", 201), ("SE", 422)):
         report = {"unit": unit, "text": f"{person.name} ringer från {person.phone}"}
-        assert site.tell("POST", "membership", "/harassment-reports", report).status_code == status
+        assert site.tell("POST", "membership", "/me/harassment-reports", report, **own).status_code == status
 
 
 def open_links(site: Site, member_id: str) -> list[str]:

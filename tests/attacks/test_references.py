@@ -43,6 +43,7 @@ REFERENCES: dict[str, Callable[[Given], object]] = {
     "second": Given.member,
     "series_id": Given.activity,
     "task_id": Given.task,
+    "to_unit": lambda given: given.home,
     "unit": lambda given: given.home,
     "units": lambda given: given.home,
 }

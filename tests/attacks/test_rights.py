@@ -67,8 +67,6 @@ FROM_ANY_UNIT = {
     "GET /unit-tree/{code}",
     "GET /vocabulary",
     "GET /harassment-contacts",
-    "GET /harassment-reports",
-    "POST /harassment-reports",
     "GET /activity-kinds",
     "GET /topics",
     "GET /guides",
@@ -196,8 +194,7 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
         elif str(op) in ("access GET /holders", "access POST /invitations"):
             # An invitation hands over a post, so it takes the same right as appointing.
             assert op.scope == "membership:appoint"
-        # Any member may report harassment, so that route needs only the read scope.
-        elif area in SERVICES and place(op) != "POST /harassment-reports":
+        elif area in SERVICES:
             assert area == op.service, str(op)
             assert right != ("write" if op.method == "GET" else "read"), str(op)
 

@@ -107,6 +107,9 @@ class Given:
         self.conference_id = self.conference()
         self.consultation()
         self.policy_input()
+        assert api.send(
+            api.operation("campaign POST /me/policy-inputs"), body=_own_policy_input(self)
+        ).ok
         self._done("POST", "campaign", f"/wheels/{self.wheel_id}/publish", {})
         self.calendar()
         self.area()
@@ -777,9 +780,13 @@ def _consultation_answer(_: Given) -> Body:
     return {"id": str(uuid4()), "option": 0}
 
 
+def _own_policy_input(_: Given) -> Body:
+    return {"id": str(uuid4()), "topic": "skola", "text": "Mindre klasser."}
+
+
 def _policy_input(given: Given) -> Body:
-    fields = {"topic": "skola", "text": "Mindre klasser.", "from": "conversation"}
-    return {"id": str(uuid4()), "unit": given.home, **fields}
+    units = {"unit": given.home, "to_unit": given.home}
+    return {**_own_policy_input(given), **units, "from": "conversation"}
 
 
 def _area(given: Given) -> Body:
@@ -1150,7 +1157,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "membership PUT /units/{code}/harassment-contacts": lambda given: {
         "members": [given.member_id, given.mentor_id]
     },
-    "membership POST /harassment-reports": lambda given: {
+    "membership POST /me/harassment-reports": lambda given: {
         "id": str(uuid4()),
         "unit": given.district,
         "text": "Det som hände.",
@@ -1248,7 +1255,13 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "campaign POST /consultations/{consultation_id}/withdraw": lambda _: {
         "reason": "Frågan var felstavad."
     },
+    "campaign POST /me/consultation-answers": lambda given: {
+        **_consultation_answer(given),
+        "consultation_id": given.consultation(),
+    },
+    "campaign POST /me/policy-inputs": _own_policy_input,
     "campaign POST /policy-inputs": _policy_input,
+    "campaign POST /policy-inputs/{input_id}/pass": lambda given: {"to_unit": given.branch},
     "campaign POST /policy-inputs/{input_id}/take-up": lambda _: {},
     "campaign POST /policy-inputs/{input_id}/answer": lambda _: {
         "text": "Det står i valmanifestet.",

@@ -27,7 +27,7 @@ OTHERS: dict[str, dict[str, Any]] = {
     "membership POST /vocabulary": {"label": "Ett annat ord"},
     "membership POST /members": {"name": "Någon annan"},
     "membership POST /imports": {"name": "andra.csv"},
-    "membership POST /harassment-reports": {"text": "Något annat."},
+    "membership POST /me/harassment-reports": {"text": "Något annat."},
     "membership POST /prospects": {"source": "union"},
     "membership POST /prospects/{prospect_id}/asks": {"by": "v-2"},
     "membership POST /prospects/{prospect_id}/decline": {"declined_on": str(RECENT)},
@@ -44,6 +44,8 @@ OTHERS: dict[str, dict[str, Any]] = {
     "campaign POST /consultations": {"question": "Vad är minst viktigt?"},
     "campaign POST /consultations/{consultation_id}/answers": {"option": 1},
     "campaign POST /consultations/{consultation_id}/withdraw": {"reason": "Något annat."},
+    "campaign POST /me/consultation-answers": {"option": 1},
+    "campaign POST /me/policy-inputs": {"text": "Större klasser."},
     "campaign POST /policy-inputs": {"text": "Större klasser."},
     "campaign POST /policy-inputs/{input_id}/answer": {"text": "Ett annat svar."},
     "campaign POST /activity-kinds": {"label": "Ett annat slag"},
@@ -146,6 +148,7 @@ REPEATABLE = {
     "membership PATCH /tasks/{task_id}",
     "membership POST /tasks/{task_id}/withdraw",
     "campaign POST /conversations/batch",
+    "campaign POST /policy-inputs/{input_id}/pass",
     "campaign POST /policy-inputs/{input_id}/take-up",
     "campaign POST /conferences/{activity_id}/attendance",
     "campaign PATCH /activities/{activity_id}",
@@ -376,7 +379,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
         check(op, response)
         if op.path == "/conversations/topics":
             continue  # Topics reported today are not listed until tomorrow.
-        if op.path not in ("/dead-letters", "/areas/held", "/harassment-reports", "/trials"):
+        if op.path not in ("/dead-letters", "/areas/held", "/me/harassment-reports", "/trials"):
             assert response.json()["items"], f"{op} has something to show"
 
 

@@ -210,6 +210,8 @@ EVENTS: dict[str, Body] = {
     },
     "membership.address_requested.v1": {"request_id": "id", "member_id": "id"},
     "membership.address_changed.v1": {"change_id": "id", "member_id": "id", "had_address": bool},
+    "membership.recipient_changed.v1": {"member_id": "id", "is_recipient": bool},
+    "membership.recipients_alerted.v1": {"member_ids": list},
     "membership.member_erased.v1": {"member_id": "id"},
     "membership.reading_limit_passed.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.member_merged.v1": {**MEMBERSHIP, "into_id": "id", "revision?": int},
@@ -384,7 +386,7 @@ ENVELOPE: Body = {
     "epoch": "text",
     "data": dict,
 }
-ANONYMOUS = {"membership.panel_answered.v1"}
+ANONYMOUS = {"membership.recipients_alerted.v1", "membership.panel_answered.v1"}
 """Event types that carry no correlation, causation or trace id, to stay anonymous."""
 
 TRACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
@@ -483,6 +485,7 @@ def drive(given: Given) -> None:
         ("membership POST /asks/{ask_id}/void", {}),
         ("membership POST /interest/withdraw", {}),
         ("membership POST /applications/{application_id}/decline", {}),
+        ("membership POST /me/harassment-reports", {}),
         ("mail PATCH /choices", {}),
         ("access POST /invitations", {}),
         (

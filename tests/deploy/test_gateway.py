@@ -30,7 +30,7 @@ def test_url_keys_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:
         for size, status in ((10, 503), (7_000_000, 413)):
             answer = requests.post(f"{url}/membership/panel/answers", b"x" * size, timeout=60)
             assert answer.status_code == status
-        requests.post(f"{url}/membership/harassment-reports", b"{}", timeout=60)
+        requests.post(f"{url}/membership/me/harassment-reports", b"{}", timeout=60)
         requests.get(f"{url}/metrics/goals", timeout=60)
         eventually(lambda: "metrics" in log.read_text(), "the last request is logged")
     lines = log.read_text()

@@ -135,7 +135,7 @@ def test_tracer_sees_all_entrypoints_but_no_personal_data(site, monkeypatch):
 
 def test_anonymous_routes_leave_no_trace(site):
     report = {"unit": "SE", "text": "Something happened."}
-    site.http("POST", "/harassment-reports", report)
+    site.http("POST", "/me/harassment-reports", report)
     site.rpc("report_harassment", body=report)
     questions = ("voice_matters", "influence_local", "influence_regional", "influence_national")
     answer = {"token": "invitation", "participated": False} | dict.fromkeys(questions, 3)

@@ -105,6 +105,9 @@ def take_all(browser: Browser) -> None:
         take(page, "meeting-template", first_row(page, "/meetings/templates"))
         for name in ("tasks", "mentors", "nominations"):
             take(page, f"posts-{name}", f"/posts/{name}")
+        take(page, "consultations", "/consultations")
+        take(page, "consultation", first_row(page, "/consultations"))
+        take(page, "policy-inputs", "/consultations/inputs")
         take(page, "duplicates", "/members/duplicates")
         take(page, "applications", "/applications")
         take(page, "member", newcomer_with_history(page))
@@ -120,6 +123,7 @@ def take_all(browser: Browser) -> None:
         take(page, "goal", "/goals?goal=members_recruited")
         take(page, "units", "/units?unit=skane")
         take(page, "unit", f"/units/{BRANCH}")
+        take(page, "harassment", "/harassment")
         take(page, "settings", "/settings")
         take(page, "import", "/members/import")
     with visit(browser, "member") as page:

@@ -170,7 +170,8 @@ def sign_in_and_lose_post(officer: Page, chair: Page, system: System) -> None:
     click(officer, "Logga ut")
     click(officer, "Logga in med nyckel")
     menu = officer.get_by_role("navigation", name="Meny").get_by_role("link")
-    entries = ["Översikt", "Mål", "Medlemmar", "Utskick", "Möten", "Samtalskampanj", "Årsplan"]
+    entries = ["Översikt", "Mål", "Medlemmar", "Utskick", "Möten", "Samtalskampanj"]
+    entries += ["Rådslag", "Årsplan"]
     expect(menu).to_have_text(entries)
 
     chair.reload()

@@ -27,6 +27,7 @@ DESK = {"viewport": {"width": 1280, "height": 800}, "locale": "en-GB", "color_sc
 def addresses(embedded: System) -> list[str]:
     """Every route's address. The meeting, the area and the people have markup in their names."""
     meeting, area = str(uuid4()), str(uuid4())
+    question = str(uuid4())
     starts_at = now() + timedelta(days=3)
     times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}
     kind = {"kind": "theme_meeting", "mode": "physical"}
@@ -37,6 +38,13 @@ def addresses(embedded: System) -> list[str]:
         # The screens below /doors share one id.
         "/campaigns": {"id": area, "name": MARKUP, "method": "listen", "starts_on": str(today())},
         "/workplaces": {"id": area, "name": MARKUP},
+        "/consultations": {
+            "id": question,
+            "question": MARKUP,
+            "options": [MARKUP, "Nej"],
+            "opens_at": rfc3339(now()),
+            "closes_at": rfc3339(starts_at),
+        },
         "/areas": {
             "id": area,
             "name": MARKUP,
@@ -49,6 +57,7 @@ def addresses(embedded: System) -> list[str]:
     values = {"meetings": meeting, "doors": area, "units": BRANCH, "mot-oss": BRANCH}
     values["bli-medlem"] = BRANCH
     values["courses"] = plan_session(embedded, BRANCH, "academy", MARKUP)
+    values["consultations"] = question
     days = {"members": {"joined_on": str(today())}, "prospects": {"consent_at": rfc3339(now())}}
     for name, day in days.items():
         person = {"unit": BRANCH, "name": MARKUP, "source": "digital", **day}

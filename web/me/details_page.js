@@ -8,6 +8,7 @@ import { t } from "../texts/text.js";
 import { columns } from "./cards.js";
 import { choicesCard } from "./choices.js";
 import { detailsCard } from "./details.js";
+import { harassmentCard } from "./harassment.js";
 import { membershipCard } from "./membership.js";
 import { readersCard } from "./readers.js";
 import { passkeysCard, sessionsCard } from "./sign_ins.js";
@@ -26,7 +27,7 @@ function postsCard({ posts }) {
 /** @type {Screen} */
 export default function ownDetails({ session }) {
   const first = [detailsCard(session), () => postsCard(session), choicesCard(), unionCard()];
-  const second = [passkeysCard(session), sessionsCard(), membershipCard(session)];
+  const second = [passkeysCard(session), sessionsCard(), harassmentCard(), membershipCard(session)];
   const readers = readersCard();
   return () => page({ title: t("me.details") }, html`${lockedPosts(session)}${columns(first, second)}${readers()}`);
 }

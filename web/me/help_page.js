@@ -8,12 +8,13 @@ import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
 import { eveningCard } from "./evening.js";
 import { tasksCard, willingnessCard } from "./tasks.js";
+import { proposalsCard } from "./proposals.js";
 
 /** @type {Screen} */
 export default function help() {
   /** @type {Card[]} */
   const first = [tasksCard(), willingnessCard()];
   /** @type {Card[]} */
-  const second = [eveningCard(), conversationsCard()];
+  const second = [eveningCard(), conversationsCard(), proposalsCard()];
   return () => page({ title: t("me.help"), subtitle: t("me.help_about") }, columns(first, second));
 }

@@ -11,6 +11,7 @@ import { t } from "../texts/text.js";
 import { columns } from "./cards.js";
 import { nearCard } from "./meetings.js";
 import { nextStepCard } from "./next_step.js";
+import { questionsCard } from "./questions.js";
 
 /** @type {Screen} */
 export default function home({ session }) {
@@ -18,7 +19,7 @@ export default function home({ session }) {
   /** @type {Card[]} */
   const first = [nextStepCard(), nearCard()];
   /** @type {Card[]} */
-  const second = [];
+  const second = [questionsCard()];
   return () => {
     const name = own.value?.name?.split(" ")[0];
     return page(

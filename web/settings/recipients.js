@@ -1,6 +1,6 @@
 /** The two members who receive harassment reports, for the party and for each district. */
 
-import { get, getAll, put } from "../api/client.js";
+import { get, getAll, post, put } from "../api/client.js";
 import { ApiError } from "../api/requests.js";
 import { redraw } from "../frame/drawing.js";
 import { PARTY } from "../frame/session.js";
@@ -9,6 +9,7 @@ import { openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, rows } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
+import { askAndAct } from "../parts/notice.js";
 import { pickMember } from "../parts/pickers.js";
 import { Table } from "../parts/table.js";
 import { compareTexts } from "../texts/formats.js";
@@ -67,12 +68,15 @@ function nameRecipients({ code, name, recipients }) {
   const seats = () =>
     chosen.map((recipient, index) => {
       const seat = t("recipients.number", { number: index + 1 });
-      const end = button(t("recipients.choose"), () => choose(index), { about: seat });
+      const isNamed = recipient && recipient === recipients[index];
+      const end = html`
+        ${isNamed ? button(t("recipients.invite"), () => inviteAgain(recipient), { variant: "tertiary", about: seat }) : nothing}
+        ${button(t("recipients.choose"), () => choose(index), { about: seat })}`;
       return { title: recipient?.name ?? t("recipients.nobody"), about: seat, end };
     });
   return openForm({
     title: t("recipients.of", { unit: name }),
-    fields: () => html`${rows(seats())}<p class="letter">${t("recipients.consequence")}</p>`,
+    fields: () => html`${rows(seats())}<p class="letter">${t("recipients.consequence")} ${t("recipients.passkey")}</p>`,
     explain: ({ status, errors }) =>
       errors.members ? t(status === 409 ? "posts.address.shared" : "recipients.two") : undefined,
     save: async () => {
@@ -82,6 +86,15 @@ function nameRecipients({ code, name, recipients }) {
       const done = t("recipients.saved");
       return recipients.length ? { done, undo: () => store(code, recipients) } : { done };
     },
+  });
+}
+
+/** @param {Recipient} recipient */
+function inviteAgain({ id, name }) {
+  const action = t("recipients.invite");
+  return askAndAct({ title: `${action}: ${name}`, consequence: t("recipients.invite_about"), action }, async () => {
+    await post("/access/invitations", { body: { member_id: id } });
+    return { done: t("invite.done") };
   });
 }
 

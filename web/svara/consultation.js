@@ -3,15 +3,13 @@
 /** @import { Ending } from "./ending.js" */
 import { get, post } from "../api/client.js";
 import { ApiError, newId, Unreachable } from "../api/requests.js";
+import { formatMoment, nameOfUnit, resultBars } from "../consultations/shared.js";
 import { redraw } from "../frame/drawing.js";
-import { organisation } from "../frame/organisation.js";
-import { PARTY } from "../frame/session.js";
 import { confirm } from "../parts/dialog.js";
-import { html, nothing } from "../parts/html.js";
-import { bar, button, card, page } from "../parts/layout.js";
+import { html } from "../parts/html.js";
+import { button, card, page } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
-import { formatLongDay, formatNumber, formatShare, formatTime } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { ending } from "./ending.js";
 
@@ -22,9 +20,6 @@ const TOKEN_PATH = "/access/consultation-links/token";
 
 /** What came of this page's answer. @type {"sending" | "waiting" | "saved" | "late" | "not_asked" | null} */
 let progress = null;
-
-/** @param {string} instant */
-const formatMoment = (instant) => `${formatLongDay(instant)} ${formatTime(instant)}`;
 
 /** Returns the consultation's path and a new token for it. @param {string} key */
 async function authorise(key) {
@@ -102,16 +97,8 @@ const state = (text, colour = "info") =>
 function results({ options, answers, counts, has_answered }) {
   const closed = t(progress === "late" && !has_answered ? "answer.late" : "answer.closed");
   if (!counts) return state(`${closed} ${t("answer.results_soon")}`);
-  const entries = options.map((option, index) => {
-    const count = counts[index] ?? null;
-    const share = (count ?? 0) / (answers || 1);
-    return html`<li><span>${option}</span>
-      <b class="nowrap">${count === null ? "–" : `${formatNumber(count)} (${formatShare(share)})`}</b>
-      ${count === null ? nothing : bar(share)}</li>`;
-  });
-  const few = counts.includes(null) ? html`<p class="soft">${t("answer.few")}</p>` : nothing;
   return html`${state(`${closed} ${t("answer.total", { count: answers ?? 0 })}`)}
-    ${card({ title: t("answer.results") }, html`<ul class="results">${entries}</ul>${few}`)}`;
+    ${card({ title: t("answer.results") }, resultBars(options, counts, answers))}`;
 }
 
 /**
@@ -145,7 +132,7 @@ export function consultation(key) {
     part(question, (value) => {
       if (typeof value === "string") return ending(value);
       if (progress === "not_asked") return ending(progress);
-      const subtitle = t("answer.from", { unit: (value.unit === PARTY && organisation.name) || value.unit_name });
+      const subtitle = t("answer.from", { unit: nameOfUnit(value.unit, value.unit_name) });
       return page({ title: value.question, tabTitle: t("answer.title"), subtitle }, content(key, value));
     });
 }

@@ -11,7 +11,7 @@ from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation
 from services.access.invitations.schemas import Holder, HoldersQuery
 from services.access.passkeys.models import Passkey
-from services.access.posts.models import Post
+from services.access.posts.models import RECIPIENT, Post
 from services.access.posts.queries import opens
 from services.access.sessions.use_cases import after_restore
 
@@ -38,6 +38,7 @@ def find_invitation(session: Session, key: str) -> Invitation:
 def list_holders(session: Session, tree: Tree, query: HoldersQuery) -> Page[Holder]:
     statement = select(Post).where(
         Post.is_held(),
+        Post.role != RECIPIENT,
         is_within(Post.unit, tree, query.unit),
         agrees(Post.unit == query.unit, query.own),
         agrees(Post.unit.in_(tree.children(query.unit)), query.children),

@@ -8,6 +8,7 @@ from infra.organisation.posts import POSTS
 from infra.validation.fields import QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from services.access.passkeys.schemas import PasskeyOptions, PasskeySignInRequest
+from services.access.posts.models import RECIPIENT
 
 PostName = Annotated[str, Word(*POSTS)]
 State = Literal["passkey", "invited", "waiting", "no_address", "uninvited"]
@@ -44,7 +45,7 @@ class InvitationPreview(PasskeyOptions):
     """Who is invited to which post, and the options for `navigator.credentials.create`."""
 
     name: str
-    role: PostName
+    role: Annotated[str, Word(*POSTS, RECIPIENT)]
     unit: UnitCode
     unit_name: str
 

@@ -59,8 +59,7 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[Assign
 
     Corrections and imports invite nobody, and nor do events from before this database.
     """
-    history_end = session.scalars(select(func.coalesce(FeedHead.restored_at, FeedHead.created_at)))
-    earliest = history_end.one()
+    earliest = history_end(session)
     for event in events:
         data = event.data
         if not isinstance(data, AppointmentData) or data.role not in POSTS or data.revision:
@@ -73,9 +72,20 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[Assign
             continue
         lock_member(session, data.member_id)
         query = select(Post).filter_by(assignment_id=data.assignment_id).where(Post.is_held())
-        posts = [*session.scalars(query)]
-        if posts and describe_holders(session, tree, posts)[0].state == "uninvited":
-            invite(session, posts[0], "appointment")
+        if post := session.scalar(query):
+            invite_uninvited(session, tree, post)
+
+
+def history_end(session: Session) -> datetime:
+    """Return when this database was created or restored. Earlier events invite nobody."""
+    query = select(func.coalesce(FeedHead.restored_at, FeedHead.created_at))
+    return session.scalars(query).one()
+
+
+def invite_uninvited(session: Session, tree: Tree, post: Post) -> None:
+    """Invite the holder, unless a passkey or invitation opens the post. Needs `lock_member`."""
+    if describe_holders(session, tree, [post])[0].state == "uninvited":
+        invite(session, post, "appointment")
 
 
 def reset(session: Session, member_id: UUID) -> None:

@@ -9,6 +9,7 @@ from services.access.consultation_links.use_cases import withdraw_links
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite_appointed
 from services.access.member_changes import schemas, use_cases
+from services.access.member_changes.recipients import follow_recipients
 from services.access.posts.use_cases import follow_posts
 
 
@@ -16,6 +17,7 @@ class MemberHandlers(Service):
     @subscribe("membership.assignment_started.v1", AppointmentData)
     @subscribe("membership.assignment_ended.v1", EndedData)
     @subscribe("membership.assignment_voided.v1", AssignmentData)
+    @subscribe("membership.recipient_changed.v1", schemas.RecipientData)
     @subscribe("membership.member_erased.v1", schemas.MemberData)
     def follow_posts(
         self, session: Session, events: list[Event[AssignmentData | schemas.MemberData]]
@@ -25,7 +27,10 @@ class MemberHandlers(Service):
         if posts := cast("list[Event[AssignmentData]]", of_posts):
             follow_posts(session, posts)
             invite_appointed(session, self.units.tree(session), posts)
-        if erased := [event for event in events if not isinstance(event.data, AssignmentData)]:
+        if named := [event for event in events if isinstance(event.data, schemas.RecipientData)]:
+            changes = cast("list[Event[schemas.RecipientData]]", named)
+            follow_recipients(session, self.units.tree(session), changes)
+        if erased := [event for event in events if type(event.data) is schemas.MemberData]:
             use_cases.erase_members(session, cast("use_cases.Events", erased))
 
     @subscribe("membership.address_changed.v1")

@@ -12,3 +12,8 @@ class MemberData:
 @dataclass(frozen=True, kw_only=True)
 class LeftData(MemberData):
     rejoined: bool | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecipientData(MemberData):
+    is_recipient: bool

@@ -7,6 +7,9 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base, Instant
 from infra.organisation.assignments import AssignmentTerm
 
+RECIPIENT = "harassment_recipient"
+"""Counts as a post in the party for invitations and passkeys. It has no scopes."""
+
 
 class Post(AssignmentTerm, Base):
     """A member's post, copied from the register. `changed_at` is when that copy last changed."""

@@ -14,7 +14,7 @@ from infra.service import Service
 from infra.validation.schema import from_attributes
 from services.access.browsers.cookies import with_cookie
 from services.access.browsers.schemas import BrowserHeaders, EmptyRequest
-from services.access.posts.models import Post
+from services.access.posts.models import RECIPIENT, Post
 from services.access.posts.queries import held_posts, holder_ids, opens
 from services.access.roles import scopes_of
 from services.access.sessions import schemas, use_cases
@@ -47,9 +47,8 @@ class SessionRoutes(Service):
             if body.is_active:
                 own.use(now)
             tree = self.units.tree(session)
-            posts = [
-                each for each in held_posts(session, tree, own.member_id) if tree.get(each.unit)
-            ]
+            held = held_posts(session, tree, own.member_id)
+        posts = [each for each in held if each.role != RECIPIENT and tree.get(each.unit)]
         unit = use_cases.choose_unit(tree, own.reach, posts, body.unit)
         roles = tuple(dict.fromkeys(post.role for post in posts if post.unit == unit))
         # Nobody has a passkey for the invented people of the demo.

@@ -1,30 +1,47 @@
-"""The view of a consultation that a member gets through their personal link."""
+"""A member's view of consultations, through their personal link or on their own pages."""
 
+from datetime import timedelta
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
-from infra.errors import Forbidden
+from infra import clock
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
-from services.campaign.consultations.models import Answer, Consultation
+from services.campaign.consultations.models import Answer, AskedUnit, Consultation
 from services.campaign.consultations.results import show_results
-from services.campaign.consultations.schemas import QuestionResponse
-from services.campaign.consultations.use_cases import FORMER_MEMBER
-from services.campaign.members.former_members import has_left
-from services.campaign.members.known_members import resolve_known_members
+from services.campaign.consultations.schemas import OwnQuestionResponse, QuestionResponse
+
+SHOWN_AFTER_CLOSE = timedelta(days=30)
+
+
+def list_own_questions(
+    session: Session, tree: Tree, member_id: UUID, unit: str
+) -> list[OwnQuestionResponse]:
+    """Return the open and recently closed consultations that ask a unit, last to close first."""
+    now = clock.now()
+    is_asked = exists().where(
+        AskedUnit.consultation_id == Consultation.id, AskedUnit.unit.in_(tree.path(unit))
+    )
+    query = select(Consultation).where(
+        is_asked,
+        Consultation.withdrawal_reason.is_(None),
+        Consultation.opens_at <= now,
+        Consultation.closes_at > now - SHOWN_AFTER_CLOSE,
+    )
+    return [
+        OwnQuestionResponse(id=each.id, **vars(show_question(session, tree, each, member_id)))
+        for each in session.scalars(query.order_by(Consultation.closes_at.desc(), Consultation.id))
+    ]
 
 
 def show_question(
     session: Session, tree: Tree, consultation: Consultation, member_id: UUID
 ) -> QuestionResponse:
     """Return the question, whether the member has answered, and any published results."""
-    current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
-    if current_id is None or has_left(session, current_id):
-        raise Forbidden(FORMER_MEMBER)
     query = select(Answer.id).where(
-        Answer.consultation_id == consultation.id, Answer.member_id == current_id
+        Answer.consultation_id == consultation.id, Answer.member_id == member_id
     )
     has_answered = session.scalar(query) is not None
     answers = counts = None

@@ -76,6 +76,7 @@ def show_results(
     return from_attributes(
         ResultsResponse,
         own,
+        is_final=consultation.results is not None,
         consultation_id=consultation.id,
         status=consultation.status,
         withdrawal_reason=consultation.withdrawal_reason,

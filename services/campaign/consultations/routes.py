@@ -15,8 +15,9 @@ from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.consultations import schemas, use_cases
 from services.campaign.consultations.models import Consultation
-from services.campaign.consultations.respondents import show_question
+from services.campaign.consultations.respondents import list_own_questions, show_question
 from services.campaign.consultations.results import list_consultations, results_table, show_results
+from services.campaign.members.signed_in import signed_in_member
 
 
 class ConsultationRoutes(Service):
@@ -74,7 +75,8 @@ class ConsultationRoutes(Service):
         with self.database.read_only() as session:
             consultation = self._get_consultation(session, consultation_id)
             tree = self.units.tree(session)
-            return show_question(session, tree, consultation, member_id)
+            current_id = use_cases.resolve_respondent(session, member_id)
+            return show_question(session, tree, consultation, current_id)
 
     @route("POST", "/consultations/<uuid:consultation_id>/answers", "campaign:answer")
     def answer_consultation(
@@ -84,7 +86,26 @@ class ConsultationRoutes(Service):
 
         Each member can answer only once.
         """
-        member_id = self._member_with_link()
+        return self._answer(consultation_id, body, self._member_with_link())
+
+    @route("GET", "/me/consultations", "me")
+    def list_own_consultations(self) -> Page[schemas.OwnQuestionResponse]:
+        """List the consultations that ask the caller: open, or closed in the last 30 days."""
+        with self.database.read_only() as session:
+            member = signed_in_member(session, self.caller)
+            tree = self.units.tree(session)
+            return Page(list_own_questions(session, tree, member.id, member.unit or ROOT), None)
+
+    @route("POST", "/me/consultation-answers", "me")
+    def answer_own_consultation(
+        self, body: schemas.OwnAnswerRequest
+    ) -> Created[schemas.ConsultationAnswerResponse]:
+        """Answer an open consultation. A member answers once, here or through their link."""
+        return self._answer(body.consultation_id, body, self.caller.require_person().member_id)
+
+    def _answer(
+        self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest, member_id: UUID
+    ) -> Created[schemas.ConsultationAnswerResponse]:
         with self.database.transaction() as session:
             answer, is_new = use_cases.answer_consultation(
                 session, self.units.tree(session), consultation_id, body, member_id

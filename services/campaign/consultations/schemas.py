@@ -121,9 +121,22 @@ class UnitResult:
 
 @dataclass(frozen=True, kw_only=True)
 class ResultsResponse(UnitResult):
+    """`is_final` becomes true a few seconds after the close, when the counts are published."""
+
+    is_final: bool
     consultation_id: UUID
     status: Annotated[str, Word(*STATUSES)]
     withdrawal_reason: str | None
     question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
     options: list[str]
     children: list[UnitResult]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnQuestionResponse(QuestionResponse):
+    id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnAnswerRequest(ConsultationAnswerRequest):
+    consultation_id: UUID

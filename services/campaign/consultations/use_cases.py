@@ -112,9 +112,7 @@ def answer_consultation(
     same request id therefore learns nothing about the stored answer.
     """
     consultation = _lock_open(session, consultation_id)
-    current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
-    if current_id is None or has_left(session, current_id):
-        raise Forbidden(FORMER_MEMBER)
+    current_id = resolve_respondent(session, member_id)
     units = units_of_members(session, [current_id, member_id])
     answer = Answer(
         id=uuid5(request.id, context.current().sender or ""),
@@ -137,6 +135,14 @@ def answer_consultation(
             session, ConsultationAnswered(consultation_id=consultation_id, unit=stored.unit)
         )
     return stored, is_new
+
+
+def resolve_respondent(session: Session, member_id: UUID) -> UUID:
+    """Return the member's id after merges. Raises Forbidden for a former member."""
+    current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
+    if current_id is None or has_left(session, current_id):
+        raise Forbidden(FORMER_MEMBER)
+    return current_id
 
 
 def _lock_open(session: Session, consultation_id: UUID) -> Consultation:

@@ -35,6 +35,7 @@ from services.campaign.members.former_members import (
 )
 from services.campaign.members.known_members import delete_known_members
 from services.campaign.own_meetings.models import MemberCalendar
+from services.campaign.policy_inputs.use_cases import replace_proposers
 
 
 def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
@@ -80,6 +81,7 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     erase_assignees(session, member_ids)
     erase_attendance(session, member_ids)
     erase_respondents(session, member_ids)
+    replace_proposers(session, member_ids, None)
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
     replace_creators(session, member_ids, None)
@@ -100,6 +102,7 @@ def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: in
     reassign_areas(session, member_id, current_id)
     reassign_attendance(session, member_id, current_id)
     reassign_answers(session, member_id, current_id)
+    replace_proposers(session, {member_id}, current_id)
     reassign_conversations(session, member_id, current_id)
     reassign_signups(session, member_id, current_id)
     replace_creators(session, {member_id}, current_id)

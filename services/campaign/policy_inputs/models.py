@@ -14,12 +14,18 @@ STATUSES = ("received", "taken_up", "answered")
 
 
 class PolicyInput(Replayable):
-    """A proposal or an opinion from a unit, and the answer to it."""
+    """A proposal or an opinion from a unit, and the answer to it.
+
+    `to_unit` is the unit that is to answer. `member_id` is the member who proposed it on their own
+    pages, and no officer sees it.
+    """
 
     __tablename__ = "policy_input"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
+    to_unit: Mapped[str] = mapped_column(String(64))
+    member_id: Mapped[UUID | None]
     topic: Mapped[str] = mapped_column(String(50))
     text: Mapped[str] = mapped_column(Text)
     origin: Mapped[str] = mapped_column(String(20))
@@ -36,6 +42,12 @@ class PolicyInput(Replayable):
 
     def take_up(self) -> None:
         self.taken_up_at = self.taken_up_at or clock.now()
+
+    def pass_to(self, unit: str) -> None:
+        """Let another unit answer. It has not taken the input up yet."""
+        if self.answered_on is not None:
+            raise Conflict("The input is answered. Submit a new one to the other unit.")
+        self.to_unit, self.taken_up_at = unit, None
 
     def set_answer(self, answer: str, answered_on: date) -> bool:
         """Store the answer. Return False if the same answer was already stored.

@@ -13,6 +13,7 @@ from services.campaign.conversations.models import Conversation, Participation
 from services.campaign.members.former_members import MemberDeparture
 from services.campaign.members.known_members import MemberUnit
 from services.campaign.own_meetings.models import MemberCalendar
+from services.campaign.policy_inputs.models import PolicyInput
 
 _ACTIVITIES = select(Activity.held_on, Activity.title, Activity.unit)
 
@@ -64,6 +65,12 @@ SECTIONS = {
             Answer.unit,
         ).join_from(Answer, Consultation),
         Answer.member_id,
+        is_secret=True,
+    ),
+    # Officers read the texts, but never who proposed them.
+    "proposals": Section(
+        select(PolicyInput.received_at, PolicyInput.topic, PolicyInput.text, PolicyInput.unit),
+        PolicyInput.member_id,
         is_secret=True,
     ),
     "calendars": Section(

@@ -4,6 +4,7 @@ from infra.events.event import Event
 from infra.service import Service, subscribe
 from services.mail.automatic import schemas
 from services.mail.automatic.use_cases import (
+    alert_recipients,
     invite_panel,
     new_events,
     notify_participants,
@@ -93,6 +94,10 @@ class AutomaticHandlers(Service):
     def warn_of_passkeys(self, session: Session, events: list[Event[schemas.PasskeyData]]) -> None:
         for event in new_events(session, events):
             warn(session, event, "passkey_registered", [event.data.member_id], unit=event.data.unit)
+
+    @subscribe("membership.recipients_alerted.v1")
+    def alert_recipients(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:
+        alert_recipients(session, events)
 
     @subscribe("membership.reading_limit_passed.v1")
     def warn_chairs(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:

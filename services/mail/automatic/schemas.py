@@ -77,6 +77,11 @@ class PasskeyData:
 
 
 @dataclass(frozen=True, kw_only=True)
+class AlertData:
+    member_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
 class ReadingData:
     unit: UnitCode
     day: date

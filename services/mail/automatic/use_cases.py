@@ -10,7 +10,7 @@ from infra.correspondence.recipients import AudienceRequest
 from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
-from services.mail.automatic.schemas import DrawData, JoinedData
+from services.mail.automatic.schemas import AlertData, DrawData, JoinedData
 from services.mail.deliveries.use_cases import add_deliveries
 from services.mail.messages.models import Message
 from services.mail.messages.use_cases import (
@@ -69,6 +69,15 @@ def warn(
     happened_at = datetime.fromisoformat(event.time)
     message = new_message(id=event.id, kind=kind, created_at=happened_at, **columns)
     _write_to(session, message, *member_ids)
+
+
+def alert_recipients(session: Session, events: Sequence[Event[AlertData]]) -> None:
+    """Tell the recipients that a harassment report waits. The events have only a day."""
+    first_day = clock.day_of(history_end(session))
+    for event in events:
+        if clock.day_of(datetime.fromisoformat(event.time)) >= first_day:
+            message = new_message(id=event.id, kind="report_waiting")
+            _write_to(session, message, *event.data.member_ids)
 
 
 def invite_panel(session: Session, event: Event[DrawData]) -> None:

@@ -111,7 +111,9 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
 
 def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> RecipientsResponse:
     if message.kind != "address_changed" or message.about_id is None:
-        purpose = f"Sending mail: {message.kind}"
+        # Registrars read the purpose, and must not learn that a harassment report has arrived.
+        is_vague = message.kind in ("report_waiting", "passkey_registered", "large_read")
+        purpose = f"Sending mail: {'security notice' if is_vague else message.kind}"
         return lookups.recipients(ids, purpose, despite_bounce=KINDS[message.kind].is_security)
     try:
         former = lookups.former_address(message.about_id).recipient

@@ -6,8 +6,6 @@ Every use case that changes who a member is, or their address, membership or uni
 
 from collections.abc import Collection
 from datetime import date
-from typing import Any
-from uuid import UUID
 
 from sqlalchemy import ColumnElement, exists, literal, or_, select, union
 from sqlalchemy.orm import Session
@@ -20,7 +18,7 @@ from infra.organisation.tree import ROOT
 from infra.organisation.units import load_tree
 from infra.security.caller import Person
 from services.membership.assignments.models import Assignment
-from services.membership.harassment.models import HarassmentContacts, HarassmentReport
+from services.membership.harassment.models import receives_reports
 from services.membership.members.models import Member
 
 APPOINT_SCOPE = "membership:appoint"
@@ -80,7 +78,7 @@ def check_chair_remains(session: Session, removed: Collection[Assignment]) -> No
 
 def is_holder() -> ColumnElement[bool]:
     """Build a filter for the members who hold a post or receive harassment reports."""
-    return exists().where(IS_HELD, Assignment.member_id == Member.id) | _is_recipient(Member.id)
+    return exists().where(IS_HELD, Assignment.member_id == Member.id) | receives_reports(Member.id)
 
 
 def _post_units(session: Session, member: Member, left_on: date | None) -> set[str]:
@@ -92,17 +90,8 @@ def _post_units(session: Session, member: Member, left_on: date | None) -> set[s
         or_(Assignment.ended_on.is_(None), Assignment.ended_by_leave.in_(days)),
     )
     # The party names the recipients of harassment reports, also those of a district.
-    named = select(literal(ROOT)).where(_is_recipient(member.id))
+    named = select(literal(ROOT)).where(receives_reports(member.id))
     return set(session.scalars(union(posts, named)))
-
-
-def _is_recipient(member_id: UUID | Any) -> ColumnElement[bool]:
-    return or_(
-        *(
-            exists().where((model.first == member_id) | (model.second == member_id))
-            for model in (HarassmentContacts, HarassmentReport)
-        )
-    )
 
 
 def _covers(session: Session, top: str | None, units: Collection[str]) -> bool:

@@ -1,7 +1,7 @@
 from uuid import UUID
 
-from sqlalchemy import LargeBinary, String
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy import ColumnElement, LargeBinary, String, exists, or_
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, mapped_column
 
 from infra.database import Base
 
@@ -40,3 +40,13 @@ class HarassmentReport(Base):
     @property
     def members(self) -> list[UUID]:
         return [each for each in (self.first, self.second) if each is not None]
+
+
+def receives_reports(member_id: UUID | InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
+    """Build the condition that a member is a unit's contact, or the recipient of a report."""
+    return or_(
+        *(
+            exists().where((model.first == member_id) | (model.second == member_id))
+            for model in (HarassmentContacts, HarassmentReport)
+        )
+    )

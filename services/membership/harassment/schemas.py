@@ -21,10 +21,27 @@ class ContactsResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
+class OwnContacts:
+    """A unit to which the member can report. `names` lacks a protected identity."""
+
+    unit: UnitCode
+    unit_name: str
+    names: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnContactsResponse:
+    """`is_recipient` is true if the member receives reports themselves, or has some to read."""
+
+    is_recipient: bool
+    units: list[OwnContacts]
+
+
+@dataclass(frozen=True, kw_only=True)
 class HarassmentReportRequest:
     """A harassment report to submit.
 
-    `unit` must be the party or a district, and must have harassment contacts.
+    `unit` must be the party or the member's district, and must have harassment contacts.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -34,18 +51,13 @@ class HarassmentReportRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ReceiptResponse:
-    """The receipt for a harassment report.
-
-    `members` holds the ids of the two members who can read the report.
-    """
-
     id: UUID
-    members: list[UUID]
 
 
 @dataclass(frozen=True, kw_only=True)
 class HarassmentReportResponse:
     id: UUID
     unit: UnitCode
+    unit_name: str
     text: str
     reported_at: datetime

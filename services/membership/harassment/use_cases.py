@@ -9,12 +9,17 @@ from infra.database import upsert_all
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.errors import invalid
+from infra.events import outbox
 from infra.organisation.tree import Tree
-from infra.validation.fields import HEX_ID
 from infra.validation.query_strings import Paging
 from services.membership.audit.use_cases import record
 from services.membership.checks import check_open_unit
-from services.membership.harassment.models import HarassmentContacts, HarassmentReport
+from services.membership.harassment.events import RecipientChanged, RecipientsAlerted
+from services.membership.harassment.models import (
+    HarassmentContacts,
+    HarassmentReport,
+    receives_reports,
+)
 from services.membership.harassment.schemas import HarassmentReportRequest
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
@@ -33,10 +38,30 @@ def name_contacts(
     first, second = members
     row = {"unit": unit, "first": first, "second": second}
     before = session.get(HarassmentContacts, unit)
-    new = [each for each in members if before is None or each not in before.members]
+    former = before.members if before else []
+    new = [each for each in members if each not in former]
     record(session, "recipient_named", unit, new)
     upsert_all(session, HarassmentContacts, [row], "first", "second")
+    for member_id in new:
+        outbox.append(session, RecipientChanged(member_id=member_id, is_recipient=True))
+    _release(session, former)
     return HarassmentContacts(**row)
+
+
+def is_recipient(session: Session, member_id: UUID) -> bool:
+    return bool(session.scalar(select(receives_reports(member_id))))
+
+
+def _release(session: Session, member_ids: Collection[UUID]) -> None:
+    for member_id in member_ids:
+        if not is_recipient(session, member_id):
+            outbox.append(session, RecipientChanged(member_id=member_id, is_recipient=False))
+
+
+def contacts_above(session: Session, tree: Tree, unit: str) -> list[HarassmentContacts]:
+    """Return the contacts to whom a unit's members can report, the nearest first."""
+    named = (session.get(HarassmentContacts, code) for code in tree.path(unit))
+    return [each for each in named if each and _are_members(session, each.members)]
 
 
 def list_contacts(session: Session, query: Paging) -> Page[HarassmentContacts]:
@@ -62,22 +87,20 @@ def report_harassment(
     def address() -> None:
         contacts = session.get(HarassmentContacts, request.unit)
         if contacts is None or not _are_members(session, contacts.members):
-            message = "The unit has no two people for this. GET /harassment-contacts lists others."
+            message = "The unit has no two recipients. GET /me/harassment-contacts lists others."
             raise invalid("unit", message)
         report.first, report.second = contacts.members
 
-    return create_one(
+    stored, is_new = create_one(
         session, report, check=address, is_replay=lambda stored: stored.digest == report.digest
     )
+    if is_new:
+        outbox.append(session, RecipientsAlerted(member_ids=report.members))
+    return stored, is_new
 
 
-def list_reports(session: Session, subject: str, query: Paging) -> Page[HarassmentReport]:
-    """Return the harassment reports addressed to the caller, in descending id order.
-
-    `subject` is the subject of the caller's token. The page is empty unless this is the id of a
-    current member.
-    """
-    reader = UUID(subject) if HEX_ID.match(subject) else None
+def list_reports(session: Session, reader: UUID, query: Paging) -> Page[HarassmentReport]:
+    """Return the harassment reports addressed to a current member, in descending id order."""
     statement = select(HarassmentReport).where(
         or_(HarassmentReport.first == reader, HarassmentReport.second == reader),
         exists().where(Member.id == reader, Member.status == "member"),
@@ -87,10 +110,15 @@ def list_reports(session: Session, subject: str, query: Paging) -> Page[Harassme
 
 def remove_recipient(session: Session, member_id: UUID) -> None:
     """Permanently remove a member as a harassment contact and as a report recipient."""
+    if not is_recipient(session, member_id):
+        return
     is_contact = or_(HarassmentContacts.first == member_id, HarassmentContacts.second == member_id)
-    session.execute(delete(HarassmentContacts).where(is_contact))
+    pairs = delete(HarassmentContacts).where(is_contact)
+    removed = session.execute(pairs.returning(HarassmentContacts.first, HarassmentContacts.second))
+    affected = {member_id}.union(*removed.all())
     for column in (HarassmentReport.first, HarassmentReport.second):
         session.execute(update(HarassmentReport).where(column == member_id).values({column: None}))
+    _release(session, sorted(affected))
 
 
 def _are_members(session: Session, ids: Collection[UUID]) -> bool:

@@ -8,14 +8,21 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid, NotFound
+from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.organisation import units
+from infra.security.caller import Caller
 from services.campaign.policy_inputs.models import PolicyInput
-from services.campaign.policy_inputs.schemas import PolicyInputRequest, PolicyInputsQuery
+from services.campaign.policy_inputs.schemas import (
+    OwnInputRequest,
+    PolicyInputRequest,
+    PolicyInputsQuery,
+)
 from services.campaign.policy_inputs.use_cases import (
     answer_input,
     list_inputs,
+    pass_input,
     receive_input,
+    receive_own_input,
     take_up_input,
 )
 from tests.campaign.factories.consultations import NOW, Row, add_two_districts
@@ -91,6 +98,7 @@ def test_policy_input_is_received_and_answered_only_once(session: Session) -> No
         ({"topic": "inget sådant"}, "topic"),
         ({"unit": "nowhere"}, "unit"),
         ({"unit": "ssu"}, "unit"),
+        ({"to_unit": "0003"}, "to_unit"),
     ],
 )
 def test_invalid_topic_or_unit_is_rejected(session: Session, changes: Row, field: str) -> None:
@@ -107,6 +115,44 @@ def test_answer_date_must_be_between_receipt_and_today(session: Session, days: i
         answer_input(session, policy_input.id, ANSWER, TODAY + timedelta(days=days))
     assert list(refused.value.errors) == ["answered_on"]
     assert policy_input.status == "received"
+
+
+def pass_on(session: Session, policy_input: PolicyInput, by: str, to: str) -> None:
+    pass_input(units.load_tree(session), Caller("test", frozenset(), by, 0), policy_input, to)
+
+
+def test_passed_input_waits_at_the_unit_above(session: Session) -> None:
+    policy_input = take_up_input(session, receive(session).id)
+
+    pass_on(session, policy_input, by="0001", to="norr")
+
+    assert policy_input.status == "received"
+    assert list_ids(session, "norr", waiting=True) == list_ids(session, "0001") == [policy_input.id]
+    assert list_ids(session, "0001", waiting=True) == list_ids(session, "SE", waiting=True) == []
+
+
+def test_input_is_taken_back_only_until_taken_up(session: Session) -> None:
+    policy_input = receive(session, to_unit="norr")
+    for by, to in (("0003", "0003"), ("0003", "norr"), ("0001", "SE")):
+        with pytest.raises(Forbidden):
+            pass_on(session, policy_input, by, to)
+    pass_on(session, policy_input, by="0001", to="0001")
+    pass_on(session, policy_input, by="0001", to="SE")
+    policy_input.take_up()
+    with pytest.raises(Forbidden):
+        pass_on(session, policy_input, by="0001", to="0001")
+    policy_input.set_answer(ANSWER, TODAY)
+    with pytest.raises(Conflict):
+        pass_on(session, policy_input, by="SE", to="norr")
+
+
+def test_members_proposal_names_branch_but_not_association(session: Session) -> None:
+    request, member_id = OwnInputRequest(topic="skola", text="Mindre klasser."), uuid4()
+
+    stored, _ = receive_own_input(session, units.load_tree(session), request, member_id, "0001-by")
+
+    assert (stored.unit, stored.to_unit, stored.origin) == ("0001", "0001", "member")
+    assert str(member_id) not in str(published_events(session))
 
 
 def test_unknown_policy_input_raises_not_found(session: Session) -> None:

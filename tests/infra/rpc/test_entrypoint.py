@@ -4,11 +4,12 @@ from collections.abc import Iterator
 from datetime import UTC, date, datetime
 from decimal import Decimal
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 from nameko.exceptions import IncorrectSignature, MethodNotFound, RemoteError
 
+from infra.security.caller import Person
 from tests.infra.rpc.conftest import Site
 from tests.rpc import stock_proxy
 
@@ -124,6 +125,11 @@ def test_anonymous_method_leaves_no_log_line(site: Site, membership: Any) -> Non
     contacts = {"members": [membership.join(body=joining())["id"] for _ in range(2)]}
     site.membership.call("PUT", "membership", "/units/skane/harassment-contacts", contacts)
     before = site.logged("call_answered")
-    assert membership.report_harassment(body={"unit": "skane", "text": "Det hände i går."})
-    assert refusal(membership.report_harassment, body={}).exc_type == "Invalid"
+    reporter = contacts["members"][0]
+    token = site.membership.token(
+        "me", "", subject=reporter, person=Person(UUID(reporter), uuid4())
+    )
+    with stock_proxy(site.uri("ombud"), token) as rpc:
+        assert rpc.membership.report_harassment(body={"unit": "skane", "text": "Det hände i går."})
+        assert refusal(rpc.membership.report_harassment, body={}).exc_type == "Invalid"
     assert site.logged("call_answered") == before

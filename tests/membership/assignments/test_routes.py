@@ -117,14 +117,6 @@ def test_import_rejects_only_the_row_of_the_holder(membership: Running) -> None:
     assert [each["status"] for each in answer["results"]] == ["rejected", "changed"]
 
 
-def test_reports_of_harassment_need_a_passkey_for_the_party(membership: Running) -> None:
-    tokens = [sign_in(membership, "registrar", unit)[1] for unit in ("skane", "SE")]
-
-    answers = [send(membership, token, "GET", "/harassment-reports") for token in tokens]
-
-    assert [each["status"] for each in answers] == [403, 200]
-
-
 def test_member_who_shares_an_address_receives_no_reports(membership: Running) -> None:
     couple = [post_member(membership, name=name, email="par@example.se") for name in ("Bo", "Li")]
     body = {"members": [couple[0]["id"], post_member(membership)["id"]]}

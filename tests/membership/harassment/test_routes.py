@@ -3,40 +3,73 @@
 import sqlite3
 from contextlib import closing
 from pathlib import Path
-from uuid import uuid4
+from uuid import UUID, uuid4
 
+from infra import clock
+from infra.security.caller import Person
+from services.access.roles import scopes_of
 from tests.membership.requests import get, post, post_member, token_of
 from tests.process import TIMEOUT_SECONDS, Running
 
-SCOPES = "membership:read membership:personal"
+REPORTS = "/me/harassment-reports"
 
 
-def read(membership: Running, subject: str) -> list[str]:
-    """Return the texts of the reports that the user `subject` can read."""
-    headers = {
-        "Authorization": f"Bearer {token_of(subject, '1280', SCOPES)}",
-        "X-Purpose": "Trakasserier",
-    }
-    address = membership.url("membership") + "/harassment-reports"
-    response = membership.http.get(address, headers=headers, timeout=TIMEOUT_SECONDS)
-    return [item["text"] for item in response.json()["items"]]
+def sign_in(membership: Running, member_id: str, reach: str | None = None) -> str:
+    """Return a member's token with a chair's scopes. Without `reach`, it comes from a code."""
+    person = Person(UUID(member_id), uuid4(), (), reach, clock.now() if reach else None)
+    return membership.token(scopes_of(["chair"]), "SE", subject=member_id, person=person)
 
 
-def test_reading_report_is_recorded_in_access_log(membership: Running) -> None:
-    contacts = [post_member(membership)["id"] for _ in range(2)]
-    path, body = "/units/SE/harassment-contacts", {"members": contacts}
-    of_district = token_of("the office", "skane", "membership:appoint")
-    refused = membership.call("PUT", "membership", path, body, token=of_district)
-    named = membership.call("PUT", "membership", path, body)
-    report = {"id": str(uuid4()), "unit": "SE", "text": "Det som hände."}
-    status, receipt = post(membership, "/harassment-reports", report, token=token_of("a member"))
+def name_two(membership: Running, unit: str) -> list[str]:
+    contacts = [post_member(membership, name=name)["id"] for name in ("Bo Ek", "Li Al")]
+    path = f"/units/{unit}/harassment-contacts"
+    assert membership.call("PUT", "membership", path, {"members": contacts}).ok
+    return contacts
 
-    assert (refused.status_code, named.status_code, status) == (403, 200, 201)
-    assert receipt == {"id": report["id"], "members": contacts}
-    assert get(membership, "/harassment-contacts")["items"] == [{"unit": "SE", "members": contacts}]
-    assert read(membership, contacts[1]) == ["Det som hände."]
-    assert read(membership, "the office") == []
+
+def logged(membership: Running, about_id: str) -> list[tuple[str, str | None]]:
     with closing(sqlite3.connect(Path(membership.env["SAMTAL_HOME"]) / "membership.db")) as rows:
-        query = "SELECT who FROM access_log WHERE member_id = ?"
-        read_by = rows.execute(query, [report["id"].replace("-", "")]).fetchall()
-    assert read_by == [(contacts[1],)]
+        query = "SELECT who, who_unit FROM access_log WHERE member_id = ?"
+        return rows.execute(query, [UUID(about_id).hex]).fetchall()
+
+
+def test_only_recipient_with_party_passkey_reads_report(membership: Running) -> None:
+    contacts, reporter = name_two(membership, "SE"), post_member(membership)["id"]
+    report = {"id": str(uuid4()), "unit": "SE", "text": "Det som hände."}
+
+    answer = post(membership, REPORTS, report, token=sign_in(membership, reporter))
+
+    assert answer == (201, {"id": report["id"]})
+    for reach in (None, "skane"):
+        token = sign_in(membership, contacts[1], reach)
+        assert membership.call("GET", "membership", REPORTS, token=token).status_code == 403
+    system = token_of(contacts[1], "SE", "me membership:personal")
+    assert membership.call("GET", "membership", REPORTS, token=system).status_code == 403
+    assert get(membership, REPORTS, token=sign_in(membership, reporter, "SE"))["items"] == []
+    (read,) = get(membership, REPORTS, token=sign_in(membership, contacts[1], "SE"))["items"]
+    assert read["text"] == report["text"]
+    assert logged(membership, report["id"]) == [(contacts[1], "SE")]
+
+
+def test_member_reports_only_to_own_district_or_party(membership: Running) -> None:
+    name_two(membership, "stockholms-lan")
+    token = sign_in(membership, post_member(membership)["id"])
+    report = {"unit": "stockholms-lan", "text": "Det som hände."}
+
+    status, problem = post(membership, REPORTS, report, token=token)
+
+    assert (status, list(problem["errors"])) == (422, ["unit"])
+
+
+def test_access_log_hides_who_looked_up_the_contacts(membership: Running) -> None:
+    contacts = name_two(membership, "skane")
+    token = sign_in(membership, post_member(membership)["id"])
+    headers = {"Authorization": f"Bearer {token}", "X-Purpose": "Anmälan"}
+    url = membership.url("membership") + "/me/harassment-contacts"
+
+    unnamed = get(membership, "/me/harassment-contacts", token=token)
+    named = membership.http.get(url, headers=headers, timeout=TIMEOUT_SECONDS).json()
+
+    assert (unnamed["is_recipient"], unnamed["units"][0]["names"]) == (False, [])
+    assert named["units"][0]["names"] == ["Bo Ek", "Li Al"]
+    assert logged(membership, contacts[0]) == [("service:membership", None)]

@@ -44,10 +44,10 @@ def report_request(unit: str = "SE") -> HarassmentReportRequest:
     return HarassmentReportRequest(id=uuid4(), unit=unit, text="Det som hände.")
 
 
-def readable(database: Database, subject: object) -> list[UUID]:
+def readable(database: Database, subject: UUID) -> list[UUID]:
     """Return the ids of the reports that the user `subject` can read."""
     with database.read_only() as session:
-        return [each.id for each in list_reports(session, str(subject), ALL).items]
+        return [each.id for each in list_reports(session, subject, ALL).items]
 
 
 def test_only_original_recipients_can_read_report(database: Database, vault: Vault) -> None:
@@ -61,9 +61,10 @@ def test_only_original_recipients_can_read_report(database: Database, vault: Vau
     name(database, "SE", third, other)
 
     assert readable(database, one) == readable(database, other) == [request.id]
-    for subject in (third, "the office", ""):
-        assert readable(database, subject) == []
-    assert published_events(database) == []
+    assert readable(database, third) == []
+    assert [data for name, data in published_events(database) if name == "recipients_alerted"] == [
+        {"member_ids": [str(one), str(other)]}
+    ]
 
 
 def test_former_member_cannot_read_or_receive_reports(database: Database, vault: Vault) -> None:

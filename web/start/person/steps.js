@@ -17,6 +17,7 @@ const ROLES = /** @type {const} */ ([
   "union_leader",
   "registrar",
   "chair",
+  "harassment_recipient",
 ]);
 
 /** The demo sends no mail, so a step that waits for some links to its mailbox. */

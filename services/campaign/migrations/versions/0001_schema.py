@@ -395,6 +395,8 @@ def upgrade() -> None:
         "policy_input",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("to_unit", sa.String(64), nullable=False),
+        sa.Column("member_id", sa.Uuid),
         sa.Column("topic", sa.String(50), nullable=False),
         sa.Column("text", sa.Text, nullable=False),
         sa.Column("origin", sa.String(20), nullable=False),
@@ -404,6 +406,7 @@ def upgrade() -> None:
         sa.Column("answered_on", sa.Date),
         sa.Column("sender", sa.LargeBinary),
     )
+    op.create_index("policy_input_by_member", "policy_input", ["member_id"])
     op.create_index("policy_input_by_time", "policy_input", ["received_at", "id"])
     op.create_index("policy_input_by_unit", "policy_input", ["unit", "received_at", "id"])
     op.create_index("policy_input_by_topic", "policy_input", ["topic", "received_at", "id"])

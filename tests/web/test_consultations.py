@@ -1,0 +1,166 @@
+"""Members answer a question, propose a policy and report harassment. Officers follow up."""
+
+import re
+from typing import Any
+
+import pytest
+from playwright.sync_api import Browser, Page, Route, expect
+
+from infra.clock import today
+from tests.access.people import Member, ok
+from tests.answer_links import consultation_key
+from tests.conftest import System
+from tests.process import eventually
+from tests.secret_mail import invitation_sent_to, texts_sent_to
+from tests.web.conftest import add_authenticator, check, new_page, share_cookies, sign_in
+from tests.web.test_calls import figures
+
+BRANCH, DISTRICT = "2180", "gavleborg"
+"""Gävle, which no other test uses."""
+
+QUESTION = "Ska skoldagen börja senare?"
+PROPOSAL = "Fler bussar till byarna på helgen."
+REPORT = "Det hände efter mötet i tisdags."
+
+pytestmark = pytest.mark.long
+
+
+def press(page: Page, name: str) -> None:
+    page.get_by_role("button", name=re.compile(f"^{name}(:|$)")).last.click()
+
+
+def as_closed(route: Route) -> None:
+    """Answer as the service does after the last day."""
+    real: dict[str, Any] = route.fetch().json()
+    counts = {"is_final": True, "answers": 8, "counts": [6, 2]} if "counts" in real else {}
+    route.fulfill(json=real | {"status": "closed"} | counts)
+
+
+def test_member_answers_once_and_officer_follows_turnout(
+    browser: Browser, page: Page, embedded: System
+) -> None:
+    with new_page(browser, embedded) as phone:
+        member = sign_in(phone, embedded, "member", BRANCH)
+        sign_in(page, embedded, "programme_officer", BRANCH)
+        embedded.settle()
+        page.goto("/consultations")
+        press(page, "Ny fråga")
+        page.get_by_label("Fråga", exact=True).fill(QUESTION)
+        check(page)
+        press(page, "Ställ frågan")
+        expect(page.get_by_role("link", name="Se utskicket")).to_be_visible()
+        asked = page.url.rpartition("/")[2]
+
+        phone.goto("/me")
+        press(phone, f"Svara: {re.escape(QUESTION)}")
+        phone.get_by_label("Nej", exact=True).check()
+        check(phone)
+        press(phone, "Skicka svaret")
+        expect(phone.get_by_role("listitem").filter(has_text=QUESTION)).to_contain_text("Svarat")
+
+    key = consultation_key(embedded.running["access"], asked, member.member_id)
+    token = ok(embedded.call("POST", "access", "/consultation-links/token", {"key": key}))["token"]
+    again = embedded.call(
+        "POST", "campaign", f"/consultations/{asked}/answers", {"option": 0}, token
+    )
+    assert again.status_code == 409
+    stranger = Member(embedded, "1280")
+    ok(stranger.use_code())
+    embedded.settle()
+    answer = {"consultation_id": asked, "option": 0}
+    assert stranger.call("POST", "campaign", "/me/consultation-answers", answer).status_code == 403
+    assert asked not in stranger.call("GET", "campaign", "/me/consultations").text
+
+    page.reload()
+    expect(page.locator(".turnout")).to_have_text("1 har svarat")
+    page.route(re.compile(f"/campaign/consultations/{asked}"), as_closed, times=2)
+    page.reload()
+    expect(page.locator(".results b")).to_have_text([re.compile(r"6 \(75"), re.compile(r"2 \(25")])
+    check(page)
+    page.reload()
+    press(page, "Dra tillbaka")
+    page.get_by_label("Skäl").fill("Fel vecka.")
+    press(page, "Dra tillbaka")
+    expect(page.get_by_text("Skälet: Fel vecka.")).to_be_visible()
+
+
+def test_proposal_is_passed_upwards_and_its_answer_returns(
+    browser: Browser, page: Page, embedded: System
+) -> None:
+    sign_in(page, embedded, "member", BRANCH)
+    embedded.settle()
+    page.goto("/me/help")
+    press(page, "Nytt förslag")
+    page.get_by_role("dialog").get_by_label("Ämne").select_option("kollektivtrafik")
+    page.get_by_label("Förslag", exact=True).fill(PROPOSAL)
+    press(page, "Skicka förslaget")
+    expect(page.locator(".inputs")).to_contain_text("Väntar hos Gävle")
+
+    with new_page(browser, embedded) as desk:
+        officer = sign_in(desk, embedded, "programme_officer", BRANCH)
+        desk.goto("/consultations/inputs?list=waiting")
+        press(desk, "Skicka uppåt")
+        press(desk, "Skicka")
+        expect(desk.get_by_text("Inget väntar på ert svar.")).to_be_visible()
+        (passed,) = ok(officer.call("GET", "campaign", "/policy-inputs"))["items"]
+        path, reply = (
+            f"/policy-inputs/{passed['id']}",
+            {"text": "Nej.", "answered_on": str(today())},
+        )
+        assert officer.call("POST", "campaign", f"{path}/answer", reply).status_code == 403
+
+        sign_in(desk, embedded, "programme_officer", DISTRICT, home=BRANCH)
+        desk.goto("/consultations/inputs?list=waiting")
+        expect(desk.locator(".inputs")).to_contain_text(PROPOSAL)
+        check(desk)
+        press(desk, f"Svara: {PROPOSAL}")
+        desk.get_by_label("Ert svar").fill("Vi driver det i regionen.")
+        press(desk, "Skicka svaret")
+        expect(desk.get_by_text("Svaret är skickat.")).to_be_visible()
+
+    page.reload()
+    expect(page.locator(".inputs")).to_contain_text("Vi driver det i regionen.")
+    assert figures(embedded, BRANCH)["policy_inputs_answered"] == 1
+
+
+def test_recipient_without_post_reads_report_with_passkey(
+    browser: Browser, page: Page, embedded: System
+) -> None:
+    first, second = (Member(embedded, BRANCH, name=name) for name in ("Bo Ek", "Li Al"))
+    named = {"members": [first.member_id, second.member_id]}
+    ok(embedded.call("PUT", "membership", f"/units/{DISTRICT}/harassment-contacts", named))
+    sign_in(page, embedded, "member", BRANCH)
+    page.goto("/me/details")
+    press(page, "Anmäl trakasserier")
+    page.get_by_label("Bo Ek och Li Al").check()
+    page.get_by_label("Vad har hänt?").fill(REPORT)
+    check(page)
+    press(page, "Skicka anmälan")
+    expect(page.get_by_text("Anmälan är skickad.")).to_be_visible()
+    page.goto("/harassment")
+    expect(page.get_by_text("Du har inte fått några anmälningar.")).to_be_visible()
+
+    def mailed() -> str:
+        return "".join(texts_sent_to(embedded, second.email))
+
+    eventually(lambda: "/harassment" in mailed(), "the recipient is told")
+    assert REPORT not in mailed()
+    path = f"/members/{second.member_id}/export"
+    headers = {"Authorization": f"Bearer {embedded.token()}", "X-Purpose": "Utdrag"}
+    export = page.request.get(embedded.url("membership") + path, headers=headers)
+    assert export.ok
+    assert "report_waiting" not in export.text()
+
+    with new_page(browser, embedded) as own:
+        add_authenticator(own)
+        own.goto(f"/start#i={invitation_sent_to(embedded, first.email)}")
+        expect(own.get_by_text("Mottagare av anmälningar om trakasserier")).to_be_visible()
+        own.get_by_role("button", name="Skapa").click()
+        own.wait_for_url("/me")
+        ok(first.use_code())
+        share_cookies(own, first)
+        own.goto("/me/details")
+        own.get_by_role("link", name="Läs anmälningar").click()
+        own.get_by_role("dialog").get_by_role("button", name="nyckel").click()
+        expect(own.locator(".letter")).to_have_text(REPORT)
+        check(own)

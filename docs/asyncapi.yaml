@@ -1075,6 +1075,40 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.recipient_changed.v1:
+    address: recipient_changed
+    title: membership.recipient_changed.v1
+    description: Exchange `membership.events`, routing key `recipient_changed`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.recipient_changed.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.recipients_alerted.v1:
+    address: recipients_alerted
+    title: membership.recipients_alerted.v1
+    description: Exchange `membership.events`, routing key `recipients_alerted`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.recipients_alerted.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.segment_counted.v1:
     address: segment_counted
     title: membership.segment_counted.v1
@@ -2205,6 +2239,32 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.recipient_changed.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.recipient_changed.v1'
+    messages:
+    - $ref: '#/channels/membership.recipient_changed.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.recipients_alerted.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.recipients_alerted.v1'
+    messages:
+    - $ref: '#/channels/membership.recipients_alerted.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.segment_counted.v1:
     action: send
     channel:
@@ -3231,6 +3291,24 @@ operations:
     tags:
     - name: mail
     description: Reads `unit`, `day`, `chair_ids`.
+  access.follow_posts.membership.recipient_changed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.recipient_changed.v1'
+    messages:
+    - $ref: '#/channels/membership.recipient_changed.v1/messages/event'
+    tags:
+    - name: access
+    description: Reads `member_id`, `is_recipient`.
+  mail.alert_recipients.membership.recipients_alerted.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.recipients_alerted.v1'
+    messages:
+    - $ref: '#/channels/membership.recipients_alerted.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `member_ids`.
   metrics.count_segments.membership.segment_counted.v1:
     action: receive
     channel:
@@ -5922,6 +6000,76 @@ components:
             unit: '1280'
             day: '2026-05-01'
             chair_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.recipient_changed.v1:
+      name: membership.recipient_changed.v1
+      title: recipient_changed
+      summary: A member was named to receive harassment reports, or can no longer read any.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.recipient_changed.v1
+            dataschema:
+              const: urn:samtal:membership.recipient_changed.v1
+            data:
+              $ref: '#/components/schemas/membership.recipient_changed.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.recipient_changed.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.recipient_changed.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            is_recipient: false
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.recipients_alerted.v1:
+      name: membership.recipients_alerted.v1
+      title: recipients_alerted
+      summary: These members have a harassment report to read. The event's time is only the day.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.recipients_alerted.v1
+            dataschema:
+              const: urn:samtal:membership.recipients_alerted.v1
+            data:
+              $ref: '#/components/schemas/membership.recipients_alerted.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.recipients_alerted.v1
+          subject: recipients
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.recipients_alerted.v1
+          data:
+            member_ids:
             - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             - ffffffff-ffff-ffff-ffff-ffffffffffff
           position: 9007199254740991
@@ -9100,6 +9248,33 @@ components:
       - unit
       - day
       - chair_ids
+    membership.recipient_changed.v1:
+      title: membership.recipient_changed.v1
+      description: A member was named to receive harassment reports, or can no longer read any.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        member_id:
+          type: string
+          format: uuid
+        is_recipient:
+          type: boolean
+      required:
+      - member_id
+      - is_recipient
+    membership.recipients_alerted.v1:
+      title: membership.recipients_alerted.v1
+      description: These members have a harassment report to read. The event's time is only the day.
+      x-subject: recipients
+      type: object
+      properties:
+        member_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+      required:
+      - member_ids
     membership.segment_counted.v1:
       title: membership.segment_counted.v1
       description: The number of members in a segment on a given day, for a district or the party. Segments

@@ -28,8 +28,8 @@ import pytest
 import requests
 
 from infra import clock
-from infra.security.caller import Person as Reporter
 from infra.config import SERVICES
+from infra.security.caller import Person as Reporter
 from infra.security.caller import Person as SignedIn
 from tests import fork_server, process
 from tests.access.people import Member, ok
@@ -224,7 +224,10 @@ def search_and_report(site: Site, person: Person, member_id: str) -> None:
     own = {"Authorization": f"Bearer {token}"}
     for unit, status in (("skane", 201), ("SE", 422)):
         report = {"unit": unit, "text": f"{person.name} ringer från {person.phone}"}
-        assert site.tell("POST", "membership", "/me/harassment-reports", report, **own).status_code == status
+        assert (
+            site.tell("POST", "membership", "/me/harassment-reports", report, **own).status_code
+            == status
+        )
 
 
 def open_links(site: Site, member_id: str) -> list[str]:

@@ -1,12 +1,12 @@
 /** The form for reporting harassment, and a recipient's way to the reports. */
 
 import { get, post } from "../api/client.js";
+import { newId } from "../api/requests.js";
 import { openDialog } from "../parts/dialog.js";
 import { Form } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card } from "../parts/layout.js";
 import { load, loadOnce, part } from "../parts/loading.js";
-import { newId } from "../api/requests.js";
 import { t } from "../texts/text.js";
 
 const PURPOSE = "Mottagare av anmälningar";

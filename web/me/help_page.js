@@ -7,8 +7,8 @@ import { t } from "../texts/text.js";
 import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
 import { eveningCard } from "./evening.js";
-import { tasksCard, willingnessCard } from "./tasks.js";
 import { proposalsCard } from "./proposals.js";
+import { tasksCard, willingnessCard } from "./tasks.js";
 
 /** @type {Screen} */
 export default function help() {

@@ -18,7 +18,9 @@ function propose() {
     fields: (fields) => html`${inputFields(fields, topics.value ?? [])}
       <p class="soft">${t("proposals.who_sees")} ${t("inputs.is_final")}</p>`,
     save: async (values) => {
-      await post("/campaign/me/policy-inputs", { body: { id, topic: values.text("topic"), text: values.text("text") } });
+      await post("/campaign/me/policy-inputs", {
+        body: { id, topic: values.text("topic"), text: values.text("text") },
+      });
       return { done: t("proposals.sent") };
     },
   });
@@ -30,6 +32,8 @@ export function proposalsCard() {
   return () =>
     card(
       { title: t("proposals.title"), actions: button(t("proposals.new"), propose, { icon: "plus" }) },
-      part(proposals, (list) => (list.items.length ? inputList(list) : html`<p class="soft">${t("proposals.none")}</p>`)),
+      part(proposals, (list) =>
+        list.items.length ? inputList(list) : html`<p class="soft">${t("proposals.none")}</p>`,
+      ),
     );
 }

@@ -26,7 +26,9 @@ function answer({ id: consultation_id, question, options }) {
         <p class="soft">${t("answer.privacy.numbers_only")} ${t("answer.privacy.stored")}</p></details>`,
     explain: ({ status }) => (status === 409 ? t("questions.too_late") : undefined),
     save: async (values) => {
-      await post("/campaign/me/consultation-answers", { body: { id, consultation_id, option: values.number("option") } });
+      await post("/campaign/me/consultation-answers", {
+        body: { id, consultation_id, option: values.number("option") },
+      });
       return { done: t("answer.saved") };
     },
   });

@@ -2335,7 +2335,8 @@ export default {
   "consultations.tab.questions": "Questions",
   "consultations.tab.waiting": "To answer",
   "consultations.tab.inputs": "All inputs",
-  "consultations.about": "Every member of {unit} can answer once, on their own page or with the mailed link. The result is shown after the last day, if at least five have answered. The question can be withdrawn, but not changed.",
+  "consultations.about":
+    "Every member of {unit} can answer once, on their own page or with the mailed link. The result is shown after the last day, if at least five have answered. The question can be withdrawn, but not changed.",
   "consultations.answers": "Answers",
   "consultations.ask": "Ask the question",
   "consultations.asked": "The question has been asked.",
@@ -2356,7 +2357,8 @@ export default {
   "consultations.options_invalid": "Write 2–{limit} different options, of at most 200 characters each.",
   "consultations.question": "Question",
   "consultations.reason": "Reason, which the members can read",
-  "consultations.secret": "The ballot is secret. The result is shown after the last day, where at least five have answered.",
+  "consultations.secret":
+    "The ballot is secret. The result is shown after the last day, where at least five have answered.",
   "consultations.see_mail": "See the mailing",
   "consultations.share": "{share} of today's {count} members",
   "consultations.status": "Status",
@@ -2377,7 +2379,8 @@ export default {
   "inputs.is_final": "The text cannot be changed once it is sent.",
   "inputs.new": "New input",
   "inputs.none.inputs": "No inputs yet. Members send proposals from their own page, and you can choose New input.",
-  "inputs.none.waiting": "Nothing waits for your answer. Proposals from members and from the units below you arrive here.",
+  "inputs.none.waiting":
+    "Nothing waits for your answer. Proposals from members and from the units below you arrive here.",
   "inputs.origin": "Where does it come from?",
   "inputs.origin.consultation": "From a consultation",
   "inputs.origin.conversation": "From conversations with voters",
@@ -2413,13 +2416,16 @@ export default {
   "proposals.sent": "Thank you. The proposal has been sent.",
   "proposals.who_sees": "Your branch answers, or passes the proposal upwards. Your name is not shown.",
   "harassment.title": "Reports",
-  "harassment.about": "Have you or somebody else been badly treated in the party? Only two named people can read your report.",
+  "harassment.about":
+    "Have you or somebody else been badly treated in the party? Only two named people can read your report.",
   "harassment.card": "Harassment",
   "harassment.danger": "Call 112 in an emergency.",
   "harassment.gone": "These two no longer receive reports. Choose others.",
   "harassment.is_final": "The report cannot be changed or taken back, and you cannot read it here afterwards.",
-  "harassment.locked": "Reports open with the passkey from your invitation as a recipient. If you lack it, ask the party's chair for a new invitation.",
-  "harassment.nobody": "The party has not named any recipients of reports yet. Turn to somebody in the party whom you trust.",
+  "harassment.locked":
+    "Reports open with the passkey from your invitation as a recipient. If you lack it, ask the party's chair for a new invitation.",
+  "harassment.nobody":
+    "The party has not named any recipients of reports yet. Turn to somebody in the party whom you trust.",
   "harassment.none": "You have received no reports. Recipients get an e-mail when one arrives.",
   "harassment.read": "Read reports",
   "harassment.report": "Report harassment",
@@ -2427,7 +2433,8 @@ export default {
   "harassment.sent": "The report has been sent. The two recipients get an e-mail that it is there.",
   "harassment.subtitle": "Only you and the other recipient can read them. Every reading is logged.",
   "harassment.text": "What has happened?",
-  "harassment.text_hint": "Your name is not stored. If you want to be contacted, write who you are and how to reach you.",
+  "harassment.text_hint":
+    "Your name is not stored. If you want to be contacted, write who you are and how to reach you.",
   "harassment.to": "Who is to read the report?",
   "harassment.to_hint": "Choose people whom it does not concern.",
   "harassment.two": "{first} and {second}",

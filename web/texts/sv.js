@@ -2315,7 +2315,8 @@ export default {
   "consultations.tab.questions": "Frågor",
   "consultations.tab.waiting": "Att besvara",
   "consultations.tab.inputs": "Alla inspel",
-  "consultations.about": "Alla medlemmar i {unit} kan svara en gång, på sin egen sida eller med länken i mejlet. Resultatet visas efter sista dagen, om minst fem har svarat. Frågan kan dras tillbaka, men inte ändras.",
+  "consultations.about":
+    "Alla medlemmar i {unit} kan svara en gång, på sin egen sida eller med länken i mejlet. Resultatet visas efter sista dagen, om minst fem har svarat. Frågan kan dras tillbaka, men inte ändras.",
   "consultations.answers": "Svar",
   "consultations.ask": "Ställ frågan",
   "consultations.asked": "Frågan är ställd.",
@@ -2393,13 +2394,16 @@ export default {
   "proposals.sent": "Tack! Förslaget är skickat.",
   "proposals.who_sees": "Din arbetarekommun svarar, eller skickar förslaget uppåt. Ditt namn visas inte.",
   "harassment.title": "Anmälningar",
-  "harassment.about": "Har du eller någon annan blivit illa behandlad i partiet? Bara två utsedda personer kan läsa din anmälan.",
+  "harassment.about":
+    "Har du eller någon annan blivit illa behandlad i partiet? Bara två utsedda personer kan läsa din anmälan.",
   "harassment.card": "Trakasserier",
   "harassment.danger": "Ring 112 vid akut fara.",
   "harassment.gone": "De två tar inte längre emot anmälningar. Välj andra.",
   "harassment.is_final": "Anmälan kan inte ändras eller tas tillbaka, och du kan inte läsa den här efteråt.",
-  "harassment.locked": "Anmälningarna öppnas med nyckeln från din inbjudan som mottagare. Saknar du den, be partiets ordförande om en ny inbjudan.",
-  "harassment.nobody": "Partiet har inte utsett några mottagare av anmälningar än. Vänd dig till någon i partiet som du litar på.",
+  "harassment.locked":
+    "Anmälningarna öppnas med nyckeln från din inbjudan som mottagare. Saknar du den, be partiets ordförande om en ny inbjudan.",
+  "harassment.nobody":
+    "Partiet har inte utsett några mottagare av anmälningar än. Vänd dig till någon i partiet som du litar på.",
   "harassment.none": "Du har inte fått några anmälningar. Mottagare får ett mejl när det kommer en.",
   "harassment.read": "Läs anmälningar",
   "harassment.report": "Anmäl trakasserier",

@@ -2372,7 +2372,7 @@ export default {
   "inputs.status.received": "Väntar hos {unit}",
   "inputs.status.taken_up": "Behandlas av {unit}",
   "inputs.take_back": "Ta tillbaka",
-  "inputs.take_up": "Börja behandla",
+  "inputs.take_up": "Ta upp",
   "inputs.take_up_about": "Avsändaren ser att ni arbetar med inspelet, och kan inte längre ta tillbaka det.",
   "inputs.taken_back": "Inspelet är hos er igen.",
   "inputs.taken_up": "Inspelet behandlas.",

@@ -1075,7 +1075,10 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "membership POST /members": _member,
     "membership POST /members/batch": lambda given: {"items": [_member(given)]},
     "membership POST /members/search": lambda given: {"name": "Öberg", "unit": given.home},
-    "membership POST /names/search": lambda given: {"members": [given.member_id]},
+    "membership POST /names/search": lambda given: {
+        "unit": given.home,
+        "members": [given.member_id],
+    },
     "membership POST /member-list/search": lambda given: {"name": "Öberg", "unit": given.home},
     "membership POST /call-list/search": lambda given: {"name": "Öberg", "unit": given.home},
     "membership POST /prospects/search": lambda given: {"name": "Öberg", "unit": given.home},

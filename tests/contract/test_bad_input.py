@@ -65,6 +65,7 @@ OF_THE_PAST = {
     "campaign POST /conversations/void",
     "membership POST /members/search",
     "membership POST /member-list/search",
+    "membership POST /names/search",
     "membership POST /prospects/search",
     "membership POST /call-list/search",
     "metrics PUT /baselines/{key}",

@@ -1,4 +1,3 @@
-from functools import partial
 from uuid import UUID
 
 from infra.http import route
@@ -31,10 +30,12 @@ class ProfileRoutes(PersonalDataRoutesBase):
         self, body: schemas.NamesRequest, headers: RequiredPurpose
     ) -> schemas.NamesResponse:
         """Read the names of members and prospects by their ids. The access log records each one."""
-        vault = self.open_vault()
+        vault, unit = self.open_vault(), body.unit or self.caller.unit
         with self.open_view(headers.purpose, NAMES_SCOPE) as view:
-            reaches = partial(self.caller.reaches, self.unit_tree(view.session))
-            return read_names(view, vault, reaches, body)
+            self.authorise_unit(view.session, unit)
+            tree = self.unit_tree(view.session)
+            tree.check_known(unit)
+            return read_names(view, vault, lambda code: tree.within(code, unit), body)
 
     @route("GET", "/prospects/<uuid:prospect_id>/profile", NAMES_SCOPE)
     def get_prospect_profile(

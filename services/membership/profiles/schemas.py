@@ -18,6 +18,9 @@ MAX_NAMES = 500
 
 @dataclass(frozen=True, kw_only=True)
 class NamesRequest:
+    """The people are looked for in `unit` and below, by default in the caller's unit."""
+
+    unit: UnitCode | None = None
     members: Annotated[list[UUID], Length(max=MAX_NAMES)] = field(default_factory=list)
     prospects: Annotated[list[UUID], Length(max=MAX_NAMES)] = field(default_factory=list)
 
@@ -30,7 +33,7 @@ class NamedPerson:
 
 @dataclass(frozen=True, kw_only=True)
 class NamesResponse:
-    """People who are unknown, erased, protected or outside the caller's units are left out."""
+    """People who are unknown, erased, protected or outside the unit are left out."""
 
     items: list[NamedPerson]
 

@@ -128,7 +128,7 @@ async function moveAreas(pairs) {
  */
 export const chooseAreas = (id, unit) =>
   act(async () => {
-    const areas = await getAll("/campaign/areas", { query: { unit, limit: 500 } });
+    const areas = await getAll("/campaign/areas", { query: { unit } });
     const choices = areas
       .sort((a, b) => compareTexts(a.name, b.name))
       .map(({ id: value, name, campaign_id }) => {

@@ -29,7 +29,7 @@ const ARENAS = /** @type {const} */ ([
 
 /** @param {string} unit */
 async function readChoices(unit) {
-  const query = { unit, limit: 500 };
+  const query = { unit };
   const [topics, campaigns, workplaces, { ancestors }] = await Promise.all([
     readTopics(),
     getAll("/campaign/campaigns", { query }),

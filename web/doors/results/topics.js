@@ -62,7 +62,7 @@ export default function topics(context) {
   const isKnown = (/** @type {number} */ year) => Number.isInteger(year) && year >= FIRST_YEAR && year <= thisYear();
   const asked = Number(context.query.get("year"));
   const year = isKnown(asked) ? asked : thisYear();
-  const query = { unit: context.unit.code, from: `${year}-01-01`, to: `${year}-12-31`, limit: 500 };
+  const query = { unit: context.unit.code, from: `${year}-01-01`, to: `${year}-12-31` };
   const rows = load(async () => byTopic(await getAll("/campaign/conversations/topics", { query })));
   const table = monthTable(year);
   const years = [year - 1, year + 1].filter(isKnown).map((each) => button(String(each), addressWith({ year: each })));

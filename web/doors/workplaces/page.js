@@ -21,7 +21,7 @@ import { openNameForm } from "./name_form.js";
 /** @param {string} unit */
 async function readWorkplaces(unit) {
   const [all, reached] = await Promise.all([
-    getAll("/campaign/workplaces", { query: { unit, limit: 500 } }),
+    getAll("/campaign/workplaces", { query: { unit } }),
     get("/campaign/workplaces/reached", { query: { unit } }),
   ]);
   const byName = new Map(reached.by_workplace.map((each) => [each.name, each]));

@@ -10,6 +10,7 @@ from samtal.demo.assignments import Assignment
 from samtal.demo.facts import Count, Fact, Request, count_between
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
+from services.training.courses.models import INTRODUCTION_ID
 
 INTRODUCTION, EDUCATION = "digital_introduction", "member_education"
 LEADERS = "leader_education"
@@ -81,7 +82,7 @@ def session_day(offered_on: date) -> date:
 
 
 def session_id(plan: Plan, kind: str, day: date) -> str:
-    return plan.id("introduction") if kind == INTRODUCTION else plan.id("session", kind, day)
+    return str(INTRODUCTION_ID) if kind == INTRODUCTION else plan.id("session", kind, day)
 
 
 def generate(
@@ -114,13 +115,6 @@ def _of_imported(plan: Plan, member: Member) -> Iterator[Obligation]:
         if due_on < plan.imported_on:
             due_on = add_months(plan.imported_on, DEADLINE_MONTHS[kind])
         yield Obligation(_id(plan, member, kind), member, kind, due_on, None)
-
-
-def introduction(plan: Plan) -> Iterator[Fact]:
-    """Yield the course that is always open. It must exist before the first welcome is sent."""
-    course = {"id": plan.id("introduction"), "kind": INTRODUCTION, "title": "Digital introduktion"}
-    body = {**course, "always_open": True, "link": "https://party.example/introduktion"}
-    yield Fact(plan.imported_on, [Request("training", "/courses", body)])
 
 
 def sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:

@@ -18,7 +18,6 @@ from samtal.demo import (
     courses,
     harassment,
     mailings,
-    obligations,
     organisation,
     panel,
     targets,
@@ -58,7 +57,6 @@ class Player:
             conversations.workplaces,
             campaigns.generate,
             courses.catalogue,
-            obligations.introduction,
         )
         self._play_facts("Plans", chain.from_iterable(generate(plan) for generate in sources))
 

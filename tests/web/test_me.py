@@ -39,7 +39,7 @@ def expect_notice(page: Page, text: str) -> None:
 
 
 def plan_week(system: System) -> dict[str, str]:
-    """Give the branch a course, a meeting, a task and a question. Returns their paths."""
+    """Give the branch a course, a meeting, a task and a question. Returns two of their paths."""
 
     def create(service: str, path: str, **body: object) -> str:
         return f"{path}/{ok(system.call('POST', service, path, {'unit': BRANCH, **body}))['id']}"
@@ -52,6 +52,7 @@ def plan_week(system: System) -> dict[str, str]:
     day = str(today() + timedelta(days=14))
     period = {"opens_at": rfc3339(now()), "closes_at": rfc3339(now() + timedelta(days=7))}
     create("membership", "/tasks", title=TASK)
+    create("campaign", "/consultations", question=QUESTION, options=["Ja", "Nej"], **period)
     recipients = [Member(system, OTHER_BRANCH, name=name).member_id for name in ("Bo Ek", "Li Al")]
     path = f"/units/{DISTRICT}/harassment-contacts"
     ok(system.call("PUT", "membership", path, {"members": recipients}))
@@ -59,9 +60,6 @@ def plan_week(system: System) -> dict[str, str]:
         "session": create("training", "/sessions", **seats, starts_on=day, place=BRANCH),
         "meeting": create(
             "campaign", "/activities", kind="theme_meeting", title=MEETING, **times, **here
-        ),
-        "question": create(
-            "campaign", "/consultations", question=QUESTION, options=["Ja", "Nej"], **period
         ),
     }
 
@@ -128,6 +126,8 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
 
     ok(member.use_code())
     assert not ok(member.call("GET", "mail", "/me/choices"))["mailings"]
+    enrolled = ok(embedded.call("GET", "training", f"{paths['session']}/enrolments"))["items"]
+    assert [each["member_id"] for each in enrolled] == [member.member_id]
     signups = ok(embedded.call("GET", "campaign", f"{paths['meeting']}/signups"))["items"]
     assert [each["member_id"] for each in signups] == [member.member_id]
     board = figures(embedded, BRANCH)

@@ -26,8 +26,8 @@ function postsCard({ posts }) {
 
 /** @type {Screen} */
 export default function ownDetails({ session }) {
-  const first = [detailsCard(session), () => postsCard(session), choicesCard(), unionCard()];
-  const second = [passkeysCard(session), sessionsCard(), harassmentCard(), membershipCard(session)];
+  const first = [detailsCard(session), () => postsCard(session), choicesCard()];
+  const second = [unionCard(), passkeysCard(session), sessionsCard(), harassmentCard(), membershipCard(session)];
   const readers = readersCard();
   return () => page({ title: t("me.details") }, html`${lockedPosts(session)}${columns(first, second)}${readers()}`);
 }

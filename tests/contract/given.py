@@ -1465,6 +1465,7 @@ INSTEAD: dict[str, Any] = {
     "task_id": str(uuid4()),
     "closed_reason": "Lokalen är liten.",
     "areas": [str(uuid4())],
+    "absent": [str(uuid4())],
     "activity_id": str(uuid4()),
     "conference_id": str(uuid4()),
     "unit_kind": "branch",

@@ -270,6 +270,32 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     assert stored() == ["planned", 0, 0, None]
 
 
+def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -> None:
+    template = call(embedded, "/templates", {"unit": "2184", "title": "Bokbord"})
+    path = f"/templates/{template['id']}"
+    sign_in(page, embedded, "programme_officer", "2184")
+    page.goto("/meetings/templates")
+    link = page.get_by_role("link", name="Bokbord")
+    expect(link).to_be_visible()
+    check(page)
+    link.click()
+
+    click(page, "Ändra")
+    page.get_by_label("Länkar").fill("Vår affisch https://example.org/affisch")
+    save(page, "sparad")
+    poster = page.get_by_role("link", name="Vår affisch")
+    expect(poster).to_have_attribute("href", "https://example.org/affisch")
+    click(page, "Lämna omdöme")
+    field(page, "4 – Bra").check()
+    save(page, "Omdömet är sparat")
+    expect(page.get_by_text("4 av 5")).to_be_visible()
+    click(page, "Dela med hela partiet")
+    expect(page.locator(".notice")).to_contain_text("delad")
+    assert call(embedded, path)["shared_at"]
+    undo(page)
+    assert call(embedded, path)["shared_at"] is None
+
+
 def test_past_meetings_are_found_by_year_and_organiser(page: Page, embedded: System) -> None:
     meetings = (
         ("gavleborg", "Vårfest", 2024),

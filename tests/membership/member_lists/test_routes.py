@@ -101,9 +101,11 @@ def test_only_shown_members_are_logged(membership: Running) -> None:
 
     send(membership, "/member-list?order=name&limit=1", NAMES, "0180")
     send(membership, "/member-list/search", NAMES, "0180", {"name": "Al"})
+    send(membership, "/names/search", NAMES, "0180", {"members": [shown["id"]]})
     send(membership, "/member-list.xlsx", "membership:export", "0180")
 
-    assert (logged(shown), logged(sorted_only)) == (["list", "search", "export"], ["export"])
+    assert logged(shown) == ["list", "search", "list", "export"]
+    assert logged(sorted_only) == ["export"]
     audit = get(membership, "/audit?unit=0180")["items"]
     assert [(each["kind"], each["member_id"]) for each in audit] == [("list_exported", None)]
 

@@ -1429,6 +1429,7 @@ PERSONAL = {
     "affiliations": ["s-kvinnor"],
 }
 INSTEAD: dict[str, Any] = {
+    "doors_by_floor": [1, 3, 2],
     **PERSONAL,
     "street": "Provgatan 1",
     "postal_code": "211 19",

@@ -28,8 +28,8 @@ MAY_BE_FUTURE = {
     "to",
     "until",
 }
-CHECKED_LATER = {"items", "coordinates"}
-"""Lists whose items have errors and tests of their own: those of a batch, and of a polygon."""
+CHECKED_LATER = {"items", "coordinates", "doors_by_floor"}
+"""Lists whose items have errors and tests of their own: those of a batch, polygon or entrance."""
 UNKNOWN_FIELDS = (
     "x",
     "__proto__",

@@ -67,6 +67,7 @@ def test_floors_can_differ_in_their_doors(database: Database) -> None:
         ({}, "doors"),
         ({"doors": 1, "doors_by_floor": [1, 1]}, "doors"),
         ({"doors_by_floor": [1]}, "doors_by_floor"),
+        ({"doors_by_floor": [1, 51]}, "doors_by_floor.1"),
         ({"doors_by_floor": [0, 0]}, "doors_by_floor"),
         ({"doors": 1, "label": "lgh 0701-740605"}, "label"),
     ],

@@ -1,0 +1,126 @@
+"""Story 7: from a file of election districts to the next morning's results."""
+
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+import time_machine
+from playwright.sync_api import Browser, Page, expect
+
+from infra import clock
+from infra.config import SERVICES
+from tests import fork_server, process
+from tests.campaign.election_districts.test_import import circle, square
+from tests.conftest import System
+from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
+from tests.web.conftest import ALL_SENT, check, new_page, sign_in
+from tests.web.test_doors import click, row_of, start_evening
+from tests.web.test_doors_import import district, show_districts
+
+pytestmark = pytest.mark.long
+
+UNIT = "1082"
+DAY_SECONDS = 24 * 3600
+DOUBLE_TAP_MS = 450
+ADDRESSES = "Storgatan 4; 3; 0 3 1\nStorgatan 6; 2; 2"
+
+
+def follow(page: Page, name: str) -> None:
+    page.get_by_role("link", name=name, exact=True).click()
+
+
+def make_areas(page: Page) -> None:
+    page.goto("/doors")
+    follow(page, "Läs in områden")
+    show_districts(
+        page,
+        district("10820101", "Asarum", square(510_000)),
+        district("10820517", "Svängsta", circle(1600)),
+        district("10830108", "Hörvik", square(520_000)),
+    )
+    click(page, "Välj alla")
+    click(page, "Gör områden av de valda")
+    expect(page.get_by_text("2 områden är skapade.")).to_be_visible()
+    follow(page, "Svängsta")
+    click(page, "Läs in adresser")
+    page.get_by_label("Adresser, en per rad").fill(ADDRESSES)
+    page.get_by_label("Högsta antal dörrar").fill("4")
+    page.get_by_label("Rapportera dörr för dörr").check()
+    click(page, "Skapa områden")
+    expect(page.locator("h1")).to_have_text("Svängsta 1")
+    page.goto("/doors")
+
+
+def knock_offline(phone: Page, link: str, address: str, doors: list[str], topic: str) -> None:
+    """Have a conversation at each of the doors but the last, where nobody opens."""
+    phone.goto(link)
+    click(phone, "Börja")
+    expect(phone.get_by_role("heading", name=address)).to_be_visible()
+    phone.context.set_offline(True)
+    for door in doors:
+        expect(phone.locator("[aria-current=true]")).to_have_attribute("aria-label", door)
+        phone.wait_for_timeout(DOUBLE_TAP_MS)
+        outcome = "Ingen öppnade" if door == doors[-1] else "Samtal"
+        phone.get_by_role("button", name=outcome, exact=True).click()
+        expect(phone.locator(".last")).to_contain_text(door)
+        if outcome == "Samtal":
+            phone.get_by_label("Ämne").select_option(topic)
+            expect(phone.get_by_label("Ämne")).to_contain_text(f"✓ {topic}")
+    expect(phone.get_by_text(ALL_SENT, exact=True)).to_have_count(0)
+    phone.context.set_offline(False)
+    expect(phone.get_by_text(ALL_SENT, exact=True)).to_be_visible()
+
+
+def hold_evening(browser: Browser, system: System) -> None:
+    with new_page(browser, system) as page:
+        sign_in(page, system, "programme_officer", UNIT)
+        make_areas(page)
+        link = start_evening(page)
+    with new_page(browser, system) as phone:
+        doors = [f"Våning 2, dörr {door}" for door in (1, 2, 3)] + ["Våning 3, dörr 1"]
+        knock_offline(phone, link, "Storgatan 4", doors, "skola")
+    with new_page(browser, system) as phone:
+        knock_offline(
+            phone, link, "Storgatan 6", ["Våning 1, dörr 1", "Våning 1, dörr 2"], "bostad"
+        )
+
+
+def expect_on_board(page: Page, system: System, conversations: int) -> None:
+    system.settle()
+    page.goto("/goals")
+    card = page.locator(".goal-card").filter(has_text="Väljarsamtal")
+    expect(card.locator("b")).to_have_text(str(conversations))
+
+
+def follow_up(page: Page, system: System) -> None:
+    sign_in(page, system, "chair", UNIT)
+    expect_on_board(page, system, 4)
+    page.goto("/doors")
+    follow(page, "Resultat")
+    first, second = (row_of(page, "Telefon för telefon", f"Svängsta {n}") for n in (1, 2))
+    expect(first.get_by_role("cell")).to_contain_text(["4", "3"])
+    expect(second.get_by_role("cell")).to_contain_text(["2", "1"])
+    topics = page.locator(".card").filter(has_text="Det här tog väljarna upp")
+    expect(topics.get_by_role("listitem")).to_contain_text(["Skola", "Bostad"])
+    check(page)
+    click(second, "Stryk rapporterna")
+    click(page.get_by_role("dialog"), "Stryk rapporterna")
+    expect(page.get_by_text("Rapporterna är strukna.")).to_be_visible()
+    expect_on_board(page, system, 3)
+
+
+def test_evening_at_the_doors(
+    browser: Browser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Topics show only after midnight, so the story restarts its own installation a day later."""
+    with closing(fork_server.start(SERVICES, tmp_path)) as running:
+        hold_evening(browser, System(dict.fromkeys(SERVICES, running), "embedded"))
+    monkeypatch.setenv(OFFSET_VARIABLE, str(offset_seconds() + DAY_SECONDS))
+    with (
+        time_machine.travel(clock.now().timestamp() + DAY_SECONDS),
+        # A fork would keep the fork server's clock.
+        closing(process.start(SERVICES, tmp_path)) as running,
+    ):
+        system = System(dict.fromkeys(SERVICES, running), "embedded")
+        with new_page(browser, system) as page:
+            follow_up(page, system)

@@ -1289,7 +1289,6 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "campaign POST /areas/{area_id}/rounds": lambda _: {"round": 2},
     "campaign POST /visits": _visit,
     "campaign POST /visits/batch": lambda given: {"items": [_visit(given)]},
-    "campaign POST /areas/{area_id}/households": lambda _: {"references": [str(uuid4())]},
     "campaign POST /areas/{area_id}/tallies": _tally,
     "campaign POST /visits/{visit_id}/void": lambda _: {"reason": "mistake"},
     "campaign POST /tallies/{tally_id}/void": lambda _: {"reason": "mistake"},

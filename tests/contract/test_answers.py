@@ -181,7 +181,6 @@ REPEATABLE = {
     "campaign POST /conversations/void",
     "campaign POST /areas/take-back",
     "campaign POST /areas/{area_id}/reopen",
-    "campaign POST /areas/{area_id}/households",
     "campaign PUT /campaigns/{campaign_id}/goals/{unit}",
     "campaign PUT /guides/{word}",
     "training POST /offers/batch",

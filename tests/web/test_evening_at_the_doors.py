@@ -106,6 +106,11 @@ def follow_up(page: Page, system: System) -> None:
     click(second, "Stryk rapporterna")
     click(page.get_by_role("dialog"), "Stryk rapporterna")
     expect(page.get_by_text("Rapporterna är strukna.")).to_be_visible()
+    follow(page, "Svängsta 1")
+    expect(page.get_by_text("0 att knacka")).to_be_visible()
+    page.goto("/doors")
+    follow(page, "Svängsta 2")
+    expect(page.get_by_text("4 att knacka")).to_be_visible()
     expect_on_board(page, system, 3)
 
 

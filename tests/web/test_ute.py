@@ -302,8 +302,13 @@ def test_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Tornet", "entrances": entrances}
     body = {**area, "households": 211, "mode": "visits"}
     assert phone.system.call("POST", "campaign", "/areas", body).ok
-    path = f"/areas/{area['id']}/households"
-    assert phone.system.call("POST", "campaign", path, {"references": ["Portvakten"]}).ok
+    query = f"unit={UNIT}&link_id={phone.link['id']}"
+    [device] = phone.system.call("GET", "access", f"/sessions?{query}").json()["items"]
+    assignment = {"assignee": device["subject"], "until": device["until"]}
+    assert phone.system.call("POST", "campaign", f"/areas/{area['id']}/assignments", assignment).ok
+    visit = {"area_id": area["id"], "household": "Portvakten", "outcome": "return_later"}
+    visit["visited_at"] = clock.rfc3339(clock.now())
+    assert phone.system.call("POST", "campaign", "/visits", visit).ok
     phone.page.get_by_role("button", name="Hämta område").click()
     expect(phone.page.locator(".area")).to_contain_text("0 av 210 dörrar")
 

@@ -7,7 +7,7 @@ import { ApiError } from "../api/requests.js";
 import { addressOf } from "../frame/address.js";
 import { loadStyles } from "../frame/drawing.js";
 import { html, nothing } from "../parts/html.js";
-import { button, card, deadEnd, empty, facts, page, rows } from "../parts/layout.js";
+import { button, card, deadEnd, empty, facts, page, rows, tag } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { askAndAct, leaveFor } from "../parts/notice.js";
 import { phoneName } from "../parts/phone_name.js";
@@ -23,11 +23,14 @@ import { beginRound, formatNear, reopen, statusTag, takeBack } from "./status.js
 
 await loadStyles(new URL("doors.css", import.meta.url));
 
+const MAX_DOORS = 1000;
+
 /** @type {Screen} */
 export default function areaPage({ path: { id = "" } }) {
   const path = { area_id: id };
   const resource = load(() => get("/campaign/areas/{area_id}", { path }));
   const history = load(() => getAll("/campaign/areas/{area_id}/assignments", { path }));
+  const next = load(() => get("/campaign/areas/{area_id}/next", { path, query: { limit: MAX_DOORS } }));
   const back = { label: t("doors.title"), address: addressOf("/doors") };
   const assignments = assignmentTable();
 
@@ -40,7 +43,7 @@ export default function areaPage({ path: { id = "" } }) {
         part(history, (list) => assignments.view(list)),
       )}
     </div>
-    <div class="area-page">${doorsCard(area)}${earlierRounds(area)}</div>
+    <div class="area-page">${doorsCard(area, next.value)}${earlierRounds(area)}</div>
   </div>`;
 
   return () => {
@@ -90,10 +93,19 @@ function roundCard(area) {
   );
 }
 
-/** @param {Area} area */
-function doorsCard(area) {
+/**
+ * @param {Area} area
+ * @param {Campaign["DoorsResponse"] | undefined} next
+ */
+function doorsCard(area, next) {
   const { entrances, households, mode, polygon } = area;
-  const addresses = entrances.map((entrance) => ({ title: entrance.label, about: describeFloors(entrance) }));
+  /** @param {number} index */
+  const left = (index) => next?.doors.filter(({ household }) => household.startsWith(`${index + 1}.`)).length ?? 0;
+  const addresses = entrances.map((entrance, index) => ({
+    title: entrance.label,
+    about: describeFloors(entrance),
+    end: next && mode === "visits" ? tag(t("doors.to_knock", { count: left(index) })) : null,
+  }));
   const details = facts([
     [t("doors.households"), formatNumber(households)],
     [t("doors.mode"), t(`doors.mode.${mode}`)],

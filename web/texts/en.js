@@ -1378,6 +1378,7 @@ export default {
   "doors.take_back": "Take back",
   "doors.take_back_about": "{phone} loses the area, and the next volunteer can get it. What is already reported stays.",
   "doors.take_back_title": "Take back {name}?",
+  "doors.to_knock": "{count} to knock on",
   "doors.too_many_doors": "An area can have at most 100 entrances and 1,000 doors. Split it.",
   "doors.until": "Ends at",
   "doors.use_addresses": "Write addresses instead",

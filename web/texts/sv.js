@@ -1374,6 +1374,7 @@ export default {
   "doors.take_back_about":
     "{phone} förlorar området, och nästa volontär kan få det. Det som redan är rapporterat finns kvar.",
   "doors.take_back_title": "Ta tillbaka {name}?",
+  "doors.to_knock": "{count} att knacka",
   "doors.too_many_doors": "Ett område kan ha högst 100 portar och 1 000 dörrar. Dela upp det.",
   "doors.until": "Slutar klockan",
   "doors.use_addresses": "Skriv adresser i stället",

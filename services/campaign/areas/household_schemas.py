@@ -3,8 +3,6 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow.validate import Length
-
 from infra.validation.fields import (
     Count,
     QueryCount,
@@ -12,37 +10,14 @@ from infra.validation.fields import (
     Word,
 )
 from services.campaign.areas.models import OUTCOMES
-from services.campaign.fields import ImpersonalText
 
 MAX_HOUSEHOLDS = 1000
 MAX_REFERENCE_LENGTH = 64
 
 
 @dataclass(frozen=True, kw_only=True)
-class HouseholdsRequest:
-    """Opaque references to households, in walking order."""
-
-    references: Annotated[
-        list[Annotated[str, ImpersonalText(high=MAX_REFERENCE_LENGTH)]], Length(1, MAX_HOUSEHOLDS)
-    ]
-
-
-@dataclass(frozen=True, kw_only=True)
-class HouseholdsResponse:
-    """The state of an area's household list.
-
-    `listed` is the number of households added to the list so far. `households` is the total number
-    of households in the area.
-    """
-
-    area_id: UUID
-    listed: int
-    households: int
-
-
-@dataclass(frozen=True, kw_only=True)
 class DoorsQuery:
-    limit: Annotated[int, QueryCount(1, 500)] = 100
+    limit: Annotated[int, QueryCount(1, MAX_HOUSEHOLDS)] = 100
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -77,15 +52,6 @@ class RoundResponse:
     reached: int
     conversations: int
     share: float
-
-
-@dataclass(frozen=True, kw_only=True)
-class AreaProgressResponse:
-    area_id: UUID
-    unit: UnitCode
-    households: int
-    round: Annotated[int, Count(1)]
-    rounds: list[RoundResponse]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -13,7 +13,6 @@ from infra.database import Base, increment_all
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from services.campaign.areas import household_schemas as schemas
-from services.campaign.areas.households import AreaSummary
 from services.campaign.areas.models import STATUSES, Area
 from services.campaign.areas.statuses import area_status
 
@@ -66,16 +65,6 @@ def add_progress(session: Session, increments: Iterable[RoundProgress]) -> None:
         for (area_id, number), counts in sums.items()
     ]
     increment_all(session, AreaRound, rows, *COUNTS)
-
-
-def area_progress(session: Session, area: AreaSummary) -> schemas.AreaProgressResponse:
-    return schemas.AreaProgressResponse(
-        area_id=area.id,
-        unit=area.unit,
-        households=area.households,
-        round=area.round,
-        rounds=rounds_of_area(session, area.id, area.households),
-    )
 
 
 def rounds_of_area(session: Session, area_id: UUID, households: int) -> list[schemas.RoundResponse]:

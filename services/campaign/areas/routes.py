@@ -3,7 +3,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
-from infra.http import MAX_BODY, Created, route
+from infra.http import Created, route
 from infra.service import Service
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
@@ -12,12 +12,11 @@ from services.campaign.areas import household_schemas, queries, schemas, use_cas
 from services.campaign.areas.assignments import assign_area, release_area
 from services.campaign.areas.households import (
     AreaSummary,
-    add_households,
     get_area_summary,
     list_next_doors,
 )
 from services.campaign.areas.models import Area, AreaAssignment
-from services.campaign.areas.progress import area_progress, rounds_of_area, unit_progress
+from services.campaign.areas.progress import rounds_of_area, unit_progress
 from services.campaign.members.former_members import lock_merges
 from services.campaign.volunteers.area_limits import check_done
 from services.campaign.volunteers.permissions import check_own
@@ -124,18 +123,6 @@ class AreaRoutes(Service):
                 check_done(session, self.caller, assignment)
         return assignment
 
-    @route("POST", "/areas/<uuid:area_id>/households", "campaign:write", max_body=MAX_BODY)
-    def add_households(
-        self, area_id: UUID, body: household_schemas.HouseholdsRequest
-    ) -> household_schemas.HouseholdsResponse:
-        """Append households to an area's list, in walking order."""
-        with self.database.transaction() as session:
-            area = self._get_area_summary(session, area_id, lock=True)
-            listed = add_households(session, area, body.references)
-        return household_schemas.HouseholdsResponse(
-            area_id=area.id, listed=listed, households=area.households
-        )
-
     @route("GET", "/areas/<uuid:area_id>/next", "campaign:read")
     def get_next_doors(
         self, area_id: UUID, query: household_schemas.DoorsQuery
@@ -156,22 +143,14 @@ class AreaRoutes(Service):
             area_id=area.id, round=area.round, doors=doors, truncated=len(households) > query.limit
         )
 
-    @route("GET", "/areas/<uuid:area_id>/progress", "campaign:read")
-    def get_area_progress(self, area_id: UUID) -> household_schemas.AreaProgressResponse:
-        """Show the progress of an area by round."""
-        with self.database.read_only() as session:
-            return area_progress(session, self._get_area_summary(session, area_id))
-
     @route("GET", "/areas/progress", "campaign:read")
     def get_unit_progress(self, query: UnitQuery) -> household_schemas.UnitProgressResponse:
         """Show the combined progress of all areas in a unit and the units below it, by round."""
         with self.read_only_in(query.unit) as (session, tree):
             return unit_progress(session, tree, query.unit)
 
-    def _get_area_summary(
-        self, session: Session, area_id: UUID, *, lock: bool = False
-    ) -> AreaSummary:
-        area = get_area_summary(session, area_id, lock=lock)
+    def _get_area_summary(self, session: Session, area_id: UUID) -> AreaSummary:
+        area = get_area_summary(session, area_id)
         self.authorise_unit(session, area.unit)
         return area
 

@@ -2,13 +2,8 @@
 
 from infra.database import Database
 from infra.organisation import units
-from services.campaign.areas.household_schemas import (
-    AreaProgressResponse,
-    RoundResponse,
-    UnitProgressResponse,
-)
-from services.campaign.areas.households import AreaSummary, get_area_summary
-from services.campaign.areas.progress import area_progress, unit_progress
+from services.campaign.areas.household_schemas import RoundResponse, UnitProgressResponse
+from services.campaign.areas.progress import rounds_of_area, unit_progress
 from tests.campaign.factories.visits import (
     DAY,
     START,
@@ -39,13 +34,11 @@ def test_progress_shows_fraction_of_households_visited_per_round(database: Datab
     log_batch(database, visit_request(area_id, "a", "declined", 25))
 
     with database.read_only() as session:
-        progress = area_progress(session, get_area_summary(session, area_id))
+        rounds = rounds_of_area(session, area_id, 3)
 
     first = RoundResponse(round=1, doors=2, reached=1, conversations=1, share=0.6667)
     second = RoundResponse(round=2, doors=1, reached=1, conversations=0, share=0.3333)
-    assert progress == AreaProgressResponse(
-        area_id=area_id, unit="1280", households=3, round=2, rounds=[first, second]
-    )
+    assert rounds == [first, second]
 
 
 def test_visited_fraction_never_exceeds_one_after_area_shrinks(database: Database) -> None:
@@ -53,10 +46,8 @@ def test_visited_fraction_never_exceeds_one_after_area_shrinks(database: Databas
     log_batch(database, *(visit_request(area_id, name, "declined") for name in "ab"))
 
     with database.read_only() as session:
-        summary = get_area_summary(session, area_id)
         for number, share in ((1, 1.0), (0, 0.0)):
-            smaller = AreaSummary(summary.id, summary.unit, number, summary.round)
-            assert area_progress(session, smaller).rounds[0].share == share
+            assert rounds_of_area(session, area_id, number)[0].share == share
 
 
 def test_progress_is_summed_over_unit_and_its_descendants(database: Database) -> None:

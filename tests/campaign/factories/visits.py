@@ -14,7 +14,7 @@ from infra.database.idempotent_create import Outcome
 from infra.organisation import units
 from services.campaign.areas.households import area_summaries, get_area_summary, list_next_doors
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Household
-from services.campaign.areas.progress import area_progress
+from services.campaign.areas.progress import rounds_of_area
 from services.campaign.areas.schemas import AreaRequest, GeoPolygon
 from services.campaign.areas.use_cases import create_area
 from services.campaign.visits.models import Visit
@@ -148,7 +148,7 @@ def next_doors(database: Database, area_id: UUID, limit: int = 100) -> list[str]
 def round_totals(database: Database, area_id: UUID) -> list[tuple[int, ...]]:
     """Return (round, doors, reached, conversations) for each round."""
     with database.read_only() as session:
-        items = area_progress(session, get_area_summary(session, area_id)).rounds
+        items = rounds_of_area(session, area_id, get_area_summary(session, area_id).households)
     return [(each.round, each.doors, each.reached, each.conversations) for each in items]
 
 

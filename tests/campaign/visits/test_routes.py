@@ -8,6 +8,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from infra import clock
+from services.campaign.areas.households import add_households, get_area_summary
 from tests import fork_server
 from tests.campaign.factories.databases import sqlite_database
 from tests.campaign.factories.visits import (
@@ -47,6 +48,9 @@ def campaign(tmp_path_factory: pytest.TempPathFactory, areas: dict[str, str]) ->
         for name, mode in kinds.items():
             area_id = make_area_with_households(session, 10)
             areas[name] = str(area_id)
+            if name == "visits":
+                references = ["hus 3 lgh 1201", "hus 3 lgh 1202"]
+                add_households(session, get_area_summary(session, area_id), references)
             make_past_assignment(session, area_id, mode=mode, assignee=name)
         for name in ("north", "topics", "earlier"):
             in_stockholm = make_area_with_households(session, 10, unit="0180")
@@ -81,8 +85,6 @@ def visit(area_id: str, /, **changes: Any) -> Row:
 
 def test_logging_visits_updates_area_progress(campaign: Running, areas: dict[str, str]) -> None:
     path = f"/areas/{areas['visits']}"
-    listing = {"references": ["hus 3 lgh 1201", "hus 3 lgh 1202"]}
-    listed = [call(campaign, "POST", f"{path}/households", listing) for _ in range(2)]
     body = visit(areas["visits"])
     first, again = (call(campaign, "POST", "/visits", body) for _ in range(2))
     other = call(campaign, "POST", "/visits", {**body, "outcome": "declined"})
@@ -91,14 +93,11 @@ def test_logging_visits_updates_area_progress(campaign: Running, areas: dict[str
     status, spoken = call(campaign, "POST", "/visits", more)
     twice = call(campaign, "POST", "/visits", {**more, "id": str(uuid4())})
     _, doors = call(campaign, "GET", f"{path}/next?limit=2")
-    _, progress = call(campaign, "GET", f"{path}/progress")
     _, read = call(campaign, "GET", path)
     _, conversations = call(campaign, "GET", "/conversations?unit=1280")
 
     first_door = call(campaign, "GET", f"{path}/next?limit=1")[1]
     assert (doors["truncated"], first_door["truncated"]) == (False, True)
-    answer = {"area_id": areas["visits"], "listed": 2, "households": 10}
-    assert listed == [(200, answer)] * 2
     assert (first[0], again[0], other[0], status) == (201, 200, 409, 201)
     assert str(UUID(first[1]["assignment_id"])) == first[1]["assignment_id"]
     assert again[1] == first[1]
@@ -115,13 +114,6 @@ def test_logging_visits_updates_area_progress(campaign: Running, areas: dict[str
     shown = [(door["household"], door["round"], door["outcome"]) for door in doors["doors"]]
     assert shown == [("hus 3 lgh 1202", 0, None), ("hus 3 lgh 1201", 1, "return_later")]
     counts = {"round": 1, "doors": 2, "reached": 2, "conversations": 1, "share": 0.2}
-    assert progress == {
-        "area_id": areas["visits"],
-        "unit": "1280",
-        "households": 10,
-        "round": 1,
-        "rounds": [counts],
-    }
     assert (read["rounds"], read["round"], read["assignment"]) == ([counts], 1, None)
     reports = [(item["arena"], item["held_on"], item["count"]) for item in conversations["items"]]
     assert reports == [("door", ON, 1)]
@@ -170,7 +162,7 @@ def test_visits_can_be_voided_individually_or_by_device(
     _, doors = call(campaign, "GET", f"/areas/{areas['undone']}/next")
     device = {"unit": "1280", "logged_by": "undone", "reported_on": clock.today().isoformat()}
     rest = [call(campaign, "POST", "/conversations/void", device) for _ in range(2)]
-    _, progress = call(campaign, "GET", f"/areas/{areas['undone']}/progress")
+    _, progress = call(campaign, "GET", f"/areas/{areas['undone']}")
 
     assert [status for status, _ in voided] == [200, 200]
     assert voided[0][1] == voided[1][1]
@@ -248,22 +240,15 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(
         assert (changes, status, set(problem["errors"])) == (changes, 422, fields)
     status, problem = call(campaign, "POST", f"{bad}/tallies", {"on": ON, **NUMBERS})
     assert (status, set(problem["errors"])) == (422, {"on"})
-    too_many = [f"hus {number}" for number in range(1001)]
-    for references in ([], too_many, too_many[:11], "hus", [7], ["ring 070-174 06 05"], [""]):
-        status, problem = call(campaign, "POST", f"{bad}/households", {"references": references})
-        assert status == 422
-        assert {name.split(".")[0] for name in problem["errors"]} == {"references"}
-    for limit in ("0", "501", "x"):
+    for limit in ("0", "1001", "x"):
         status, problem = call(campaign, "GET", f"{bad}/next?limit={limit}")
         assert (status, set(problem["errors"])) == (422, {"limit"})
     assert call(campaign, "GET", f"{bad}/next")[1]["doors"] == []
-    assert call(campaign, "GET", f"{bad}/progress")[1]["rounds"] == []
+    assert call(campaign, "GET", bad)[1]["rounds"] == []
 
 
 ROUTES = [
-    ("POST", "/areas/{}/households", {"references": ["a"]}),
     ("GET", "/areas/{}/next", None),
-    ("GET", "/areas/{}/progress", None),
     ("POST", "/areas/{}/tallies", {"on": ON, **NUMBERS}),
 ]
 

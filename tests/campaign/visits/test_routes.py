@@ -56,6 +56,9 @@ def campaign(tmp_path_factory: pytest.TempPathFactory, areas: dict[str, str]) ->
             in_stockholm = make_area_with_households(session, 10, unit="0180")
             make_past_assignment(session, in_stockholm)
             areas[name] = str(in_stockholm)
+        # A recent assignment keeps the retention job from deleting the visits during a test.
+        for each in areas.values():
+            make_past_assignment(session, UUID(each), clock.now() - 10 * DAY, assignee="recent")
         with pytest.MonkeyPatch.context() as earlier:
             earlier.setattr(clock, "now", lambda: START + DAY)
             submit_visits(

@@ -87,7 +87,10 @@ export class Districts {
     return card(
       {
         title: t("districts.in_unit", { name: this.unit.name }),
-        actions: [button(t("districts.other_file"), closeFile, { variant: "tertiary" }), button(t("districts.tick_all"), tickAll)],
+        actions: [
+          button(t("districts.other_file"), closeFile, { variant: "tertiary" }),
+          button(t("districts.tick_all"), tickAll),
+        ],
       },
       part(
         this.areas,

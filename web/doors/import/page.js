@@ -17,7 +17,8 @@ export default function importAreas({ unit }) {
   return () =>
     page(
       { title: t("districts.page"), subtitle: unit.name, back },
-      districts.listView() ?? html`<div class="columns wide">
+      districts.listView() ??
+        html`<div class="columns wide">
           ${card({ title: t("districts.title") }, districts.fileView())}
           ${card({ title: t("addresses.heading") }, addresses())}
         </div>`,

@@ -129,6 +129,10 @@ def test_recipient_without_post_reads_report_with_passkey(
     first, second = (Member(embedded, BRANCH, name=name) for name in ("Bo Ek", "Li Al"))
     named = {"members": [first.member_id, second.member_id]}
     ok(embedded.call("PUT", "membership", f"/units/{DISTRICT}/harassment-contacts", named))
+    embedded.settle()
+    second.appoint("registrar", BRANCH)
+    of_district, reset = embedded.token(unit=DISTRICT), {"member_id": second.member_id}
+    assert embedded.call("POST", "access", "/invitations", reset, of_district).status_code == 403
     sign_in(page, embedded, "member", BRANCH)
     page.goto("/me/details")
     press(page, "Anmäl trakasserier")

@@ -17,6 +17,8 @@ from services.access.invitations.models import Invitation
 from services.access.invitations.queries import is_open
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite, invite_appointed
+from services.access.member_changes.recipients import follow_recipients
+from services.access.member_changes.schemas import RecipientData
 from services.access.passkeys.models import Passkey
 from services.access.passkeys.use_cases import remove_unused_passkeys
 from services.access.posts.models import Post
@@ -51,6 +53,22 @@ def test_history_corrections_and_tasks_invite_nobody(session: Session) -> None:
     appoint(session, revision=1)
     appoint(session, imported=True)
     appoint(session, role="mentor")
+    assert open_invitations(session) == 0
+
+
+def test_recipient_is_invited_until_released(session: Session, travel: Travel) -> None:
+    def change(*, is_recipient: bool) -> Event[RecipientData]:
+        travel(minutes=1)
+        data = RecipientData(member_id=member_id, is_recipient=is_recipient)
+        about: dict[str, Any] = {"type": "", "source": "membership", "position": 1, "epoch": ""}
+        return Event(id=uuid4(), time=clock.rfc3339(clock.now()), data=data, **about)
+
+    member_id = uuid4()
+    named = change(is_recipient=True)
+    follow_recipients(session, TREE, [named])
+    assert open_invitations(session) == 1
+
+    follow_recipients(session, TREE, [change(is_recipient=False), named])
     assert open_invitations(session) == 0
 
 

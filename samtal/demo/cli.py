@@ -17,7 +17,7 @@ from samtal.terminal import progress
 
 SCOPES = (
     *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),
-    *("membership:appoint", "membership:contacts", "membership:union"),
+    *("membership:appoint", "membership:personal", "membership:union"),
     *("access:invite", "access:settings"),
     *("campaign:read", "metrics:read", "metrics:targets", "events:read", "mail:send"),
 )

@@ -210,6 +210,11 @@ def update_identity_indexes(
     session.flush()
     session.refresh(member, IDENTIFYING_INDEXES)
     indexes = identity_indexes_of(vault, personal)
+    person = context.current().person
+    is_own_change = person is not None and person.member_id == member_id
+    if is_own_change and indexes["name_phone_mark"] != member.name_phone_mark:
+        # Anybody can join under a stranger's name, and then enter the stranger's number.
+        indexes["name_phone_mark"] = None
     new = {
         name for name in IDENTIFYING_INDEXES if indexes[name] not in (None, getattr(member, name))
     }

@@ -12,6 +12,7 @@ from infra import clock, context
 from infra.correspondence.recipients import ApplicantLetter
 from infra.errors import Conflict, NotFound, TooManyRequests
 from infra.events.outbox import OutboxRow
+from infra.security.caller import Person
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.applications import limits, use_cases
 from services.membership.applications.models import Application
@@ -20,9 +21,10 @@ from services.membership.applications.schemas import ConfirmationRequest, Joinin
 from services.membership.interest_form.schemas import InterestRequest
 from services.membership.interest_form.use_cases import register_interest
 from services.membership.lifecycle.joins import join
+from services.membership.lifecycle.updates import update_member
 from services.membership.lifecycle.use_cases import end_membership
 from services.membership.members.models import Member
-from services.membership.members.schemas import LeaveRequest
+from services.membership.members.schemas import LeaveRequest, MemberPatch
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.prospects.models import Prospect
@@ -164,6 +166,10 @@ def test_strangers_name_and_number_reveal_nothing(session: Session, vault: Vault
     member = session.get_one(Member, form.row.id)
     assert (member.prospect_id, member.name_phone_mark) == (None, None)
     assert vault.decrypt(member.personal)["phone"] == ASA["phone"]
+    own = Person(member_id=member.id, session_id=uuid4())
+    with context.working_on(context.NOTHING.of("member", "1280", own)):
+        update_member(session, member.id, MemberPatch(city="Malmö"), vault)
+    assert member.name_phone_mark is None
 
 
 @pytest.mark.parametrize("proof", ["address", "key"])

@@ -119,6 +119,10 @@ def take_all(browser: Browser) -> None:
         take(page, "prospect", first_prospect())
         take(page, "posts-log", "/posts/log")
         take(page, "doors-import", "/doors/import")
+        for name in ("results", "reports", "topics", "campaigns", "workplaces", "union"):
+            take(page, f"door-{name}", f"/doors/{name}")
+        take(page, "campaign", first_row(page, "/doors/campaigns"))
+        take(page, "workplace", first_row(page, "/doors/workplaces"))
         take(page, "phones", "/doors/phones")
         take(page, "mailbox", "/mailbox")
         take(page, "new-mailing", "/mailings/new")

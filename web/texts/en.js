@@ -1649,6 +1649,7 @@ export default {
   "workplaces.this_year": "Conversations this year",
   "workplaces.latest": "Latest conversation",
   "workplaces.plan": "Plan a meeting here",
+  "workplaces.closed_reason": "For those who work there",
   "workplaces.no_meetings": "No meetings yet. Meetings appear here if their place is the name of the workplace.",
   "workplaces.delete_about": "The workplace disappears from the list. Planned meetings stay.",
   "workplaces.deleted": "The workplace is deleted.",

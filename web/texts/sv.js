@@ -1630,6 +1630,7 @@ export default {
   "workplaces.this_year": "Samtal i år",
   "workplaces.latest": "Senaste samtal",
   "workplaces.plan": "Planera möte här",
+  "workplaces.closed_reason": "För dem som jobbar på arbetsplatsen",
   "workplaces.no_meetings": "Inga möten än. Här visas de möten som har arbetsplatsens namn som plats.",
   "workplaces.delete_about": "Arbetsplatsen försvinner ur listan. Planerade möten finns kvar.",
   "workplaces.deleted": "Arbetsplatsen är borttagen.",

@@ -27,7 +27,7 @@ def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> 
         .where(
             TopicCount.month.between(first_month, last_month),
             is_within(TopicCount.unit, tree, query.unit),
-            is_topic_shown(),
+            is_topic_visible(),
         )
         .group_by(TopicCount.month, TopicCount.topic)
     )
@@ -35,7 +35,7 @@ def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> 
     return page_of_rows(session, statement, key, query, ascending=True)
 
 
-def is_topic_shown() -> ColumnElement[bool]:
+def is_topic_visible() -> ColumnElement[bool]:
     """Build a filter for the rows of `TopicCount` that counted at the last midnight.
 
     Topics are counted per group of reports (see `TopicCount`). A voided report still counts until

@@ -13,7 +13,7 @@ from infra import clock
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment
-from services.campaign.conversation_counts.topic_months import is_topic_shown
+from services.campaign.conversation_counts.topic_months import is_topic_visible
 from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.door_results import schemas
 from services.campaign.visits.assignment_history import CLOCK_TOLERANCE
@@ -146,7 +146,7 @@ def _topics(session: Session, tree: Tree, unit: str, day: date) -> list[schemas.
     total = func.sum(TopicCount.conversations)
     query = (
         select(TopicCount.topic, total)
-        .where(TopicCount.topic_group.in_(groups), is_topic_shown())
+        .where(TopicCount.topic_group.in_(groups), is_topic_visible())
         .group_by(TopicCount.topic)
         .order_by(total.desc(), TopicCount.topic)
     )

@@ -1,12 +1,10 @@
 from uuid import UUID
 
-from sqlalchemy.orm import Session
-
-from infra.errors import Forbidden
 from infra.http import route
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.members.models import Member
+from services.membership.members.queries import get_own_member
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.schemas import RequiredPurpose
 from services.membership.personal_data.scopes import CONTACTS_SCOPE
@@ -47,19 +45,13 @@ class UnionContactRoutes(MembershipRoutesBase):
     def get_my_union_contact(self) -> UnionChoice:
         """Show whether the member who has signed in agreed to be contacted about union work."""
         with self.database.read_only() as session:
-            member = self._get_own_record(session)
+            member = get_own_member(session)
             return UnionChoice(agreed=session.get(UnionConsent, member.id) is not None)
 
     @route("PUT", "/me/union-contact", "me")
     def set_my_union_contact(self, body: UnionChoice) -> UnionChoice:
         """Agree to be contacted about union work, or withdraw that consent."""
         with self.database.transaction() as session:
-            member = self._get_own_record(session, lock=True)
+            member = get_own_member(session, lock=True)
             use_cases.set_union_consent(session, member, agreed=body.agreed)
         return body
-
-    def _get_own_record(self, session: Session, *, lock: bool = False) -> Member:
-        member = session.get(Member, self.caller.require_person().member_id, with_for_update=lock)
-        if member is None or member.status != "member":
-            raise Forbidden("You are no longer a member. Contact your branch to join again.")
-        return member

@@ -7,9 +7,7 @@ from tests.membership.factories.mail import choose_calls
 from tests.membership.factories.members import create_member
 
 
-def test_phone_is_left_out_for_a_member_who_wants_no_calls(
-    database: Database, vault: Vault
-) -> None:
+def test_member_who_wants_no_calls_has_no_phone(database: Database, vault: Vault) -> None:
     silent = create_member(database, vault, phone="+46701740605")
     willing = create_member(database, vault, phone="+46701740606")
     choose_calls(database, silent.id, 1)

@@ -47,7 +47,9 @@ const actionsOf = (workplace) => [
 
 /** @param {Workplace} workplace */
 function meetingsCard({ name, activities, actingUnit }) {
-  const plan = () => planMeeting({ code: actingUnit }, { kind: "workplace_meeting", place: name });
+  // An open meeting would put the workplace on the public page.
+  const preset = { kind: "workplace_meeting", place: name, open: false, closed_reason: t("workplaces.closed_reason") };
+  const plan = () => planMeeting({ code: actingUnit }, preset);
   const entries = activities.map(({ id, title, starts_at }) => ({
     lead: dateBadge(starts_at),
     title: html`<a href=${addressOf(`/meetings/${id}`)}>${title}</a>`,

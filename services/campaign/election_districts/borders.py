@@ -31,6 +31,7 @@ SWEREF_BOUNDS = ((260_000, 930_000), (6_100_000, 7_700_000))
 # Created at import. pyproj frees its context with the green thread that first used it.
 FROM_SWEREF = Transformer.from_crs("EPSG:3006", "EPSG:4326", always_xy=True)
 
+FIELD = "geometry.coordinates"
 MALFORMED = "Is not a GeoJSON polygon. Send the feature's geometry as it is in the file."
 OTHER_PROJECTION = (
     "Is not in Sweden, or has another projection. Use SWEREF 99 TM (EPSG:3006) or degrees."
@@ -46,9 +47,9 @@ def read_borders(geometry: DistrictGeometry) -> list[GeoPolygon]:
     shape = _to_degrees(shapely.MultiPolygon(_read_parts(geometry)))
     parts = [border for part in shape.geoms for border in _repair(_simplify(part))]
     if not parts:
-        raise invalid("geometry", f"Has no part of {MIN_SQUARE_METRES} square metres. Check it.")
+        raise invalid(FIELD, f"Has no part of {MIN_SQUARE_METRES} square metres. Check it.")
     if len(parts) > MAX_PARTS or max(shapely.get_num_coordinates(parts)) > MAX_POINTS:
-        raise invalid("geometry", TOO_DETAILED)
+        raise invalid(FIELD, TOO_DETAILED)
     parts.sort(key=square_metres, reverse=True)
     return [GeoPolygon(type="Polygon", coordinates=_rings_of(part)) for part in parts]
 
@@ -58,14 +59,14 @@ def _read_parts(geometry: DistrictGeometry) -> list[Polygon]:
     parts = [[_list_of(ring, 4) for ring in _list_of(part, 1)] for part in _list_of(nested, 1)]
     rings = [ring for part in parts for ring in part]
     if len(rings) > MAX_RINGS or sum(map(len, rings)) > MAX_SOURCE_POINTS:
-        raise invalid("geometry", TOO_DETAILED)
+        raise invalid(FIELD, TOO_DETAILED)
     points = [[list(map(_read_point, ring)) for ring in part] for part in parts]
     return [Polygon(outer, holes) for outer, *holes in points]
 
 
 def _list_of(value: Any, min_length: int) -> list[Any]:
     if not isinstance(value, list) or len(value) < min_length:
-        raise invalid("geometry", MALFORMED)
+        raise invalid(FIELD, MALFORMED)
     return value
 
 
@@ -73,7 +74,7 @@ def _read_point(value: Any) -> list[float]:
     """Return a point without its height. The limit also refuses NaN."""
     point = _list_of(value, 2)[:2]
     if not all(type(number) in (int, float) and abs(number) < 1e9 for number in point):
-        raise invalid("geometry", MALFORMED)
+        raise invalid(FIELD, MALFORMED)
     return point
 
 
@@ -81,7 +82,7 @@ def _to_degrees(shape: Any) -> Any:
     if _is_within(shape, *SWEREF_BOUNDS):
         shape = shapely.transform(shape, FROM_SWEREF.transform, interleaved=False)
     if not _is_within(shape, *BOUNDS.values()):
-        error = invalid("geometry", OTHER_PROJECTION)
+        error = invalid(FIELD, OTHER_PROJECTION)
         error.more["problem"] = "projection"
         raise error
     return shape
@@ -99,7 +100,7 @@ def _simplify(part: Polygon) -> Any:
     # Repairs can add points, so leave room for some.
     while sum(shapely.get_num_coordinates(rings)) > MAX_POINTS * 0.9:
         if tolerance > MAX_TOLERANCE_DEGREES:
-            raise invalid("geometry", TOO_DETAILED)
+            raise invalid(FIELD, TOO_DETAILED)
         lines = [shapely.LineString(ring) for ring in rings]
         outer, *holes = shapely.simplify(lines, tolerance, preserve_topology=False)
         rings = [outer, *(hole for hole in holes if len(hole.coords) >= 4)]
@@ -112,7 +113,7 @@ def _simplify(part: Polygon) -> Any:
 def _repair(part: Polygon) -> list[Polygon]:
     """Return the valid, rounded pieces of a part, without slivers."""
     if not part.is_valid and _count_crossings(part) > MAX_CROSSINGS:
-        raise invalid("geometry", "Crosses itself many times. Draw the area by hand.")
+        raise invalid(FIELD, "Crosses itself many times. Draw the area by hand.")
     valid = shapely.make_valid(part, method="structure", keep_collapsed=False)
     pieces = shapely.get_parts(shapely.set_precision(valid, 10**-DECIMALS))
     return [each for each in pieces if each.area and square_metres(each) >= MIN_SQUARE_METRES]

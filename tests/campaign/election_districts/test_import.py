@@ -82,7 +82,7 @@ def test_border_that_crosses_itself_once_is_repaired() -> None:
 def test_bad_geometry_is_refused_with_its_reason(coordinates: Any, message: str) -> None:
     with pytest.raises(Invalid) as refused:
         shapes(coordinates)
-    assert message in refused.value.errors["geometry"][0]
+    assert message in refused.value.errors["geometry.coordinates"][0]
 
 
 def test_each_part_becomes_an_area_once(database: Database) -> None:

@@ -1521,9 +1521,9 @@ export default {
   "results.later": "Nästa dag vid dörrarna",
   "results.none":
     "Inget är rapporterat från dörrarna den här dagen. Starta kvällen under Områden, så kommer resultatet hit.",
-  "results.no_answer": "Inget svar",
-  "results.declined": "Avböjde",
-  "results.return_later": "Återkom",
+  "results.no_answer": "Ingen öppnade",
+  "results.declined": "Tackade nej",
+  "results.return_later": "Kom tillbaka",
   "results.old": "Dörrar som rapporterats en och en raderas efter 30 dagar, och kan saknas här. Samtalen finns kvar.",
   "results.phones": "Telefon för telefon",
   "results.by_officers": "Utan telefon",

@@ -67,6 +67,15 @@ def test_day_sums_visits_tallies_and_reports_without_an_area(database: Database)
     assert results(database, unit="1281").reporters == []
 
 
+def test_results_are_the_same_on_postgresql(postgresql: Database) -> None:
+    play_evening(postgresql)
+
+    day = results(postgresql, None)
+
+    assert (day.on, day.doors, day.conversations) == (ON, 12, 7)
+    assert day.reporters[1].reported_on == [ON + DAY]
+
+
 def test_topics_appear_and_leave_only_at_midnight(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -91,11 +91,10 @@ function progressCard(campaign) {
 /** @param {Shown} campaign */
 function aboutCard(campaign) {
   const stage = stageOf(campaign);
-  const look = /** @type {const} */ ({ variant: "tertiary" });
   const actions = [
-    campaign.ended_on ? nothing : button(t("doors.change"), () => changeCampaign(campaign), look),
-    stage === "open" ? button(t("campaigns.end"), () => end(campaign), look) : nothing,
-    campaign.progress.conversations ? nothing : button(t("doors.delete"), () => discard(campaign), look),
+    campaign.ended_on ? nothing : button(t("doors.change"), () => changeCampaign(campaign)),
+    stage === "open" ? button(t("campaigns.end"), () => end(campaign)) : nothing,
+    campaign.progress.conversations ? nothing : button(t("doors.delete"), () => discard(campaign)),
   ];
   const pairs = facts([
     [t("doors.status"), stageTag(campaign)],

@@ -75,7 +75,9 @@ function reportFields(fields, draft, { topics, campaigns, workplaces }) {
   const day = draft.held_on ?? "";
   const open = campaigns.filter((each) => each.starts_on <= day && day <= (each.ended_on ?? each.ends_on ?? day));
   const arenas = ARENAS.map((value) => ({ value, label: t(`goals.name.${value}`) }));
-  const places = draft.arena === "workplace" ? workplaces.map(({ name }) => ({ value: name, label: name })) : [];
+  // A report can name a workplace of another unit.
+  const names = new Set([...workplaces.map(({ name }) => name), ...(draft.workplace ? [draft.workplace] : [])]);
+  const places = draft.arena === "workplace" ? [...names].map((name) => ({ value: name, label: name })) : [];
   const ownTopics = open.find((each) => each.id === draft.campaign_id)?.topics;
   const dayOptions = { type: "date", value: day, min: "2015-01-01", max: today(), onChange: follow("held_on") };
   return html`

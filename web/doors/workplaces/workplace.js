@@ -40,8 +40,8 @@ export default function workplaceScreen({ path, unit, session }) {
 
 /** @param {Workplace} workplace */
 const actionsOf = (workplace) => [
-  workplace.isOwn ? button(t("doors.delete"), () => discard(workplace), { variant: "tertiary" }) : nothing,
-  workplace.isOwn ? button(t("workplaces.rename"), () => rename(workplace), { variant: "tertiary" }) : nothing,
+  workplace.isOwn ? button(t("doors.delete"), () => discard(workplace)) : nothing,
+  workplace.isOwn ? button(t("workplaces.rename"), () => rename(workplace)) : nothing,
   reportButton({ unit: workplace.actingUnit, arena: "workplace", workplace: workplace.name }),
 ];
 

@@ -187,7 +187,7 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
     page.goto(f"/goals?year={first.year}")
     expect(page.locator(".goal-card", has_text="Lokala aktiviteter").locator("b")).to_have_text("1")
     board = ok(embedded.call("GET", "metrics", f"/goals?unit={unit}&year={first.year}"))
-    assert (board["counters"]["participants"], board["counters"]["guests"]) == (7, 5)
+    assert (board["counters"]["participants"], board["counters"]["guests"]) == (2, 5)
 
 
 def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: System) -> None:

@@ -732,7 +732,8 @@ export default {
     "The share who answered 4 or 5 of 5 in the latest panel. It is compared with the first one.",
   "goals.meaning.influence_national":
     "The share who answered 4 or 5 of 5 in the latest panel. It is compared with the first one.",
-  "goals.meaning.participants": "Members and guests at this year's activities. Somebody who comes twice counts twice.",
+  "goals.meaning.participants":
+    "Members at this year's activities, without guests. Somebody who comes twice counts twice.",
   "goals.meaning.guests": "People at this year's activities who are not members.",
   "goals.meaning.decision_meetings": "Decision meetings held this year. They do not count as local activities.",
   "goals.meaning.prospects": "People who this year agreed to be contacted.",

@@ -729,7 +729,7 @@ export default {
   "goals.meaning.influence_national":
     "Andelen som svarade 4 eller 5 av 5 i den senaste panelen. Den jämförs med den första.",
   "goals.meaning.participants":
-    "Medlemmar och gäster på årets aktiviteter. Den som kommer två gånger räknas två gånger.",
+    "Medlemmar på årets aktiviteter, utan gäster. Den som kommer två gånger räknas två gånger.",
   "goals.meaning.guests": "Personer på årets aktiviteter som inte är medlemmar.",
   "goals.meaning.decision_meetings": "Beslutsmöten som har hållits i år. De räknas inte som lokala aktiviteter.",
   "goals.meaning.prospects": "Personer som i år har gått med på att bli kontaktade.",

@@ -201,6 +201,7 @@ export const ROUTES = [
     menu: {
       icon: "graduation-cap",
       group: "activity",
+      isShortcut: true,
       count: (unit) => import("./courses/count.js").then((module) => module.count(unit)),
     },
     screen: () => import("./courses/page.js"),

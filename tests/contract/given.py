@@ -1568,7 +1568,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
         "session_id": lambda given: given.upcoming_session(open=True)
     },
     "training POST /me/enrolments/{session_id}/withdraw": {
-        "session_id": lambda given: given.own_session(given.upcoming_session())
+        "session_id": lambda given: given.own_session(given.upcoming_session(unit="1281"))
     },
     "training POST /me/enrolments/{session_id}/grade": {
         "session_id": lambda given: given.own_session(given.session())

@@ -63,7 +63,7 @@ function shares({ open, overdue, met, met_late, took_part }) {
   /** @type {(label: string, count: number) => unknown} */
   const share = (label, count) => html`<div>
     <p>${label} <b>${formatShare(count / whole)}</b>
-      <span class="soft">${t("goals.part_of", { part: formatNumber(count), whole: formatNumber(whole) })}</span></p>
+      <span class="soft">(${t("goals.part_of", { part: formatNumber(count), whole: formatNumber(whole) })})</span></p>
     ${bar(count / whole)}</div>`;
   return html`<div class="stack">
     ${share(t("courses.were_offered"), met + met_late)}${share(t("courses.took_part"), took_part)}</div>`;

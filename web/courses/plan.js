@@ -111,8 +111,13 @@ function sharesCard(unit) {
   const summaries = load(() => get("/training/obligations/summaries", { query: { unit: unit.code, kind } }));
   /** @type {(label: string, count: (row: Summary) => number) => import("../parts/table.js").Column<Summary>} */
   const share = (label, count) => {
-    const sortBy = (/** @type {Summary} */ row) => count(row) / (row.open + row.overdue + row.met + row.met_late || 1);
-    return { label, cell: (row) => formatShare(sortBy(row)), sortBy, isNumber: true };
+    /** @param {Summary} row */
+    const sortBy = (row) => {
+      const whole = row.open + row.overdue + row.met + row.met_late;
+      return whole ? count(row) / whole : null;
+    };
+    const format = (/** @type {number | null} */ value) => (value === null ? "–" : formatShare(value));
+    return { label, cell: (row) => format(sortBy(row)), sortBy, isNumber: true };
   };
   /** @type {Table<Summary>} */
   const table = new Table({

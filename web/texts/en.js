@@ -181,7 +181,7 @@ export default {
   "courses.nobody_owed": "Nobody is owed this education yet. Members are once they join or are elected.",
   "courses.nearest": "Nearest with free seats",
   "courses.none_near": "No session nearby has free seats. Plan one of your own.",
-  "courses.stage.owed": "Waiting for an offer",
+  "courses.stage.owed": "Waiting",
   "courses.stage.offered": "Offered, not yet taken",
   "courses.stage.upcoming": "Coming",
   "courses.stage.begun": "Held",

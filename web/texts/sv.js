@@ -181,7 +181,7 @@ export default {
   "courses.nobody_owed": "Ingen har rätt till den här utbildningen än. Medlemmar får det när de går med eller väljs.",
   "courses.nearest": "Närmast med lediga platser",
   "courses.none_near": "Inget kurstillfälle i närheten har lediga platser. Planera ett eget.",
-  "courses.stage.owed": "Väntar på erbjudande",
+  "courses.stage.owed": "Väntar",
   "courses.stage.offered": "Erbjudna, har inte gått",
   "courses.stage.upcoming": "Kommande",
   "courses.stage.begun": "Hållna",

@@ -114,6 +114,15 @@ def test_withdrawn_training_offer_is_not_counted(metrics: Metrics) -> None:
     assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
+def test_taking_part_is_counted_until_it_is_voided(metrics: Metrics) -> None:
+    name, data = leader_obligation(ANNA, 3, DAYS[2], "met")
+    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
+    deliver(metrics, (name, {**data, "completed_on": str(DAYS[3])}))
+    assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1, "took_part": 1}
+    deliver(metrics, leader_obligation(ANNA, 4, DAYS[2], "met"))
+    assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
+
+
 def test_obligations_other_than_leader_education_are_ignored(metrics: Metrics) -> None:
     name, data = leader_obligation(ANNA, 1, DAYS[2], "met")
     deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]), (name, {**data, "kind": "academy"}))

@@ -149,6 +149,7 @@ def offer_rows(draw: st.DrawFn) -> list[dict[str, object]]:
             "id": UUID(int=number),
             "obligation_id": UUID(int=0),
             "member_id": member_id,
+            "session_id": UUID(int=0),
             "kind": kind,
             "offered_on": on,
             "recorded_at": now,

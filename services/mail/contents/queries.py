@@ -108,6 +108,9 @@ class ContentReader:
             return dict.fromkeys(ids, Content(self._announce(occasion) | self.own_words(message)))
         values = self._describe(source, occasion)
         if kind == "course":
+            # A course that is always open needs no seat, so its invitation keeps the link.
+            if occasion.starts_on or occasion.link is None:
+                values = self._announce(occasion, source)
             return dict.fromkeys(ids, Content(values | self.own_words(message), None, occasion.id))
         participants = self.lookups.participants(source, about_id)
         contents: Contents = {}
@@ -122,9 +125,9 @@ class ContentReader:
             contents |= dict.fromkeys(participants.seated, seated)
         return {each: contents[each] for each in ids if each in contents}
 
-    def _announce(self, meeting: OccasionDetails) -> dict[str, str]:
-        """Describe a meeting to people who have not signed up, so without its link."""
-        values = self._describe("campaign", replace(meeting, link=None))
+    def _announce(self, occasion: OccasionDetails, source: str = "campaign") -> dict[str, str]:
+        """Describe an occasion to people who have not signed up, so without its link."""
+        values = self._describe(source, replace(occasion, link=None))
         return values | {"signup_link": f"{self.site}/me/calendar"}
 
     def _describe(self, source: str, occasion: OccasionDetails) -> dict[str, str]:

@@ -39,7 +39,7 @@ VARIABLES = {
     "cancelled": _OCCASION,
     "reminder": _OCCASION,
     "meeting": (*_OCCASION, "text", "signup_link"),
-    "course": (*_OCCASION, "text"),
+    "course": (*_OCCASION, "text", "signup_link"),
     "consultation": _QUESTION,
     "panel": _QUESTION,
     "mailing": (*_COMMON, "subject", "text"),

@@ -167,9 +167,10 @@ def test_waiting_list_hears_of_move_without_link(office: Office, smtp) -> None:
     assert ("video.example" in second.text, second.calendar) == (False, None)
 
 
-def test_invitation_leads_to_signup_and_hides_link(office: Office, smtp) -> None:
+@pytest.mark.parametrize("kind", ["meeting", "course"])
+def test_invitation_leads_to_signup_and_hides_link(office: Office, smtp, kind: str) -> None:
     invited = office.person()
-    office.write("meeting")
+    office.write(kind)
     office.send()
     (invitation,) = smtp.received(invited.email)
     assert "/me/calendar" in invitation.text

@@ -211,7 +211,7 @@ EVENTS: dict[str, Body] = {
     "membership.address_requested.v1": {"request_id": "id", "member_id": "id"},
     "membership.address_changed.v1": {"change_id": "id", "member_id": "id", "had_address": bool},
     "membership.recipient_changed.v1": {"member_id": "id", "is_recipient": bool},
-    "membership.recipients_alerted.v1": {"member_ids": list},
+    "membership.recipients_alerted.v1": {"unit": "unit", "member_ids": list},
     "membership.member_erased.v1": {"member_id": "id"},
     "membership.reading_limit_passed.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.member_merged.v1": {**MEMBERSHIP, "into_id": "id", "revision?": int},

@@ -1,6 +1,7 @@
 from dataclasses import dataclass
 from uuid import UUID
 
+from infra.validation.fields import UnitCode
 from services.membership.events import MembershipFact
 
 
@@ -13,7 +14,8 @@ class RecipientChanged(MembershipFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class RecipientsAlerted(MembershipFact, subject="recipients", anonymous=True):
+class RecipientsAlerted(MembershipFact, subject="unit/{unit}", anonymous=True):
     """These members have a harassment report to read. The event's time is only the day."""
 
+    unit: UnitCode
     member_ids: list[UUID]

@@ -95,7 +95,7 @@ def report_harassment(
         session, report, check=address, is_replay=lambda stored: stored.digest == report.digest
     )
     if is_new:
-        outbox.append(session, RecipientsAlerted(member_ids=report.members))
+        outbox.append(session, RecipientsAlerted(unit=request.unit, member_ids=report.members))
     return stored, is_new
 
 

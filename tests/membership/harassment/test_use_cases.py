@@ -63,7 +63,7 @@ def test_only_original_recipients_can_read_report(database: Database, vault: Vau
     assert readable(database, one) == readable(database, other) == [request.id]
     assert readable(database, third) == []
     assert [data for name, data in published_events(database) if name == "recipients_alerted"] == [
-        {"member_ids": [str(one), str(other)]}
+        {"unit": "SE", "member_ids": [str(one), str(other)]}
     ]
 
 

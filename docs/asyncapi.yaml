@@ -3488,8 +3488,8 @@ operations:
     - $ref: '#/channels/training.obligation_cancelled.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `on_time`,
-      `version`.
+    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `completed_on`,
+      `on_time`, `version`.
   membership.follow_obligations.training.obligation_met.v1:
     action: receive
     channel:
@@ -3507,8 +3507,8 @@ operations:
     - $ref: '#/channels/training.obligation_met.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `on_time`,
-      `version`.
+    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `completed_on`,
+      `on_time`, `version`.
   metrics.count_obligations.training.obligation_moved.v1:
     action: receive
     channel:
@@ -3517,8 +3517,8 @@ operations:
     - $ref: '#/channels/training.obligation_moved.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `on_time`,
-      `version`.
+    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `completed_on`,
+      `on_time`, `version`.
   membership.follow_obligations.training.obligation_opened.v1:
     action: receive
     channel:
@@ -3536,8 +3536,8 @@ operations:
     - $ref: '#/channels/training.obligation_opened.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `on_time`,
-      `version`.
+    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `completed_on`,
+      `on_time`, `version`.
   metrics.count_obligations.training.obligation_overdue.v1:
     action: receive
     channel:
@@ -3546,8 +3546,8 @@ operations:
     - $ref: '#/channels/training.obligation_overdue.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `on_time`,
-      `version`.
+    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `completed_on`,
+      `on_time`, `version`.
   membership.follow_obligations.training.obligation_reopened.v1:
     action: receive
     channel:
@@ -3565,8 +3565,8 @@ operations:
     - $ref: '#/channels/training.obligation_reopened.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `on_time`,
-      `version`.
+    description: Reads `unit`, `obligation_id`, `member_id`, `kind`, `due_on`, `offered_on`, `completed_on`,
+      `on_time`, `version`.
   mail.confirm_enrolments.training.seat_assigned.v1:
     action: receive
     channel:
@@ -6064,11 +6064,12 @@ components:
           id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           source: /membership
           type: membership.recipients_alerted.v1
-          subject: recipients
+          subject: unit/1280
           time: '2026-05-01T16:20:31.482913Z'
           datacontenttype: application/json
           dataschema: urn:samtal:membership.recipients_alerted.v1
           data:
+            unit: '1280'
             member_ids:
             - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             - ffffffff-ffff-ffff-ffff-ffffffffffff
@@ -6470,6 +6471,7 @@ components:
             version: 1
             due_on: '2026-05-01'
             offered_on: '2026-05-01'
+            completed_on: '2026-05-01'
             on_time: false
             status: open
           position: 9007199254740991
@@ -6514,6 +6516,7 @@ components:
             version: 1
             due_on: '2026-05-01'
             offered_on: '2026-05-01'
+            completed_on: '2026-05-01'
             on_time: false
             status: open
             days: 7
@@ -6559,6 +6562,7 @@ components:
             version: 1
             due_on: '2026-05-01'
             offered_on: '2026-05-01'
+            completed_on: '2026-05-01'
             on_time: false
             status: open
           position: 9007199254740991
@@ -6603,6 +6607,7 @@ components:
             version: 1
             due_on: '2026-05-01'
             offered_on: '2026-05-01'
+            completed_on: '2026-05-01'
             on_time: false
             status: open
           position: 9007199254740991
@@ -6647,6 +6652,7 @@ components:
             version: 1
             due_on: '2026-05-01'
             offered_on: '2026-05-01'
+            completed_on: '2026-05-01'
             on_time: false
             status: open
           position: 9007199254740991
@@ -6691,6 +6697,7 @@ components:
             version: 1
             due_on: '2026-05-01'
             offered_on: '2026-05-01'
+            completed_on: '2026-05-01'
             on_time: false
             status: open
           position: 9007199254740991
@@ -6735,6 +6742,7 @@ components:
             version: 1
             due_on: '2026-05-01'
             offered_on: '2026-05-01'
+            completed_on: '2026-05-01'
             on_time: false
             status: open
           position: 9007199254740991
@@ -9265,15 +9273,27 @@ components:
     membership.recipients_alerted.v1:
       title: membership.recipients_alerted.v1
       description: These members have a harassment report to read. The event's time is only the day.
-      x-subject: recipients
+      x-subject: unit/{unit}
       type: object
       properties:
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
         member_ids:
           type: array
           items:
             type: string
             format: uuid
       required:
+      - unit
       - member_ids
     membership.segment_counted.v1:
       title: membership.segment_counted.v1
@@ -9740,6 +9760,9 @@ components:
         offered_on:
           type: string
           format: date
+        completed_on:
+          type: string
+          format: date
         on_time:
           type: boolean
         status:
@@ -9802,6 +9825,9 @@ components:
         offered_on:
           type: string
           format: date
+        completed_on:
+          type: string
+          format: date
         on_time:
           type: boolean
         status:
@@ -9827,7 +9853,8 @@ components:
       - days
     training.obligation_met.v1:
       title: training.obligation_met.v1
-      description: The member was offered the training. `on_time` says whether the deadline was met.
+      description: The member was offered the training. `on_time` says whether the deadline was met. The
+        event is published again with `completed_on` when the member has taken part.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -9866,6 +9893,9 @@ components:
           type: string
           format: date
         offered_on:
+          type: string
+          format: date
+        completed_on:
           type: string
           format: date
         on_time:
@@ -9930,6 +9960,9 @@ components:
         offered_on:
           type: string
           format: date
+        completed_on:
+          type: string
+          format: date
         on_time:
           type: boolean
         status:
@@ -9989,6 +10022,9 @@ components:
           type: string
           format: date
         offered_on:
+          type: string
+          format: date
+        completed_on:
           type: string
           format: date
         on_time:
@@ -10052,6 +10088,9 @@ components:
         offered_on:
           type: string
           format: date
+        completed_on:
+          type: string
+          format: date
         on_time:
           type: boolean
         status:
@@ -10112,6 +10151,9 @@ components:
           type: string
           format: date
         offered_on:
+          type: string
+          format: date
+        completed_on:
           type: string
           format: date
         on_time:

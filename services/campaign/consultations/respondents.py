@@ -13,7 +13,7 @@ from services.campaign.consultations.models import Answer, AskedUnit, Consultati
 from services.campaign.consultations.results import show_results
 from services.campaign.consultations.schemas import OwnQuestionResponse, QuestionResponse
 
-SHOWN_AFTER_CLOSE = timedelta(days=30)
+VISIBLE_AFTER_CLOSE = timedelta(days=30)
 
 
 def list_own_questions(
@@ -28,7 +28,7 @@ def list_own_questions(
         is_asked,
         Consultation.withdrawal_reason.is_(None),
         Consultation.opens_at <= now,
-        Consultation.closes_at > now - SHOWN_AFTER_CLOSE,
+        Consultation.closes_at > now - VISIBLE_AFTER_CLOSE,
     )
     return [
         OwnQuestionResponse(id=each.id, **vars(show_question(session, tree, each, member_id)))

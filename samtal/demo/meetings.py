@@ -107,6 +107,7 @@ def _series(plan: Plan, own: list[Member]) -> Fact:
     """Plan ten Thursdays that people can also join online. The first has a waiting list."""
     day = plan.imported_on + timedelta(days=14 + (THURSDAY - plan.imported_on.weekday()) % 7)
     starts_at, series_id = datetime.combine(day, time(19), clock.STOCKHOLM), plan.id("series")
+    signups = list(_signups(plan, Meeting(series_id, day, CIRCLE), own, plan.imported_on))
     body = {
         "id": series_id,
         "unit": plan.tried.code,
@@ -118,11 +119,10 @@ def _series(plan: Plan, own: list[Member]) -> Fact:
         "link": "https://mote.example.org/skolan",
         "starts_at": starts_at.isoformat(),
         "ends_at": (starts_at + DURATION).isoformat(),
-        "limit": CIRCLE.members // 2,
+        "limit": max(1, len(signups) - 1),
         "every": "week",
         "count": 10,
     }
-    signups = list(_signups(plan, Meeting(series_id, day, CIRCLE), own, plan.imported_on))
     step = Planning("campaign", "/activities/series", body, day=day, before=signups)
     return Fact(plan.imported_on, [step])
 

@@ -38,7 +38,7 @@ CURSORS = (
     "[1e400]",
 )
 IN_QUERY = {"unit": "1280", "parent": "skane", "cursor": "x", "campaign_id": str(uuid4())}
-FREE_TEXTS = {"assignee", "creator", "search"}
+FREE_TEXTS = {"assignee", "creator", "search", "workplace"}
 """Query parameters that accept invalid UTF-8, such as `%ff`.
 
 Werkzeug passes such input on as the literal text "%ff", which is a valid value for these

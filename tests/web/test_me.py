@@ -75,13 +75,12 @@ def take_first_steps(page: Page) -> None:
     check(page)
     press(step, "Anmäl mig")
     expect_notice(page, "Du är anmäld till Medlemsutbildning.")
-    press(page, f"Kommer: {MEETING}")
-    expect(page.get_by_role("listitem").filter(has_text=MEETING)).to_contain_text("Anmäld")
     step.get_by_role("link", name="Se lediga uppgifter").click()
     press(page, f"Jag tar den: {TASK}")
     press(page, "Ångra")
     press(page, f"Jag tar den: {TASK}")
     expect(page.get_by_role("heading", name="Du har en uppgift")).to_be_visible()
+    check(page)
 
 
 def speak_up(page: Page) -> None:
@@ -123,6 +122,8 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     expect(page.get_by_role("switch", name="Utskick")).not_to_be_checked()
     expect(page.get_by_role("row", name="Eva Läsgren")).to_contain_text("Rätta adress")
     follow(page, "Kalender")
+    press(page, f"Kommer: {MEETING}")
+    expect(page.get_by_role("listitem").filter(has_text=MEETING)).to_contain_text("Anmäld")
 
     ok(member.use_code())
     assert not ok(member.call("GET", "mail", "/me/choices"))["mailings"]

@@ -14,7 +14,7 @@ from services.membership.members.queries import get_own_member
 from services.membership.own_pages.schemas import MeResponse
 from services.membership.personal_data.vault import Vault
 
-SHOWN = ("name", "email", "phone", "street", "postal_code", "city", "language")
+OWN_FIELDS = ("name", "email", "phone", "street", "postal_code", "city", "language")
 
 
 @contextmanager
@@ -30,6 +30,6 @@ def acting_for_self(session: Session) -> Iterator[Member]:
 
 def describe_self(vault: Vault, tree: Tree, member: Member) -> MeResponse:
     personal = vault.decrypt(member.personal)
-    details = {name: personal.get(name) for name in SHOWN}
+    details = {name: personal.get(name) for name in OWN_FIELDS}
     unit_name = tree.check_known(member.unit).name
     return from_attributes(MeResponse, member, unit_name=unit_name, **details)

@@ -39,7 +39,7 @@ from tests.attacks.sites import Site, embedded, real
 from tests.panel import GRADED
 from tests.process import eventually
 from tests.rpc import PlainCaller
-from tests.secret_mail import code_sent_to, invitation_sent_to
+from tests.secret_mail import address_code_sent_to, code_sent_to, invitation_sent_to
 from tests.uploads import Uploader
 
 WHY = {"X-Purpose": "Granskning"}
@@ -250,7 +250,7 @@ def open_links(site: Site, member_id: str) -> list[str]:
 def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
     """Sign in by code and by passkey, then change the address. Returns the secrets.
 
-    Six digits occur anywhere by chance, so the code is returned in quotes.
+    Six digits occur anywhere by chance, so the codes are returned in quotes.
     """
     member = Member(site.system, site.unit, **person.personal())
     member.http.hooks["response"].append(lambda answer, **_: record_refusal(site, answer))
@@ -271,12 +271,15 @@ def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
     own = {"Authorization": f"Bearer {member.session()['token']}"}
     for path in ("/me/sessions", "/me/passkeys"):
         assert site.tell("GET", "access", path, **own).ok
+    assert site.tell("PATCH", "membership", "/me", {"phone": moved.name}, **own).status_code == 422
+    assert site.tell("POST", "membership", "/me/address", {"email": moved.email}, **own).ok
+    address_code = address_code_sent_to(site.system, moved.email)
     assert site.tell("GET", "access", "/holders").ok
     path = f"/members/{member.member_id}"
     assert site.tell("PATCH", "membership", path, {"email": moved.email}, **own, **WHY).ok
     assert site.tell("POST", "access", "/invitations", {"member_id": member.member_id}).ok
     keys = [key, invitation_sent_to(site.system, moved.email), *cookies]
-    return [*keys, f'"{code}"', f"'{code}'"]
+    return [*keys, *(f"{mark}{each}{mark}" for each in (code, address_code) for mark in "\"'")]
 
 
 def record_refusal(site: Site, answer: requests.Response) -> None:

@@ -134,6 +134,7 @@ def test_new_member_is_welcomed_with_next_open_meeting(mail: MailSystem) -> None
     welcome = mail.wait_for_mail(new, "Välkommen till Exempelpartiet i Älvsbyn")
     assert welcome.text.startswith("Hej Maja!")
     assert "Fika för nya" in welcome.text
+    assert re.search(r"\nhttp\S+/me/introduction\n", welcome.text)
     assert "List-Unsubscribe" not in welcome.email
     assert not mail.smtp.received(old.email)
     assert audience(mail, "2560", names="new")["recipients"] == 1

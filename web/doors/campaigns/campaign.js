@@ -10,7 +10,7 @@ import { load, part } from "../../parts/loading.js";
 import { askAndAct, leaveFor } from "../../parts/notice.js";
 import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
-import { capitalise, formatDay, formatShare, today } from "../../texts/formats.js";
+import { capitalise, compareTexts, formatDay, formatShare, today } from "../../texts/formats.js";
 import { t } from "../../texts/text.js";
 import { numbers } from "../figures.js";
 import { reportButton } from "../results/report_form.js";
@@ -49,6 +49,7 @@ export default function campaignScreen({ path, unit, session }) {
   /** @param {Shown} campaign */
   function view(campaign) {
     const rows = campaign.progress.children.map((child) => ({ ...child, campaign }));
+    rows.sort((a, b) => compareTexts(a.name, b.name));
     return html`<div class="split">${progressCard(campaign)}${aboutCard(campaign)}</div>
       ${rows.length ? card({ title: t("campaigns.below") }, children.view(rows)) : nothing}
       ${campaign.silent.length ? card({ title: t("campaigns.silent") }, silent.view(campaign.silent)) : nothing}`;
@@ -143,7 +144,12 @@ function childTable() {
     empty: nothing,
     columns: [
       { label: t("campaigns.unit"), cell: (row) => unitLink(row), sortBy: (row) => row.name },
-      { label: t("doors.conversations"), cell: (row) => countCell(row), sortBy: (row) => row.conversations, isNumber: true },
+      {
+        label: t("doors.conversations"),
+        cell: (row) => countCell(row),
+        sortBy: (row) => row.conversations,
+        isNumber: true,
+      },
       { label: t("campaigns.of_goal"), cell: (row) => shareCell(row.campaign, row), sortBy: (row) => row.share },
       {
         cell: (row) =>

@@ -256,7 +256,7 @@ def test_demo_mailbox_has_mailing_and_welcome(played: Running) -> None:
     mailing, *_ = eventually(partial(find, mailings.SUBJECT), "the mailing has arrived")
     assert mailings.TEXT in mailing["text"]
     welcome, *_ = eventually(partial(find, "Välkommen till"), "a welcome has arrived")
-    assert "https://party.example/introduktion" in welcome["text"]
+    assert "/me/introduction" in welcome["text"]
     page = requests.get(f"{played.url('access')}/mailbox", timeout=TIMEOUT_SECONDS)
     assert '<meta name="demo"' in page.text
     url = f"{played.url('access')}/mail/mailbox"

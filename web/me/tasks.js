@@ -50,10 +50,13 @@ const openRow = (task) => ({
 export function tasksCard() {
   const tasks = loadTasks();
   /** @param {Membership["OwnTasks"]} own */
-  const view = ({ held, open }) => html`
-    ${held.length ? html`<h3>${t("me.held_tasks", { count: held.length })}</h3>${rows(held.map(heldRow))}` : nothing}
-    ${open.length ? html`<h3>${t("me.open_tasks", { count: open.length })}</h3>${rows(open.map(openRow))}` : empty(t("me.no_tasks"))}`;
-  return () => card({ title: t("me.tasks") }, part(tasks, view));
+  const openTasks = ({ open }) => (open.length ? rows(open.map(openRow)) : empty(t("me.no_tasks")));
+  return () => {
+    const [held, count] = [tasks.value?.held, tasks.value?.open.length];
+    return html`
+      ${held?.length ? card({ title: t("me.held_tasks", { count: held.length }) }, rows(held.map(heldRow))) : nothing}
+      ${card({ title: count ? t("me.open_tasks", { count }) : t("me.tasks") }, part(tasks, openTasks))}`;
+  };
 }
 
 export function willingnessCard() {

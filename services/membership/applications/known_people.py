@@ -4,7 +4,7 @@ Only the confirmed address, or an earlier form's key, identifies somebody. Anybo
 stranger's name and number, and must not learn that they are a member, or get their history.
 """
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra.organisation.tree import Tree
@@ -45,11 +45,16 @@ def find_prospect(session: Session, vault: Vault, details: Details) -> Prospect 
     """Lock and return the applicant's earliest prospect record.
 
     Relatives share addresses and phones, so the first name must be the same too.
+
+    Anybody who knows a prospect's details can add a form to their record. So a key counts only if
+    the record has nothing from another form, or from an officer's registration.
     """
     is_same = Prospect.email_mark == _email_mark(vault, details)
     if key := details["interest_key"]:
-        sent = select(InterestKey.prospect_id).where(InterestKey.digest == bytes.fromhex(key))
-        is_same |= Prospect.id.in_(sent)
+        is_own = InterestKey.digest == bytes.fromhex(key)
+        sent = select(InterestKey.prospect_id).where(is_own)
+        has_others = exists().where(InterestKey.prospect_id == Prospect.id, ~is_own)
+        is_same |= Prospect.id.in_(sent) & ~has_others & ~Prospect.confirmed
     query = select(Prospect).where(is_same, Prospect.personal.is_not(None)).order_by(Prospect.id)
     first_name = fold_name(details["name"]).split()[:1]
     prospects = [

@@ -14,19 +14,29 @@ MAX_UNCONFIRMED_PER_CLIENT = 100
 """Confirmed forms don't count, so a whole meeting can join from one network address."""
 
 MAX_UNCONFIRMED_PER_UNIT = 500
+MAX_PER_CLIENT_IN_FULL_UNIT = 3
+"""A full unit stays open to clients with few forms, so that a robot cannot close it to others."""
+
+MAX_DAILY_JOINS_PER_CLIENT = 100
+"""Further applicants wait for a registrar, since a robot can have any number of mailboxes."""
+
 RETRY_SECONDS = 3600
 
 
 def check_unconfirmed_limits(session: Session, unit: str, client_mark: bytes) -> None:
-    """Raise TooManyRequests if the client or the unit has too many unconfirmed forms in a day."""
-    for is_counted, limit in (
-        (Application.client_mark == client_mark, MAX_UNCONFIRMED_PER_CLIENT),
-        (Application.unit == unit, MAX_UNCONFIRMED_PER_UNIT),
-    ):
-        if _count(session, is_counted & (Application.status == "unconfirmed")) >= limit:
-            error = TooManyRequests("Too many forms are unconfirmed. Try again tomorrow.")
-            error.headers["Retry-After"] = str(RETRY_SECONDS)
-            raise error
+    """Raise TooManyRequests if the client has too many unconfirmed forms in a day."""
+    is_open = Application.status == "unconfirmed"
+    is_full = _count(session, is_open & (Application.unit == unit)) >= MAX_UNCONFIRMED_PER_UNIT
+    limit = MAX_PER_CLIENT_IN_FULL_UNIT if is_full else MAX_UNCONFIRMED_PER_CLIENT
+    if _count(session, is_open & (Application.client_mark == client_mark)) >= limit:
+        error = TooManyRequests("Too many forms are unconfirmed. Try again tomorrow.")
+        error.headers["Retry-After"] = str(RETRY_SECONDS)
+        raise error
+
+
+def has_too_many_joins(session: Session, client_mark: bytes | None) -> bool:
+    has_joined = (Application.client_mark == client_mark) & (Application.status == "joined")
+    return _count(session, has_joined) >= MAX_DAILY_JOINS_PER_CLIENT
 
 
 def free_mailbox_mark(session: Session, vault: Vault, email: str) -> bytes | None:

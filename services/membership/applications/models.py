@@ -38,7 +38,7 @@ class Application(Base):
     `key_digest` is the hash of the key with which the browser confirms it. `personal` holds the
     Details until the applicant has joined. `mailbox_mark` is a blind index of the mailbox that got
     the code, and None if no mail was sent. `client_mark` is one of the sender's network address,
-    until the form is confirmed.
+    and is kept for a day.
     """
 
     __tablename__ = "application"
@@ -61,8 +61,6 @@ class Application(Base):
 
     def set_status(self, status: str) -> None:
         self.status, self.expires_at = status, clock.now() + RETENTION[status]
-        if status != "unconfirmed":
-            self.client_mark = None
         if status == "joined":
             self.personal = None
 

@@ -29,9 +29,9 @@ def details_of(vault: Vault, application: Application) -> Details:
     return details
 
 
-def code_of(vault: Vault, application: Application) -> str:
+def code_of(vault: Vault, application_id: UUID) -> str:
     """Derive the six digits from the id with a secret key, so that they are stored nowhere."""
-    return f"{int.from_bytes(vault.index('joining.code', str(application.id))) % 10**6:06}"
+    return f"{int.from_bytes(vault.index('joining.code', str(application_id))) % 10**6:06}"
 
 
 def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantLetter:
@@ -53,7 +53,7 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
         address_id=application.id,
         language=details["language"],
     )
-    code = code_of(vault, application) if is_open and relation != "member" else None
+    code = code_of(vault, application.id) if is_open and relation != "member" else None
     return ApplicantLetter(recipient=recipient, code=code, is_shared=relation == "same_address")
 
 

@@ -27,7 +27,8 @@ class ApplicationRoutes(PersonalDataRoutesBase):
         """Ask to join, and get a code of six digits by mail. It works for 30 minutes.
 
         The response is the same for a member, whose mail has no code. A mailbox gets three mails a
-        day. A client may leave 100 forms unconfirmed in a day, and a unit 500; more get status 429.
+        day. A client may leave 100 forms unconfirmed in a day, or 3 if the unit has 500; more get
+        status 429.
         """
         vault, client = self.open_vault(), context.current().client
         with self.database.transaction() as session:

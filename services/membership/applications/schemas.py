@@ -16,7 +16,8 @@ from services.membership.interest_form.schemas import Key
 class JoiningRequest:
     """A person's own request to join. The page generates `key`, and confirms the form with it.
 
-    `interest_key` is the key of an earlier `POST /interest`. It proves that this is that prospect.
+    `interest_key` is the key of an earlier `POST /interest`. It proves that this is that prospect,
+    if it is the prospect's only form.
     """
 
     key: Key

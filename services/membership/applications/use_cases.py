@@ -7,7 +7,7 @@ import secrets
 from contextlib import suppress
 from uuid import UUID
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -20,8 +20,12 @@ from infra.security.url_keys import digest
 from infra.validation.schema import UNSET
 from services.membership.applications.events import ApplicationDeclined, ApplicationSubmitted
 from services.membership.applications.known_people import find_member, find_prospect
-from services.membership.applications.limits import check_unconfirmed_limits, free_mailbox_mark
-from services.membership.applications.models import Application, Details, JoiningSettings
+from services.membership.applications.limits import (
+    check_unconfirmed_limits,
+    free_mailbox_mark,
+    has_too_many_joins,
+)
+from services.membership.applications.models import RETENTION, Application, Details, JoiningSettings
 from services.membership.applications.queries import code_of, details_of, needs_approval
 from services.membership.applications.schemas import ConfirmationRequest, JoiningRequest
 from services.membership.checks import check_open_unit
@@ -85,13 +89,17 @@ def confirm_form(
 ) -> tuple[Application | None, int]:
     """Return the confirmed application, or None and how many attempts are left. Always commit.
 
-    It waits for a registrar if the party says so, or if the address is or was another record's.
+    It waits for a registrar if the party says so, if the address is or was another record's, or if
+    many have joined from the same network address.
     """
-    lock_identities(session)
+    found = session.scalar(select(Application.id).filter_by(key_digest=digest(request.key)))
+    is_right = found is not None and secrets.compare_digest(request.code, code_of(vault, found))
+    if is_right:
+        # Anybody can send guesses, and they must not hold up the register.
+        lock_identities(session)
     application = _lock_by_key(session, request.key)
     if application is None:
         return None, 0
-    is_right = secrets.compare_digest(request.code, code_of(vault, application))
     if application.status != "unconfirmed":
         return (application if is_right else None), 0
     if not application.attempts_left:
@@ -101,7 +109,8 @@ def confirm_form(
         return None, application.attempts_left
     application.set_status("waiting")
     known = find_member(session, tree, vault, details_of(vault, application))
-    if known.relation == "member" if known else not needs_approval(session):
+    must_wait = needs_approval(session) or has_too_many_joins(session, application.client_mark)
+    if known.relation == "member" if known else not must_wait:
         # Somebody who was erased today can join from tomorrow on.
         with suppress(Erased):
             approve(session, tree, vault, application)
@@ -139,6 +148,9 @@ def set_approval(session: Session, is_needed: bool) -> None:
 
 def delete_expired(session: Session) -> None:
     session.execute(delete(Application).where(Application.expires_at <= clock.now()))
+    is_old = Application.sent_at <= clock.now() - RETENTION["unconfirmed"]
+    marked = update(Application).where(is_old, Application.client_mark.is_not(None))
+    session.execute(marked.values(client_mark=None))
 
 
 def _lock_by_key(session: Session, key: str) -> Application | None:

@@ -43,7 +43,7 @@ class Form:
         self.request = JoiningRequest(**values)
         use_cases.submit_form(session, self.tree, vault, self.request, client)
         self.row = session.scalars(select(Application).order_by(Application.id.desc())).all()[0]
-        self.code = code_of(vault, self.row)
+        self.code = code_of(vault, self.row.id)
 
     def confirm(self, code: str | None = None) -> str | int:
         """Return the status, or the attempts that are left."""
@@ -119,7 +119,8 @@ def test_unconfirmed_form_expires_and_is_deleted(
         form.letter()
     monkeypatch.setattr(clock, "now", lambda: now + timedelta(days=1, minutes=1))
     use_cases.delete_expired(session)
-    assert session.scalars(select(Application.id)).all() == [waiting.row.id]
+    kept = session.execute(select(Application.id, Application.client_mark))
+    assert [tuple(each) for each in kept] == [(waiting.row.id, None)]
 
 
 def test_mailbox_gets_three_mails_however_it_is_spelled(session: Session, vault: Vault) -> None:
@@ -134,6 +135,7 @@ def test_mailbox_gets_three_mails_however_it_is_spelled(session: Session, vault:
     [
         ("MAX_UNCONFIRMED_PER_CLIENT", {"client": "b"}),
         ("MAX_UNCONFIRMED_PER_UNIT", {"unit": "1281"}),
+        ("MAX_UNCONFIRMED_PER_UNIT", {"client": "b"}),
     ],
 )
 def test_only_unconfirmed_forms_fill_a_limit(
@@ -144,11 +146,27 @@ def test_only_unconfirmed_forms_fill_a_limit(
     other: dict[str, Any],
 ) -> None:
     monkeypatch.setattr(limits, limit, 1)
+    monkeypatch.setattr(limits, "MAX_PER_CLIENT_IN_FULL_UNIT", 1)
     Form(session, vault).confirm()
     Form(session, vault, email="bo@example.se")
     with pytest.raises(TooManyRequests):
         Form(session, vault, email="cia@example.se")
     Form(session, vault, email="cia@example.se", **other)
+
+
+def test_many_joins_from_one_client_wait_for_a_registrar(
+    session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(limits, "MAX_DAILY_JOINS_PER_CLIENT", 1)
+    forms = [Form(session, vault, client, email=f"{uuid4()}@example.se") for client in "aab"]
+    assert [form.confirm() for form in forms] == ["joined", "waiting", "joined"]
+
+
+def test_form_added_to_a_strangers_record_does_not_take_it(session: Session, vault: Vault) -> None:
+    show_interest(session, vault)
+    form = Form(session, vault, email="spy@example.se", interest_key=show_interest(session, vault))
+    assert form.confirm() == "joined"
+    assert session.get_one(Member, form.row.id).prospect_id is None
 
 
 def test_member_gets_a_mail_without_a_code(session: Session, vault: Vault) -> None:

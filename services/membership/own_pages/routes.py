@@ -3,6 +3,7 @@ from uuid import UUID
 from infra import clock
 from infra.correspondence.recipients import AddressCode, AddressCodeRequest
 from infra.database.paging import Page
+from infra.errors import Conflict
 from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.rpc.internal import internal
@@ -133,5 +134,7 @@ class OwnPageRoutes(PersonalDataRoutesBase):
         """
         request = LeaveRequest(left_on=clock.today(), reason="own_request")
         with self.database.transaction() as session, acting_for_self(session) as member:
+            if member.previous_left_on == request.left_on:
+                raise Conflict("You left and joined again today. You can leave from tomorrow on.")
             end_membership(session, member.id, request)
         return schemas.LeftResponse(left_on=request.left_on)

@@ -117,6 +117,14 @@ def test_leaver_can_do_nothing_more(membership: Running) -> None:
     assert {own.take(task)[0], own.call("PATCH", "", {"city": "Lund"})[0]} == {403}
 
 
+def test_second_leave_on_one_day_is_not_silently_ignored(membership: Running) -> None:
+    own = Own(membership)
+    own.call("POST", "/leave", {})
+    body = {"unit": BRANCH, "joined_on": str(clock.today()), "source": "digital"}
+    assert post(membership, f"/members/{own.member['id']}/rejoin", body)[0] in (200, 201)
+    assert own.call("POST", "/leave", {})[0] == 409
+
+
 def test_post_holder_cannot_leave_with_a_code(membership: Running) -> None:
     own = Own(membership)
     body = {"member_id": own.member["id"], "unit": BRANCH, "started_on": "2024-06-01"}

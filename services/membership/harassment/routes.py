@@ -7,6 +7,7 @@ from infra.organisation.tree import ROOT, Tree
 from infra.validation.query_strings import Paging
 from services.membership.assignments.shared_addresses import check_own_address
 from services.membership.harassment import schemas, use_cases
+from services.membership.harassment.limits import DailyReports
 from services.membership.harassment.models import HarassmentContacts, HarassmentReport
 from services.membership.members.member_view import MemberView, PersonalDataRoutesBase
 from services.membership.members.models import Member
@@ -19,6 +20,8 @@ READING_PURPOSE = "Läsa anmälningar"
 
 
 class HarassmentRoutes(PersonalDataRoutesBase):
+    daily_reports = DailyReports()
+
     @route(
         "PUT",
         "/units/<code>/harassment-contacts",
@@ -68,13 +71,18 @@ class HarassmentRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/me/harassment-reports", "me", response=schemas.ReceiptResponse, anonymous=True)
     def report_harassment(self, body: schemas.HarassmentReportRequest) -> Created[HarassmentReport]:
-        """Report harassment to a unit's two contacts. Nothing stores who sent the report."""
-        self.caller.require_person()
-        vault = self.open_vault()
+        """Report harassment to a unit's two contacts. Nothing stores who sent the report.
+
+        A member can send ten reports a day; more get status 429.
+        """
+        person, vault = self.caller.require_person(), self.open_vault()
         with self.database.transaction() as session:
             if not self.unit_tree(session).within(self._get_reporter(session).unit, body.unit):
                 raise invalid("unit", "Use a unit from GET /me/harassment-contacts.")
-            return Created(*use_cases.report_harassment(session, vault, body))
+            report, is_new = use_cases.report_harassment(session, vault, body)
+            if is_new:
+                self.daily_reports.count(person.member_id)
+            return Created(report, is_new)
 
     @route("GET", "/me/harassment-reports", "me")
     def list_harassment_reports(self, query: Paging) -> Page[schemas.HarassmentReportResponse]:

@@ -40,6 +40,8 @@ def name_contacts(
     before = session.get(HarassmentContacts, unit)
     former = before.members if before else []
     new = [each for each in members if each not in former]
+    for member_id in new:
+        session.get_one(Member, member_id).check_visible()
     record(session, "recipient_named", unit, new)
     upsert_all(session, HarassmentContacts, [row], "first", "second")
     for member_id in new:
@@ -85,6 +87,9 @@ def report_harassment(
     )
 
     def address() -> None:
+        # Readings are logged under the report's id, and would appear in that member's access log.
+        if session.get(Member, request.id) is not None:
+            raise invalid("id", "This id is in use. Send a new one.")
         contacts = session.get(HarassmentContacts, request.unit)
         if contacts is None or not _are_members(session, contacts.members):
             message = "The unit has no two recipients. GET /me/harassment-contacts lists others."

@@ -61,6 +61,24 @@ def test_member_reports_only_to_own_district_or_party(membership: Running) -> No
     assert (status, list(problem["errors"])) == (422, ["unit"])
 
 
+def test_member_sends_ten_reports_a_day_and_none_with_a_members_id(membership: Running) -> None:
+    contacts = name_two(membership, "SE")
+    token, other = (sign_in(membership, post_member(membership)["id"]) for _ in range(2))
+    report = {"unit": "SE", "text": "Det som hände."}
+
+    statuses = [post(membership, REPORTS, report, token=token)[0] for _ in range(11)]
+
+    assert statuses == [201] * 10 + [429]
+    assert post(membership, REPORTS, {**report, "id": contacts[0]}, token=other)[0] == 422
+    assert post(membership, REPORTS, report, token=other)[0] == 201
+
+
+def test_party_cannot_name_a_protected_identity(membership: Running) -> None:
+    members = [post_member(membership, protected=each)["id"] for each in (False, True)]
+    path = "/units/SE/harassment-contacts"
+    assert membership.call("PUT", "membership", path, {"members": members}).status_code == 403
+
+
 def test_access_log_hides_who_looked_up_the_contacts(membership: Running) -> None:
     contacts = name_two(membership, "skane")
     token = sign_in(membership, post_member(membership)["id"])

@@ -20,7 +20,7 @@ from services.campaign.consultations.events import (
 )
 from services.campaign.consultations.models import MAX_DURATION, Answer, AskedUnit, Consultation
 from services.campaign.consultations.schemas import ConsultationAnswerRequest, ConsultationRequest
-from services.campaign.members.former_members import has_left
+from services.campaign.members.former_members import has_left, lock_merges
 from services.campaign.members.known_members import resolve_known_members, units_of_members
 
 consultation_values = attrgetter("unit", "question", "options", "units", "opens_at", "closes_at")
@@ -111,6 +111,7 @@ def answer_consultation(
     The answer's id depends on the caller as well as on the request id. Someone else who sends the
     same request id therefore learns nothing about the stored answer.
     """
+    lock_merges(session)
     consultation = _lock_open(session, consultation_id)
     current_id = resolve_respondent(session, member_id)
     units = units_of_members(session, [current_id, member_id])

@@ -16,7 +16,7 @@ MAX_SOURCE_POINTS = 50_000
 MAX_RINGS = 200
 MAX_PARTS = 20
 MAX_CROSSINGS = 50
-"""Repairing a border that crosses itself more often would take too long."""
+"""Repairing a border that crosses or touches itself more often would take too long."""
 
 MIN_SQUARE_METRES = 100
 """The files have slivers, where two borders nearly meet. Smaller parts are left out."""
@@ -24,6 +24,8 @@ MIN_SQUARE_METRES = 100
 DECIMALS = 6
 FIRST_TOLERANCE_DEGREES = 0.000_01
 MAX_TOLERANCE_DEGREES = 0.01
+STRETCH_POINTS = 200
+"""Simplifying a zigzag takes quadratic time, so a border is simplified in stretches."""
 
 SWEREF_BOUNDS = ((260_000, 930_000), (6_100_000, 7_700_000))
 """Sweden in SWEREF 99 TM. RT 90, Web Mercator and the local zones of SWEREF 99 lie outside."""
@@ -101,13 +103,21 @@ def _simplify(part: Polygon) -> Any:
     while sum(shapely.get_num_coordinates(rings)) > MAX_POINTS * 0.9:
         if tolerance > MAX_TOLERANCE_DEGREES:
             raise invalid(FIELD, TOO_DETAILED)
-        lines = [shapely.LineString(ring) for ring in rings]
-        outer, *holes = shapely.simplify(lines, tolerance, preserve_topology=False)
+        outer, *holes = (_simplify_ring(ring, tolerance) for ring in rings)
         rings = [outer, *(hole for hole in holes if len(hole.coords) >= 4)]
         tolerance *= 2
     if len(rings[0].coords) < 4:
         return Polygon()
     return Polygon(rings[0].coords, [hole.coords for hole in rings[1:]])
+
+
+def _simplify_ring(ring: Any, tolerance: float) -> shapely.LineString:
+    points = shapely.get_coordinates(ring)
+    starts = range(0, len(points) - 1, STRETCH_POINTS)
+    lines = [shapely.LineString(points[start : start + STRETCH_POINTS + 1]) for start in starts]
+    stretches = shapely.simplify(lines, tolerance, preserve_topology=False)
+    kept = [point for each in stretches for point in shapely.get_coordinates(each)[:-1].tolist()]
+    return shapely.LineString([*kept, kept[0]])
 
 
 def _repair(part: Polygon) -> list[Polygon]:
@@ -120,8 +130,14 @@ def _repair(part: Polygon) -> list[Polygon]:
 
 
 def _count_crossings(part: Polygon) -> int:
-    edges = [shapely.LineString(ends) for ring in _rings_of(part) for ends in pairwise(ring)]
-    return len(shapely.STRtree(edges).query(edges, predicate="crosses")[0]) // 2
+    """Count the pairs of edges that meet, apart from neighbours."""
+    pairs = (ends for ring in _rings_of(part) for ends in pairwise(ring))
+    edges = [shapely.LineString(ends) for ends in pairs if ends[0] != ends[1]]
+    if not edges:
+        return 0
+    # Each edge meets itself and its two neighbours.
+    meetings = len(shapely.STRtree(edges).query(edges, predicate="intersects")[0])
+    return (meetings - 3 * len(edges)) // 2
 
 
 def _rings_of(part: Polygon) -> list[list[Any]]:

@@ -3,7 +3,8 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.errors import NotFound
+from infra import clock
+from infra.errors import Conflict, NotFound
 from infra.organisation.tree import Tree
 from services.campaign.activities import signups
 from services.campaign.activities.models import Activity, Signup
@@ -38,4 +39,7 @@ def cancel_signup(session: Session, member: SignedInMember, signup_id: UUID) -> 
     activity_id = session.scalar(own)
     if activity_id is None:
         raise NotFound("You have no such sign-up. Choose one from your list.")
-    return signups.cancel_signup(session, get_activity(session, activity_id, lock=True), signup_id)
+    activity = get_activity(session, activity_id, lock=True)
+    if activity.ends_at <= clock.now():
+        raise Conflict("The meeting is over. Ask its organiser to correct the participants.")
+    return signups.cancel_signup(session, activity, signup_id)

@@ -8,11 +8,13 @@ from infra.http import Created, route
 from infra.organisation.tree import Tree
 from infra.service import Service
 from infra.validation.query_strings import Paging
+from services.campaign.members.former_members import lock_merges
 from services.campaign.members.signed_in import signed_in_member
 from services.campaign.policy_inputs import schemas, use_cases
 from services.campaign.policy_inputs.models import PolicyInput
 from services.campaign.policy_inputs.schemas import PolicyInputResponse
 from services.campaign.policy_inputs.use_cases import describe_input
+from services.campaign.volunteers.limits import lock_phone
 
 
 class PolicyInputRoutes(Service):
@@ -65,8 +67,13 @@ class PolicyInputRoutes(Service):
     def submit_own_policy_input(
         self, body: schemas.OwnInputRequest
     ) -> Created[PolicyInputResponse]:
-        """Propose something to the caller's branch. Officers do not see who proposed it."""
+        """Propose something to the caller's branch. Officers do not see who proposed it.
+
+        A member can send ten proposals in 24 hours.
+        """
         with self.database.transaction() as session:
+            lock_phone(session, str(self.caller.require_person().member_id))
+            lock_merges(session)
             member, tree = signed_in_member(session, self.caller), self.units.tree(session)
             stored, is_new = use_cases.receive_own_input(
                 session, tree, body, member.id, member.require_unit()

@@ -1,9 +1,9 @@
 from collections.abc import Collection
-from datetime import date
+from datetime import date, timedelta
 from operator import attrgetter
 from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -26,6 +26,8 @@ from services.campaign.policy_inputs.schemas import (
 )
 from services.campaign.topics.use_cases import known_topics
 
+MAX_OWN_PER_DAY = 10
+
 input_values = attrgetter("unit", "topic", "text", "origin")
 
 
@@ -38,6 +40,8 @@ def receive_input(
         tree.check_active_on(request.unit, clock.today())
         _check_addressee(tree, request.unit, to_unit)
         check_topic(session, request.topic)
+        if member_id is not None:
+            _check_daily_limit(session, member_id)
 
     values = vars(request) | {"to_unit": to_unit, "member_id": member_id}
     policy_input, is_new = create_one(
@@ -52,6 +56,17 @@ def receive_input(
         )
         outbox.append(session, event)
     return policy_input, is_new
+
+
+def _check_daily_limit(session: Session, member_id: UUID) -> None:
+    recent = select(func.count()).where(
+        PolicyInput.member_id == member_id,
+        PolicyInput.received_at > clock.now() - timedelta(days=1),
+    )
+    if (session.scalar(recent) or 0) >= MAX_OWN_PER_DAY:
+        raise invalid(
+            "text", f"A member can send {MAX_OWN_PER_DAY} proposals a day. Send this one tomorrow."
+        )
 
 
 def receive_own_input(

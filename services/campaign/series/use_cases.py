@@ -1,7 +1,7 @@
 from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import partial
 from typing import Any
 from uuid import uuid5
@@ -76,12 +76,22 @@ def change_series(session: Session, tree: Tree, first: Activity, request: Activi
     changed = [each for each in groups if _values(each, first) != before[each]]
     if shift and TIMES not in changed:
         changed.append(TIMES)
+    if shift and followers[TIMES]:
+        shift = _shift_of_later(old_day, first.held_on, followers[TIMES][0].held_on)
     for activity in later:
         values: dict[str, Any] = {}
         for group in changed:
             if activity in followers[group]:
                 values |= _new_values(group, first, activity, shift)
         change_activity(session, tree, activity, replace(ActivityChange(), **values))
+
+
+def _shift_of_later(old_day: date, new_day: date, later_day: date) -> timedelta:
+    """Return how far the later dates move, so that they get the weekday of `new_day`."""
+    if old_day.weekday() == later_day.weekday():
+        return new_day - old_day
+    # The date had been moved on its own, so its distance says nothing about the others.
+    return timedelta(days=(new_day.weekday() - later_day.weekday() + 3) % 7 - 3)
 
 
 def _group_of(name: str) -> tuple[str, ...]:

@@ -11,8 +11,8 @@ from services.training.events import TrainingFact
 class CompletionFact(TrainingFact):
     """The fields shared by course completion events.
 
-    `unit` is the unit that held the course session. For a self-paced (always-open) course,
-    `session_id` equals `course_id`.
+    `unit` is the unit that held the course session, or the member's unit for a self-paced digital
+    introduction. For a self-paced (always-open) course, `session_id` equals `course_id`.
     """
 
     session_id: UUID

@@ -27,6 +27,7 @@ from services.training.enrolments.queries import enrolment_of
 from services.training.enrolments.use_cases import find_obstacles
 from services.training.members.locks import lock_known_members
 from services.training.members.queries import resolve_merged_ids
+from services.training.obligations.deadlines import INTRODUCTION
 from services.training.obligations.queries import Reaches, units_of_members
 from services.training.obligations.recompute import recompute_members
 from services.training.records.models import Completion
@@ -54,21 +55,30 @@ def complete_course(
         _check_replay(earlier, course_session, request)
         return earlier, False
     _check_participant(session, course_session, member_id, request, is_own)
+    course = get_row(session, Course, course_session.course_id)
     completion = Completion(
         id=request.id or new_id(),
         member_id=member_id,
         course_id=course_session.course_id,
         session_id=course_session.id,
+        unit=_counting_unit(session, course_session, course.kind, member_id),
         completed_on=request.completed_on,
         voided_at=None,
     )
     if not insert_ignore(session, Completion, [completion]):
         raise Conflict("The id is taken by another completion. Use a new id.")
-    course = get_row(session, Course, completion.course_id)
-    event = from_attributes(CourseCompleted, completion, kind=course.kind, unit=course_session.unit)
-    outbox.append(session, event)
+    outbox.append(session, from_attributes(CourseCompleted, completion, kind=course.kind))
     recompute_members(session, {member_id: None})
     return completion, True
+
+
+def _counting_unit(
+    session: Session, course_session: CourseSession, kind: str, member_id: UUID
+) -> str:
+    """Return the session's unit. Nobody holds a self-paced introduction, so it is the member's."""
+    if course_session.always_open and kind == INTRODUCTION:
+        return units_of_members(session, [member_id]).get(member_id, course_session.unit)
+    return course_session.unit
 
 
 def complete_courses(
@@ -115,9 +125,7 @@ def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> 
         completion.voided_at = clock.now()
         session.flush()
         course = get_row(session, Course, completion.course_id)
-        event = from_attributes(
-            CourseCompletionVoided, completion, kind=course.kind, unit=course_session.unit
-        )
+        event = from_attributes(CourseCompletionVoided, completion, kind=course.kind)
         outbox.append(session, event)
         recompute_members(session, {member_id: None})
     return completion
@@ -199,7 +207,7 @@ def _check_participant(
     if not course_session.has_begun:
         raise Conflict("The session has not begun. Record completions when it has.")
     enrolment = enrolment_of(session, course_session, member_id)
-    if enrolment is None and is_own:
+    if is_own and (enrolment is None or course_session.always_open):
         for problem in find_obstacles(session, course_session, [member_id]).values():
             raise invalid("member_id", problem)
     elif enrolment is None or enrolment.state != "enrolled":

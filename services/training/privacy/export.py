@@ -44,9 +44,9 @@ SECTIONS = {
         is_secret=True,
     ),
     "completions": Section(
-        select(Completion.completed_on, Course.title, Completion.voided_at).join_from(
-            Completion, Course, Course.id == Completion.course_id
-        ),
+        select(
+            Completion.completed_on, Course.title, Completion.unit, Completion.voided_at
+        ).join_from(Completion, Course, Course.id == Completion.course_id),
         Completion.member_id,
     ),
     "own_calendar": Section(select(ParticipantCalendar.made_at), ParticipantCalendar.member_id),

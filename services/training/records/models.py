@@ -38,7 +38,7 @@ class Completion(Replayable):
     """A record that a member completed a course.
 
     A member has at most one completion per course and year. A mistaken completion is voided and no
-    longer counts.
+    longer counts. `unit` is the unit that it counts for.
     """
 
     __tablename__ = "completion"
@@ -47,5 +47,6 @@ class Completion(Replayable):
     member_id: Mapped[UUID]
     course_id: Mapped[UUID]
     session_id: Mapped[UUID]
+    unit: Mapped[str] = mapped_column(String(64))
     completed_on: Mapped[date]
     voided_at: Mapped[datetime | None] = mapped_column(Instant)

@@ -70,6 +70,8 @@ def test_border_that_crosses_itself_once_is_repaired() -> None:
         ([square(side=5)], "no part"),
         ([[[EAST, NORTH]] * 600], "no part"),
         ([circle(401, step=200)], "Crosses itself"),
+        ([[[EAST, NORTH], [EAST + 1000, NORTH]] * 100], "Crosses itself"),
+        ([[[11 + step / 10_000, 56 + step % 2] for step in range(49_000)]], "too many points"),
         ([[[EAST, NORTH]] * 50_001], "too many points"),
         ([square()[:3]], "GeoJSON"),
         ([[*square(), [math.nan, NORTH]]], "GeoJSON"),

@@ -96,6 +96,15 @@ def test_member_cannot_cancel_signup_of_another(session: Session) -> None:
         use_cases.cancel_signup(session, member(session, BO), signup.id)
 
 
+def test_seat_is_not_passed_on_after_the_meeting(session: Session) -> None:
+    activity = make_activity(session)
+    signup = sign_up(session, ANNA, activity)
+    session.get_one(Activity, activity.id).ends_at = NOW
+    session.flush()
+    with pytest.raises(Conflict, match="over"):
+        use_cases.cancel_signup(session, member(session, ANNA), signup.id)
+
+
 def test_unknown_member_sees_nothing_and_is_asked_to_wait(session: Session) -> None:
     activity = make_activity(session)
     assert meetings(session, uuid4()) == []

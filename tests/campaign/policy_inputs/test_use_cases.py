@@ -18,6 +18,7 @@ from services.campaign.policy_inputs.schemas import (
     PolicyInputsQuery,
 )
 from services.campaign.policy_inputs.use_cases import (
+    MAX_OWN_PER_DAY,
     answer_input,
     list_inputs,
     pass_input,
@@ -153,6 +154,22 @@ def test_members_proposal_names_branch_but_not_association(session: Session) -> 
 
     assert (stored.unit, stored.to_unit, stored.origin) == ("0001", "0001", "member")
     assert str(member_id) not in str(published_events(session))
+
+
+def test_member_sends_a_limited_number_of_proposals_a_day(session: Session) -> None:
+    tree, member_id = units.load_tree(session), uuid4()
+    *allowed, extra = (
+        OwnInputRequest(topic="skola", text="Ja.") for _ in range(MAX_OWN_PER_DAY + 1)
+    )
+    for request in (*allowed, allowed[0]):
+        receive_own_input(session, tree, request, member_id, "0001")
+    with pytest.raises(Invalid):
+        receive_own_input(session, tree, extra, member_id, "0001")
+    receive_own_input(session, tree, replace(extra, id=uuid4()), uuid4(), "0001")
+
+    session.get_one(PolicyInput, allowed[0].id).received_at = NOW - timedelta(days=1)
+    session.flush()
+    assert receive_own_input(session, tree, extra, member_id, "0001")[1]
 
 
 def test_unknown_policy_input_raises_not_found(session: Session) -> None:

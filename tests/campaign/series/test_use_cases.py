@@ -108,6 +108,20 @@ def test_change_from_moved_date_reaches_only_later_dates(session: Session) -> No
     assert shown(dates) == ["13 18:00-20:00", "21 18:00-21:00", "27 18:00-21:00", "03 18:00-21:00"]
 
 
+@pytest.mark.parametrize(("day", "later"), [("20", ["27", "03"]), ("22", ["29", "05"])])
+def test_later_dates_get_the_new_weekday_of_a_moved_date(
+    session: Session, day: str, later: list[str]
+) -> None:
+    dates, tree = plan(session, tuesdays()), load_tree(session)
+    moved = ActivityChange(**times("2026-10-21 18:00", "2026-10-21 20:00"))
+    change_activity(session, tree, dates[1], moved)
+
+    again = ActivityChange(**times(f"2026-10-{day} 19:00", f"2026-10-{day} 21:00"))
+    change_series(session, tree, dates[1], again)
+
+    assert shown(dates[1:]) == [f"{each} 19:00-21:00" for each in (day, *later)]
+
+
 def test_cancelling_series_spares_earlier_and_cancelled_dates(session: Session) -> None:
     dates = plan(session, tuesdays())
     cancel_activity(session, dates[2], "weather")

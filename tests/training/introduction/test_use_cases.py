@@ -9,6 +9,7 @@ from infra.organisation.tree import Tree
 from services.training.courses.models import INTRODUCTION_ID, Course
 from services.training.courses.schemas import CourseChange
 from services.training.courses.use_cases import change_course
+from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
 from services.training.introduction.schemas import IntroductionRequest
 from services.training.introduction.use_cases import (
     BUILT_IN,
@@ -18,6 +19,7 @@ from services.training.introduction.use_cases import (
     set_completed,
 )
 from services.training.occasions.queries import details_of, digital_introduction
+from services.training.sessions.models import CourseSession
 from tests.training.factories import (
     INTRODUCTION,
     MEMBER,
@@ -27,6 +29,7 @@ from tests.training.factories import (
     joined,
     left,
     published,
+    transferred,
 )
 
 TODAY = clock.today()
@@ -41,6 +44,25 @@ def test_completion_counts_once_and_can_be_undone(session: Session) -> None:
 
     assert set_completed(session, MEMBER, False).completed_on is None
     assert get_obligation(session, INTRODUCTION).status == "open"
+    assert set_completed(session, MEMBER, True).completed_on == TODAY
+
+
+def test_completion_and_its_undo_count_for_the_unit_of_that_day(session: Session) -> None:
+    deliver(session, [joined(TODAY)])
+    set_completed(session, MEMBER, True)
+    deliver(session, [transferred(TODAY, "0114")])
+    set_completed(session, MEMBER, False)
+    set_completed(session, MEMBER, True)
+    units = [data["unit"] for name, data in published(session) if name.startswith("course_compl")]
+    assert units == ["1280", "1280", "0114"]
+
+
+def test_withdrawn_enrolment_does_not_block_completion(session: Session) -> None:
+    deliver(session, [joined(TODAY)])
+    create_introduction(session)
+    always_open = session.get_one(CourseSession, INTRODUCTION_ID)
+    enrol_members(session, always_open, [MEMBER])
+    withdraw_enrolment(session, always_open, MEMBER)
     assert set_completed(session, MEMBER, True).completed_on == TODAY
 
 
@@ -66,6 +88,9 @@ def test_closed_introduction_stays_closed(session: Session) -> None:
     )
     create_introduction(session)
     assert not read_own(session, MEMBER).is_open
+    deliver(session, [joined(TODAY)])
+    with pytest.raises(Conflict):
+        set_completed(session, MEMBER, True)
 
 
 def test_welcome_prefers_the_partys_own_introduction(session: Session, tree: Tree) -> None:

@@ -20,6 +20,7 @@ def upgrade() -> None:
         sa.Column("member_id", sa.Uuid, nullable=False),
         sa.Column("course_id", sa.Uuid, nullable=False),
         sa.Column("session_id", sa.Uuid, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("completed_on", sa.Date, nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("voided_at", INSTANT),

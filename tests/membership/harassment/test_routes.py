@@ -61,7 +61,7 @@ def test_member_reports_only_to_own_district_or_party(membership: Running) -> No
     assert (status, list(problem["errors"])) == (422, ["unit"])
 
 
-def test_member_sends_ten_reports_a_day_and_none_with_a_members_id(membership: Running) -> None:
+def test_reports_are_limited_and_never_take_a_members_id(membership: Running) -> None:
     contacts = name_two(membership, "SE")
     token, other = (sign_in(membership, post_member(membership)["id"]) for _ in range(2))
     report = {"unit": "SE", "text": "Det som hände."}

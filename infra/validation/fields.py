@@ -4,6 +4,7 @@ They reject values that the databases cannot store.
 """
 
 import re
+import unicodedata
 from collections.abc import Collection
 from datetime import UTC, date, datetime
 from typing import Annotated, Any
@@ -38,6 +39,10 @@ NOT_IN_A_TEXT = re.compile(
 )
 
 
+def _is_invisible(character: str) -> bool:
+    return character.isspace() or unicodedata.category(character) == "Cf"
+
+
 class Text(fields.String):
     """A string with a minimum length (`low`) and a maximum length (`high`).
 
@@ -50,7 +55,7 @@ class Text(fields.String):
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
         text = super()._deserialize(value, attr, data, **kwargs)
-        if text.isspace():
+        if text and all(map(_is_invisible, text)):
             raise ValidationError("Is blank. Write something or leave the field out.")
         if self._is_line and NOT_IN_A_LINE.search(text):
             raise ValidationError("Contains a line break or a control character. Remove it.")

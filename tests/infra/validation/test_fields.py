@@ -22,3 +22,9 @@ def test_multiline_text_rejects_control_characters_except_newline_and_tab() -> N
     for character in NEVER:
         with pytest.raises(ValidationError, match="control character"):
             LINES.deserialize(f"Ett{character}två")
+
+
+@pytest.mark.parametrize("text", [" ", "\u200b", "\ufeff \u00ad"])
+def test_text_without_a_visible_character_is_blank(text: str) -> None:
+    with pytest.raises(ValidationError, match="Is blank"):
+        LINE.deserialize(text)

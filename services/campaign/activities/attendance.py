@@ -57,9 +57,9 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     if not {*request.members, *request.prospects}.isdisjoint(request.absent):
         raise invalid("absent", "A person is both present and absent. Name them only once.")
     is_first = activity.hold(request.held_on)
-    removed = _remove_attendees(session, activity, request.absent)
     ids_by_field = {f"members.{index}": each for index, each in enumerate(request.members)}
     members = set(resolve_known_members(session, ids_by_field).values()) - {None}
+    removed = _remove_attendees(session, activity, request.absent, members)
     rows = [{"activity_id": activity.id, "member_id": member_id} for member_id in members]
     new_members = insert_ignore(session, Attendance, rows, "member_id")
     prospects = [
@@ -76,13 +76,18 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
         _publish_attendees(session, ActivityAttended, activity, new_members)
 
 
-def _remove_attendees(session: Session, activity: Activity, ids: list[UUID]) -> Sequence[UUID]:
-    """Delete the attendance of these people, and return the members among them who had one."""
+def _remove_attendees(
+    session: Session, activity: Activity, ids: list[UUID], present: set[UUID | None]
+) -> Sequence[UUID]:
+    """Delete the attendance of these people, and return the members among them who had one.
+
+    A member who is `present` stays, though a merged duplicate is named as absent.
+    """
     if not ids:
         return []
     prospects = delete(ProspectAttendance).filter_by(activity_id=activity.id)
     session.execute(prospects.where(ProspectAttendance.prospect_id.in_(ids)))
-    member_ids = set(resolve_member_ids(session, set(ids)).values()) - {None}
+    member_ids = set(resolve_member_ids(session, set(ids)).values()) - {None} - present
     members = delete(Attendance).filter_by(activity_id=activity.id)
     members = members.where(Attendance.member_id.in_(member_ids))
     return session.scalars(members.returning(Attendance.member_id)).all()

@@ -9,9 +9,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
-from services.campaign.consultations.models import Answer, AskedUnit, Consultation
+from services.campaign.consultations.models import AskedUnit, Consultation
 from services.campaign.consultations.results import show_results
 from services.campaign.consultations.schemas import OwnQuestionResponse, QuestionResponse
+from services.campaign.consultations.use_cases import has_answered
 
 VISIBLE_AFTER_CLOSE = timedelta(days=30)
 
@@ -40,10 +41,6 @@ def show_question(
     session: Session, tree: Tree, consultation: Consultation, member_id: UUID
 ) -> QuestionResponse:
     """Return the question, whether the member has answered, and any published results."""
-    query = select(Answer.id).where(
-        Answer.consultation_id == consultation.id, Answer.member_id == member_id
-    )
-    has_answered = session.scalar(query) is not None
     answers = counts = None
     if consultation.results is not None:
         results = show_results(session, tree, consultation, consultation.unit)
@@ -52,7 +49,7 @@ def show_question(
         QuestionResponse,
         consultation,
         unit_name=tree.check_known(consultation.unit).name,
-        has_answered=has_answered,
+        has_answered=has_answered(session, consultation.id, member_id),
         answers=answers,
         counts=counts,
     )

@@ -3,7 +3,7 @@ from datetime import UTC
 from operator import attrgetter
 from uuid import UUID, uuid5
 
-from sqlalchemy import delete, select, update
+from sqlalchemy import delete, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock, context
@@ -20,11 +20,11 @@ from services.campaign.consultations.events import (
 )
 from services.campaign.consultations.models import MAX_DURATION, Answer, AskedUnit, Consultation
 from services.campaign.consultations.schemas import ConsultationAnswerRequest, ConsultationRequest
-from services.campaign.members.former_members import has_left, lock_merges
+from services.campaign.members.former_members import has_left, lock_merges, with_merged_ids
 from services.campaign.members.known_members import resolve_known_members, units_of_members
 
 consultation_values = attrgetter("unit", "question", "options", "units", "opens_at", "closes_at")
-answer_values = attrgetter("consultation_id", "member_id", "option")
+answer_values = attrgetter("consultation_id", "option")
 
 FORMER_MEMBER = "The owner of this link is no longer a member."
 
@@ -128,8 +128,11 @@ def answer_consultation(
     stored, is_new = create_one(
         session,
         answer,
-        check=lambda: _check_answer(session, tree, consultation, answer),
-        is_replay=lambda stored: answer_values(stored) == answer_values(answer),
+        check=lambda: _check_answer(session, tree, consultation, answer, current_id),
+        is_replay=lambda stored: (
+            answer_values(stored) == answer_values(answer)
+            and stored.member_id in with_merged_ids(session, [current_id])
+        ),
     )
     if is_new:
         outbox.append(
@@ -160,7 +163,9 @@ def _lock_open(session: Session, consultation_id: UUID) -> Consultation:
     return session.scalars(query).one()
 
 
-def _check_answer(session: Session, tree: Tree, consultation: Consultation, answer: Answer) -> None:
+def _check_answer(
+    session: Session, tree: Tree, consultation: Consultation, answer: Answer, member_id: UUID
+) -> None:
     if consultation.status != "open":
         raise Conflict(f"The consultation is {consultation.status}, and accepts no answers.")
     tree.check_active_on(answer.unit, clock.today())
@@ -168,11 +173,17 @@ def _check_answer(session: Session, tree: Tree, consultation: Consultation, answ
         raise Forbidden("The consultation does not ask the members of your unit.")
     if answer.option >= len(consultation.options):
         raise invalid("option", "There is no such option.")
-    query = select(Answer.id).where(
-        Answer.consultation_id == consultation.id, Answer.member_id == answer.member_id
-    )
-    if session.scalar(query) is not None:
+    if has_answered(session, consultation.id, member_id):
         raise Conflict("The member has already answered. The first answer counts.")
+
+
+def has_answered(session: Session, consultation_id: UUID, member_id: UUID) -> bool:
+    """Whether the member has answered, under their own id or that of a merged duplicate."""
+    query = select(Answer.id).where(
+        Answer.consultation_id == consultation_id,
+        Answer.member_id.in_(with_merged_ids(session, [member_id])),
+    )
+    return session.scalar(query) is not None
 
 
 def erase_respondents(session: Session, member_ids: Collection[UUID]) -> None:
@@ -181,24 +192,22 @@ def erase_respondents(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(of_members.values(member_id=None))
 
 
-def reassign_answers(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Move a merged member's answers to the surviving member, `into_id`.
+def drop_double_answers(session: Session, into_id: UUID) -> None:
+    """Keep one answer to each consultation after a merge, by preference the surviving member's.
 
-    If both members answered the same consultation, the merged member's answer is a duplicate. In an
-    open consultation, the duplicate is deleted. In a closed one it is only anonymised, because the
-    results are already published.
+    In an open consultation, a duplicate is deleted. In a closed one it is only anonymised, because
+    the results are already published. The other answers keep their member's id, so that a merge
+    that is undone shows nobody another member's answer.
     """
-    is_theirs = Answer.member_id == member_id
-    answered = select(Answer.consultation_id).where(is_theirs)
-    answered_by_both = select(Answer.consultation_id).where(
-        Answer.member_id == into_id, Answer.consultation_id.in_(answered)
-    )
-    query = select(Consultation).where(Consultation.id.in_(answered_by_both))
+    is_theirs = Answer.member_id.in_(with_merged_ids(session, [into_id]))
+    doubles = select(Answer.consultation_id).where(is_theirs).group_by(Answer.consultation_id)
+    query = select(Consultation).where(Consultation.id.in_(doubles.having(func.count() > 1)))
     query = query.order_by(Consultation.id).with_for_update(read=True)
     for consultation in session.scalars(query).all():
-        is_duplicate = is_theirs & (Answer.consultation_id == consultation.id)
+        answers = select(Answer.id).where(is_theirs, Answer.consultation_id == consultation.id)
+        answers = answers.order_by(Answer.member_id != into_id, Answer.answered_at, Answer.id)
+        is_duplicate = Answer.id.in_(session.scalars(answers).all()[1:])
         if consultation.status == "closed":
             session.execute(update(Answer).where(is_duplicate).values(member_id=None))
         else:
             session.execute(delete(Answer).where(is_duplicate))
-    session.execute(update(Answer).where(is_theirs).values(member_id=into_id))

@@ -10,7 +10,7 @@ from infra.organisation.departures import JoinedData, LeftData
 from services.campaign.activities.attendance import erase_attendance, reassign_attendance
 from services.campaign.areas.assignments import erase_assignees, reassign_areas, release_areas_of
 from services.campaign.calendars.keys import replace_creators
-from services.campaign.consultations.use_cases import erase_respondents, reassign_answers
+from services.campaign.consultations.use_cases import drop_double_answers, erase_respondents
 from services.campaign.conversations.former_volunteers import (
     erase_volunteers,
     reassign_conversations,
@@ -32,10 +32,11 @@ from services.campaign.members.former_members import (
     store_erased,
     store_joins_and_leaves,
     store_merge,
+    with_merged_ids,
 )
 from services.campaign.members.known_members import delete_known_members
 from services.campaign.own_meetings.models import MemberCalendar
-from services.campaign.policy_inputs.use_cases import replace_proposers
+from services.campaign.policy_inputs.use_cases import erase_proposers
 
 
 def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
@@ -80,8 +81,9 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     delete_known_members(session, member_ids)
     erase_assignees(session, member_ids)
     erase_attendance(session, member_ids)
-    erase_respondents(session, member_ids)
-    replace_proposers(session, member_ids, None)
+    with_duplicates = with_merged_ids(session, member_ids)
+    erase_respondents(session, with_duplicates)
+    erase_proposers(session, with_duplicates)
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
     replace_creators(session, member_ids, None)
@@ -101,8 +103,7 @@ def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: in
         return
     reassign_areas(session, member_id, current_id)
     reassign_attendance(session, member_id, current_id)
-    reassign_answers(session, member_id, current_id)
-    replace_proposers(session, {member_id}, current_id)
+    drop_double_answers(session, current_id)
     reassign_conversations(session, member_id, current_id)
     reassign_signups(session, member_id, current_id)
     replace_creators(session, {member_id}, current_id)

@@ -6,6 +6,7 @@ Phones may still send these ids long afterwards.
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
+from sqlalchemy import select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, advisory_lock, upsert_all
@@ -100,7 +101,8 @@ def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
 def void_merge(session: Session, member_id: UUID, revision: int) -> None:
     """Undo a merge, so that the member's id no longer resolves to the surviving member.
 
-    Records that were moved to the surviving member are not moved back.
+    Records that were moved to the surviving member are not moved back. Answers to consultations
+    and proposals are secret, so they never moved.
     """
     advisory_lock(session, MERGES_LOCK_ID)
     member = session.get(FormerMember, member_id, populate_existing=True)
@@ -121,6 +123,16 @@ def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UU
     """Map each member id to its current id after merges, or to None if it was erased."""
     ends = follow_merges(session, FormerMember, ids)
     return {member_id: _current_id(end) for member_id, end in ends.items()}
+
+
+def with_merged_ids(session: Session, ids: Collection[UUID]) -> set[UUID]:
+    """Return these ids and those of all members who are merged into them, directly or not."""
+    found, new = set(ids), set(ids)
+    while new:
+        query = select(FormerMember.member_id).where(FormerMember.into_id.in_(new))
+        new = set(session.scalars(query)) - found
+        found |= new
+    return found
 
 
 def _current_id(end: ChainEnd) -> UUID | None:

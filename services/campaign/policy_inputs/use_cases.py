@@ -16,6 +16,7 @@ from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
+from services.campaign.members.former_members import with_merged_ids
 from services.campaign.policy_inputs.events import PolicyInputAnswered, PolicyInputReceived
 from services.campaign.policy_inputs.models import PolicyInput
 from services.campaign.policy_inputs.schemas import (
@@ -136,7 +137,8 @@ def list_inputs(session: Session, tree: Tree, query: PolicyInputsQuery) -> Page[
 
 
 def list_own_inputs(session: Session, member_id: UUID, query: Paging) -> Page[PolicyInput]:
-    statement = select(PolicyInput).filter_by(member_id=member_id)
+    is_own = PolicyInput.member_id.in_(with_merged_ids(session, [member_id]))
+    statement = select(PolicyInput).where(is_own)
     return page(session, statement, (PolicyInput.received_at, PolicyInput.id), query)
 
 
@@ -149,7 +151,6 @@ def describe_input(tree: Tree, policy_input: PolicyInput) -> PolicyInputResponse
     )
 
 
-def replace_proposers(session: Session, member_ids: Collection[UUID], into_id: UUID | None) -> None:
-    """Give these members' proposals to the survivor of a merge, or to nobody after an erasure."""
+def erase_proposers(session: Session, member_ids: Collection[UUID]) -> None:
     theirs = update(PolicyInput).where(PolicyInput.member_id.in_(member_ids))
-    session.execute(theirs.values(member_id=into_id, sender=None))
+    session.execute(theirs.values(member_id=None, sender=None))

@@ -24,6 +24,7 @@ from services.campaign.activities.signups import count_signups, withdraw_public_
 from services.campaign.activities.stages import StageCounts, count_stages
 from services.campaign.activities.use_cases import cancel_activity, restore_activity
 from services.campaign.member_events.signups import reassign_signups
+from services.campaign.members.former_members import store_merge
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_events
@@ -65,6 +66,16 @@ def test_absent_people_are_removed_and_voided_once(session: Session) -> None:
     with pytest.raises(Invalid) as error:
         attend(session, activity, BO, absent=[BO])
     assert list(error.value.errors) == ["absent"]
+
+
+@frozen
+def test_absent_duplicate_does_not_void_present_survivor(session: Session) -> None:
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA)
+    store_merge(session, BO, ANNA)
+    earlier = published_events(session)
+    attend(session, activity, ANNA, absent=[BO])
+    assert published_events(session) == earlier
 
 
 @frozen

@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID
 
 import pytest
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -13,8 +14,10 @@ from infra.database import Database
 from infra.errors import Conflict
 from infra.organisation import units
 from services.campaign.activities.use_cases import plan_activity
+from services.campaign.consultations.models import Answer
 from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.consultations.use_cases import answer_consultation
+from services.campaign.member_events.use_cases import merge_members
 from tests.campaign.factories.activities import activity_request
 from tests.campaign.factories.consultations import (
     HOUR,
@@ -127,3 +130,21 @@ def test_second_concurrent_conference_in_same_year_conflicts(postgresql: Databas
 
     assert isinstance(during(postgresql, plan(5), plan(9)).exception(), Conflict)
     assert published_names(postgresql) == ["activity_planned"]
+
+
+def test_answer_during_merge_counts_once(postgresql: Database) -> None:
+    consultation_id, member_id, into_id = (
+        commit_consultation(postgresql),
+        next_member(),
+        next_member(),
+    )
+    with postgresql.transaction() as session:
+        answer_action(consultation_id, member_id=into_id)(session)
+
+    def merge(session: Session) -> None:
+        merge_members(session, member_id, into_id)
+
+    during(postgresql, answer_action(consultation_id, member_id=member_id), merge).result()
+    with postgresql.read_only() as session:
+        answers = select(Answer.member_id).filter_by(consultation_id=consultation_id)
+        assert session.scalars(answers).all() == [into_id]

@@ -18,12 +18,14 @@ from services.campaign.consultations.results import show_results
 from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.consultations.use_cases import (
     answer_consultation,
+    drop_double_answers,
     erase_respondents,
+    has_answered,
     plan_consultation,
-    reassign_answers,
     withdraw_consultation,
 )
-from services.campaign.members.former_members import store_erased, store_merge
+from services.campaign.member_events.use_cases import erase_members, merge_members
+from services.campaign.members.former_members import store_erased, store_merge, void_merge
 from tests.campaign.factories.consultations import (
     HOUR,
     NOW,
@@ -213,20 +215,35 @@ def test_answer_is_anonymised_when_member_is_erased(session: Session) -> None:
         make_answer(session, make_consultation(session).id, member_id=member_id)
 
 
-def test_merge_moves_answer_to_target_member(session: Session) -> None:
+def test_merged_answer_counts_for_survivor_until_merge_is_undone(session: Session) -> None:
     consultation, member_id, into_id = make_consultation(session), next_member(), next_member()
     request = answer_request(id=uuid4(), member_id=member_id)
     tree = units.load_tree(session)
     first, _ = answer_consultation(session, tree, consultation.id, *request)
     store_merge(session, member_id, into_id)
-    reassign_answers(session, member_id, into_id)
+    drop_double_answers(session, into_id)
     session.expire_all()
 
-    assert answers(session) == [(into_id, 0)]
+    assert has_answered(session, consultation.id, into_id)
     replayed, new = answer_consultation(session, tree, consultation.id, *request)
     assert (replayed.id, new) == (first.id, False)
     with pytest.raises(Conflict):
         make_answer(session, consultation.id, member_id=member_id, option=1)
+
+    void_merge(session, member_id, revision=1)
+    with pytest.raises(Conflict):
+        make_answer(session, consultation.id, member_id=member_id, option=1)
+    make_answer(session, consultation.id, member_id=into_id, option=1)
+    assert answers(session) == [(member_id, 0), (into_id, 1)]
+
+
+def test_erasing_survivor_anonymises_answer_of_duplicate(session: Session) -> None:
+    member_id, between, into_id = next_member(), next_member(), next_member()
+    make_answer(session, make_consultation(session).id, member_id=member_id, option=0)
+    merge_members(session, member_id, between)
+    merge_members(session, between, into_id)
+    erase_members(session, {into_id})
+    assert answers(session) == [(None, 0)]
 
 
 def test_merge_deletes_duplicate_answer_unless_consultation_is_closed(
@@ -241,7 +258,7 @@ def test_merge_deletes_duplicate_answer_unless_consultation_is_closed(
         make_answer(session, consultation.id, member_id=member_id, option=0)
         make_answer(session, consultation.id, member_id=into_id, option=1)
     at(monkeypatch, NOW + HOUR)
-    reassign_answers(session, member_id, into_id)
+    merge_members(session, member_id, into_id)
 
     assert answers(session) == [(None, 0), (into_id, 1), (into_id, 1)]
 

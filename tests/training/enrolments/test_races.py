@@ -17,6 +17,7 @@ from services.training.courses.models import Course
 from services.training.courses.use_cases import require_courses
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
 from services.training.members.locks import lock_known_members
+from services.training.own_courses.use_cases import enrol_self
 from services.training.sessions.models import CourseSession
 from tests.concurrency import during
 from tests.training.factories import (
@@ -45,7 +46,8 @@ def race_database(postgresql: Database, monkeypatch: pytest.MonkeyPatch) -> Data
     monkeypatch.setattr(clock, "now", lambda: NOW)
     tables = "course, course_requirement, planned_course, course_session, enrolment, completion"
     with postgresql.transaction() as session:
-        session.execute(text(f"TRUNCATE {tables}, obligation, leave_seen, double_seen, outbox"))
+        members = "obligation, leave_seen, double_seen, trainee_departure"
+        session.execute(text(f"TRUNCATE {tables}, {members}, outbox"))
         join(session, *people(24))
     return postgresql
 
@@ -189,3 +191,15 @@ def test_concurrent_changes_cannot_create_prerequisite_cycle(race_database: Data
     refused = during(race_database, requiring(first, second), requiring(second, first))
 
     assert isinstance(refused.exception(), Invalid)
+
+
+def test_members_who_take_the_last_seat_themselves_get_one(race_database: Database) -> None:
+    session_id = create_session(race_database, 1)
+
+    def enrolling_self(member_id: UUID) -> Callable[[Session], str]:
+        return lambda session: (
+            enrol_self(session, units.load_tree(session), member_id, session_id).state
+        )
+
+    during(race_database, enrolling_self(ANNA), enrolling_self(BO)).result()
+    assert stored_states(race_database, session_id) == {ANNA: "enrolled", BO: "waiting"}

@@ -322,6 +322,7 @@ def upgrade() -> None:
         sa.Column("into_id", sa.Uuid),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
     )
+    op.create_index("former_member_by_survivor", "former_member", ["into_id"])
     op.create_index("former_member_by_other", "former_member", ["into_id"])
     op.create_table(
         "group_topic",

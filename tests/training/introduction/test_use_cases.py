@@ -47,7 +47,7 @@ def test_completion_counts_once_and_can_be_undone(session: Session) -> None:
     assert set_completed(session, MEMBER, True).completed_on == TODAY
 
 
-def test_completion_and_its_undo_count_for_the_unit_of_that_day(session: Session) -> None:
+def test_undo_counts_for_the_unit_of_the_completion(session: Session) -> None:
     deliver(session, [joined(TODAY)])
     set_completed(session, MEMBER, True)
     deliver(session, [transferred(TODAY, "0114")])

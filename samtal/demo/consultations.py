@@ -20,17 +20,18 @@ class Question(NamedTuple):
     text: str
     options: tuple[str, ...]
     answers: int
-    """The number of answers when the demo runs at full scale."""
+    """How many members answer."""
 
 
 def questions(plan: Plan) -> tuple[Question, ...]:
     """Return a question each from the party, the largest branch's district and the tried branch."""
     focus = ("Samtal vid dörren", "Öppna möten", "Studiecirklar")
     district = plan.largest(1)[0].district
+    local = round(120 * plan.tried_size)
     return (
-        Question(ROOT, "Vad ska vi lägga mest kraft på i vår?", focus, 1_200),
-        Question(district, "Ska bussen bli gratis för unga?", ("Ja", "Nej"), 400),
-        Question(plan.tried.code, "Ska skoldagen börja senare?", ("Ja", "Nej", "Vet inte"), 600),
+        Question(ROOT, "Vad ska vi lägga mest kraft på i vår?", focus, plan.scaled(1_200)),
+        Question(district, "Ska bussen bli gratis för unga?", ("Ja", "Nej"), plan.scaled(400)),
+        Question(plan.tried.code, "Ska skoldagen börja senare?", ("Ja", "Nej", "Vet inte"), local),
     )
 
 
@@ -65,7 +66,7 @@ def answers(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
         consultation_id = plan.id("consultation", question.unit)
         weights = range(len(question.options) + 1, 1, -1)
         invited = [each for each in present if question.unit in each.branch_on(day).path]
-        for member in rng.sample(invited, min(len(invited), plan.scaled(question.answers))):
+        for member in rng.sample(invited, min(len(invited), question.answers)):
             (option,) = rng.choices(range(len(question.options)), weights)
             answer_id = plan.id("consultation answer", question.unit, member.id)
             body = {"id": answer_id, "option": option}

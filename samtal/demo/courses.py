@@ -17,7 +17,12 @@ COURSES = {
     SPEAKING: ("Våga ta samtalet", "Öva på att lyssna och svara, vid dörren och på jobbet."),
 }
 PLANNED_IN_BRANCHES = {EDUCATION: 8, SPEAKING: 4}
-OWN_SESSIONS = ((EDUCATION, 12, 6, 8), (EDUCATION, 33, 16, 3), (SPEAKING, 20, 12, 5))
+OWN_SESSIONS = (
+    (EDUCATION, 12, 6, 8),
+    (EDUCATION, 33, 16, 3),
+    (SPEAKING, 20, 12, 5),
+    (SPEAKING, -1, 12, 5),
+)
 """The kind, the days after the first run, the seats and the number of members who enrol."""
 
 
@@ -46,7 +51,7 @@ def monthly_sessions(plan: Plan) -> Iterator[Fact]:
 
 
 def own_sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:
-    """Yield the tried branch's coming sessions. The first one has a waiting list.
+    """Yield the tried branch's sessions. The first has a waiting list, and the last is held.
 
     Only members who have had their offer enrol, so that the seats change no goal.
     """
@@ -56,6 +61,7 @@ def own_sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact
         for each in obligations
         if each.kind == EDUCATION and each.offered_on and each.offered_on <= day
         if each.member.branch_on(day).is_tried and each.member.is_member_on(day)
+        if each.member.joined_on < day
     )
     for kind, days_ahead, capacity, enrolled in OWN_SESSIONS:
         starts_at = datetime.combine(day + timedelta(days=days_ahead), time(18), clock.STOCKHOLM)

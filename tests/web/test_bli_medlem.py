@@ -45,7 +45,19 @@ def goal(system: System, unit: str, key: str = "members_recruited") -> Any:
     return ok(system.call("GET", "metrics", f"/goals/{key}?unit={unit}&year={today().year}"))
 
 
-def test_curious_person_comes_to_a_meeting_and_joins(page: Page, embedded: System) -> None:
+def tick_as_present(browser: Browser, system: System, meeting: str, name: str) -> None:
+    with new_page(browser, system) as officer:
+        sign_in(officer, system, unit=EDA)
+        officer.goto(f"/meetings/{meeting}")
+        officer.get_by_role("button", name="Vilka kom?").click()
+        officer.get_by_role("checkbox", name=name).check()
+        officer.get_by_role("button", name="Spara: 1 kom").click()
+        expect(officer.get_by_role("button", name="Rätta närvaron")).to_be_visible()
+
+
+def test_curious_person_comes_to_a_meeting_and_joins(
+    page: Page, browser: Browser, embedded: System
+) -> None:
     meeting, address = plan_meeting(embedded, EDA, "Språkkafé"), f"{uuid4().hex}@example.se"
     page.goto(f"/mot-oss/{EDA}#c={uuid4()}")
     send(page, "Jag kommer: Språkkafé")
@@ -53,8 +65,7 @@ def test_curious_person_comes_to_a_meeting_and_joins(page: Page, embedded: Syste
     (prospect,) = prospects(embedded, EDA)
     embedded.settle()
     ok(embedded.call("PATCH", "campaign", f"/activities/{meeting}", just_ended()))
-    came = {"prospects": [prospect["id"]], "guests": 1}
-    ok(embedded.call("POST", "campaign", f"/activities/{meeting}/attendance", came))
+    tick_as_present(browser, embedded, meeting, prospect["name"])
 
     page.get_by_role("link", name="Bli medlem").click()
     expect(page.get_by_label("Kommun där du bor")).to_have_value(EDA)

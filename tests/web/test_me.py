@@ -75,11 +75,11 @@ def take_first_steps(page: Page) -> None:
     check(page)
     press(step, "Anmäl mig")
     expect_notice(page, "Du är anmäld till Medlemsutbildning.")
-    step.get_by_role("link", name="Se lediga uppgifter").click()
-    press(page, f"Jag tar den: {TASK}")
+    step.get_by_role("link", name="Se lediga uppdrag").click()
+    press(page, f"Jag tar det: {TASK}")
     press(page, "Ångra")
-    press(page, f"Jag tar den: {TASK}")
-    expect(page.get_by_role("heading", name="Du har en uppgift")).to_be_visible()
+    press(page, f"Jag tar det: {TASK}")
+    expect(page.get_by_role("heading", name="Du har ett uppdrag")).to_be_visible()
     check(page)
 
 

@@ -21,6 +21,7 @@ import { sessionChoice } from "./words.js";
  * @property {"owed" | "offered"} stage
  * @property {string[]} chosen The members' ids.
  * @property {() => Promise<Upcoming[]>} sessions The first one is chosen at first.
+ * @property {() => void} chooseAll
  * @property {() => void} onDone
  */
 
@@ -31,7 +32,9 @@ export function offerButtons(offer) {
     ${button(t("courses.way.invite"), () => open("invite", offer), { icon: "mail" })}
     ${offer.stage === "owed" ? button(t("courses.way.talked"), () => open("talked", offer)) : nothing}
     ${button(t("courses.way.enrol"), () => open("enrol", offer))}`;
-  return html`<div class="toolbar">${count ? buttons : html`<p class="soft">${t("courses.choose_members")}</p>`}</div>`;
+  const hint = html`<p class="soft">${t("courses.choose_members")}</p>
+    ${button(t("courses.choose_all"), offer.chooseAll)}`;
+  return html`<div class="toolbar list-actions ${count ? "chosen" : ""}">${count ? buttons : hint}</div>`;
 }
 
 /**

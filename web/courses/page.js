@@ -5,6 +5,7 @@
 /** @import { Upcoming } from "./words.js" */
 import { get, getAll } from "../api/client.js";
 import { addressOf, addressWith } from "../frame/address.js";
+import { redraw } from "../frame/drawing.js";
 import { html, nothing } from "../parts/html.js";
 import { bar, button, card, dateBadge, empty, rows, tabs, tag } from "../parts/layout.js";
 import { load, loadPages, part } from "../parts/loading.js";
@@ -15,7 +16,7 @@ import { t } from "../texts/text.js";
 import { offerButtons } from "./offers.js";
 import { PURPOSES, sectionPage, withNames } from "./sections.js";
 import { planSession } from "./session_form.js";
-import { aboutSession, nearestFirst } from "./words.js";
+import { besideDate, nearestFirst } from "./words.js";
 
 /** @typedef {Training["ObligationResponse"] & {name: string | undefined}} Owed */
 /** @typedef {Training["SummaryResponse"]} Summary */
@@ -80,7 +81,7 @@ const nearest = (unit) => (sessions) => {
         session.unit === unit.code && session.starts_on
           ? html`<a href=${addressOf(`/courses/sessions/${session.id}`)}>${session.title}</a>`
           : session.title,
-      about: aboutSession(session),
+      about: besideDate(session),
     }));
   return entries.length ? rows(entries) : empty(t("courses.none_near"));
 };
@@ -127,7 +128,12 @@ function memberList(filter, unit) {
     }));
     const list = part(members, ({ items, more }) => {
       const chosen = items.filter(({ id }) => table.selected.has(id)).map(({ member_id }) => member_id);
-      const offer = { ...filter, chosen, sessions: () => readSessions(filter), onDone: () => table.selected.clear() };
+      const chooseAll = () => {
+        for (const { id } of items) table.selected.add(id);
+        redraw();
+      };
+      const onDone = () => table.selected.clear();
+      const offer = { ...filter, chosen, sessions: () => readSessions(filter), chooseAll, onDone };
       return html`${items.length ? offerButtons(offer) : nothing}${table.view(items, { more, total: counts?.[filter.stage] })}`;
     });
     return html`${tabs(t("courses.section.owed"), entries)}${list}`;

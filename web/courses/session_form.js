@@ -81,7 +81,7 @@ function readDetails(values) {
  * @param {Unit} unit
  * @param {string} [kind] The kind of the course that is chosen at first.
  */
-export function planSession(unit, kind) {
+export function planSession(unit, kind = "member_education") {
   const choices = loadOnce(async () => {
     const [all, places] = await Promise.all([
       getAll("/training/courses", { query: { unit: unit.code } }),

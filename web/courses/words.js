@@ -1,6 +1,6 @@
 /** How officers' and members' pages describe a course session. */
 
-import { formatDay, formatInstant } from "../texts/formats.js";
+import { capitalise, formatDate, formatDay, formatInstant, formatTime } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 
 /** @typedef {Training["UpcomingSession"]} Upcoming */
@@ -24,6 +24,14 @@ export function seatsOf({ free_seats: count }) {
 /** `12 feb. 2027 18:00 · Folkets hus, 14 km · 6 lediga platser` @param {Upcoming} session */
 export const aboutSession = (session) =>
   [whenOf(session), whereOf(session), seatsOf(session)].filter(Boolean).join(" · ");
+
+/** For a row whose badge has the date: `Fredag 18:00 · Folkets hus · Fullt` @param {Upcoming} session */
+export function besideDate(session) {
+  const { starts_on, starts_at } = session;
+  if (!starts_on) return aboutSession(session);
+  const when = `${capitalise(formatDate(starts_on, { weekday: "long" }))} ${starts_at ? formatTime(starts_at) : ""}`;
+  return [when.trim(), whereOf(session), seatsOf(session)].filter(Boolean).join(" · ");
+}
 
 /**
  * Returns the sessions of a kind. Those with free seats come first, and then the nearest.

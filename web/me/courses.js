@@ -1,7 +1,7 @@
 /** A member's courses: their seats, the sessions that they can enrol in, and what they have completed. */
 
 import { get, post } from "../api/client.js";
-import { aboutSession } from "../courses/words.js";
+import { besideDate } from "../courses/words.js";
 import { openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
@@ -74,7 +74,7 @@ function sessionEnd(session) {
 const sessionRow = (session) => ({
   lead: session.starts_on ? dateBadge(session.starts_on) : icon("graduation-cap"),
   title: session.title,
-  about: html`${aboutSession(session)}
+  about: html`${besideDate(session)}
     ${session.description ? html`<details><summary>${t("courses.description")}</summary><p class="prose">${session.description}</p></details>` : nothing}`,
   end: sessionEnd(session),
 });

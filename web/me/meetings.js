@@ -8,7 +8,7 @@ import { html, nothing } from "../parts/html.js";
 import { button, card, dateBadge, empty, facts, rows, tag } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { act, askAndAct } from "../parts/notice.js";
-import { capitalise, dayOf, formatLongDay, formatTime } from "../texts/formats.js";
+import { capitalise, dayOf, formatDate, formatLongDay, formatTime } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { shortList } from "./short_list.js";
 
@@ -124,11 +124,13 @@ const showDetails = (meeting) =>
 /** @type {(meeting: Meeting, canCancel?: boolean) => Parameters<typeof rows>[0][number]} */
 function row(meeting, canCancel) {
   const start = meeting.all_day ? t("own_meetings.all_day") : formatTime(meeting.starts_at);
+  const when = `${capitalise(formatDate(meeting.starts_at, { weekday: "long" }))} ${start.toLowerCase()}`;
+  const host = meeting.organiser?.kind === "branch" ? null : organiserOf(meeting);
   const status = statusOf(meeting);
   return {
     lead: dateBadge(meeting.starts_at),
     title: html`<button class="as-link" type="button" aria-haspopup="dialog" @click=${() => showDetails(meeting)}>${meeting.title}</button>`,
-    about: html`${[start, placeOf(meeting), organiserOf(meeting)].filter(Boolean).join(" · ")}
+    about: html`${when}<br>${[placeOf(meeting), host].filter(Boolean).join(" · ")}
       ${meeting.link && !meeting.is_cancelled ? html`<br>${linkOf(meeting)}` : nothing}
       ${canCancel && status ? html`<br>${status}` : nothing}`,
     end: canCancel ? actionOf(meeting) : (status ?? actionOf(meeting)),

@@ -4,6 +4,7 @@
 /** @import { Values } from "../parts/fields.js" */
 import { getAll, patch, post } from "../api/client.js";
 import { newId } from "../api/requests.js";
+import { addressOf } from "../frame/address.js";
 import { difference, openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { loadOnce } from "../parts/loading.js";
@@ -50,6 +51,7 @@ export function planMeeting(unit, { from = "", ...preset } = {}, times = new Tim
       const mistake = { path: { activity_id: id }, body: { reason: /** @type {const} */ ("mistake") } };
       return {
         done: every ? t("meetings.planned_series", { day, count }) : t("meetings.planned", { day }),
+        address: addressOf(`/meetings/${id}`),
         undo: () => post("/campaign/activities/{activity_id}/series/cancel", mistake),
       };
     },

@@ -11,7 +11,10 @@ import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
 import { reloadAll } from "./loading.js";
 
-/** @typedef {{done: string, undo?: () => Promise<unknown>}} Outcome What a change did, and how to take it back. */
+/**
+ * What a change did, and how to take it back. `address` is the page of what it made.
+ * @typedef {{done: string, address?: string, undo?: () => Promise<unknown>}} Outcome
+ */
 
 const CARRIED = "notice";
 const SLOW_MS = 1500;
@@ -29,7 +32,8 @@ export async function report(outcome) {
   // The last change's undo must not stand beside this change's result.
   current = null;
   await reloadAll();
-  current = outcome ? { text: outcome.done, undo: outcome.undo } : null;
+  const link = outcome?.address ? html` <a href=${outcome.address}>${t("action.open")}</a>` : nothing;
+  current = outcome ? { text: html`${outcome.done}${link}`, undo: outcome.undo } : null;
   redraw();
   keepFocus();
 }

@@ -8,6 +8,7 @@ export default {
   "action.retry": "Try again",
   "action.save": "Save",
   "action.undo": "Undo",
+  "action.open": "Open",
   "action.undone": "Undone.",
   "action.waiting": "Waiting for a response …",
 
@@ -193,6 +194,7 @@ export default {
   "courses.offer_by": "Offer by",
   "courses.offered_on": "Offered",
   "courses.late": "Late",
+  "courses.choose_all": "Choose all shown",
   "courses.choose_members": "Select members to invite or enrol them.",
   "courses.chosen": { one: "{count} selected", other: "{count} selected" },
   "courses.way.invite": "Invite",
@@ -1578,6 +1580,7 @@ export default {
   "topics.by_month": "Month by month",
   "topics.topic": "Topic",
   "topics.total": "Total",
+  "topics.demo": "In the demo, topics appear from the day after it was first started.",
   "topics.none":
     "No topics in this year. They are chosen when a conversation is reported, and appear here on the next day.",
   "topics.too_many": "Choose at most 20 topics.",

@@ -4,6 +4,7 @@
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { addressOf } from "../../frame/address.js";
+import { article } from "../../parts/article.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { leaveFor } from "../../parts/notice.js";
@@ -19,7 +20,7 @@ export function materialOf({ material, links = [] }) {
   if (!material && !links.length) return html`<p class="soft">${t("meetings.template.no_material")}</p>`;
   const parts = material?.split(/^#+ (.+)$/m) ?? [];
   return html`
-    ${parts.map((text, index) => (index % 2 ? html`<h3>${text}</h3>` : html`<p class="prose anywhere">${text.trim()}</p>`))}
+    ${parts.map((text, index) => (index % 2 ? html`<h3>${text}</h3>` : html`<div class="anywhere">${article(text)}</div>`))}
     ${links.map(({ title, url }) => html`<p><a href=${url} rel="noreferrer">${title}</a></p>`)}`;
 }
 

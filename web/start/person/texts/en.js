@@ -68,7 +68,7 @@ export default {
   "role.harassment_recipient": "Recipient of harassment reports",
   "role.chair": "Chair in {unit}",
   "task.volunteer": "Knock on doors and report conversations",
-  "task.member": "See your details and who has read them",
+  "task.member": "Go to meetings and courses, and help out",
   "task.welcome_officer": "Call new and curious people",
   "task.programme_officer": "Plan meetings and door knocking",
   "task.study_organiser": "Arrange courses for the members",

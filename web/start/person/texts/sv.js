@@ -68,7 +68,7 @@ export default {
   "role.harassment_recipient": "Mottagare av anmälningar om trakasserier",
   "role.chair": "Ordförande i {unit}",
   "task.volunteer": "Knacka dörr och rapportera samtal",
-  "task.member": "Se dina uppgifter och vem som har läst dem",
+  "task.member": "Gå på möten och kurser, och hjälp till",
   "task.welcome_officer": "Ring nya och intresserade",
   "task.programme_officer": "Planera möten och dörrknackning",
   "task.study_organiser": "Ordna kurser för medlemmarna",

@@ -1,4 +1,7 @@
-"""Takes the pictures of docs/screens.md, at desk and phone width. Start `make run` first."""
+"""Takes the pictures of docs/screens.md, at desk and phone width. Start `make run` first.
+
+The demo shows what voters bring up only from its second day.
+"""
 
 import base64
 import re

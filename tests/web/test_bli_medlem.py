@@ -47,7 +47,7 @@ def goal(system: System, unit: str, key: str = "members_recruited") -> Any:
 
 def tick_as_present(browser: Browser, system: System, meeting: str, name: str) -> None:
     with new_page(browser, system) as officer:
-        sign_in(officer, system, unit=EDA)
+        sign_in(officer, system, unit="SE")
         officer.goto(f"/meetings/{meeting}")
         officer.get_by_role("button", name="Vilka kom?").click()
         officer.get_by_role("checkbox", name=name).check()
@@ -62,10 +62,10 @@ def test_curious_person_comes_to_a_meeting_and_joins(
     page.goto(f"/mot-oss/{EDA}#c={uuid4()}")
     send(page, "Jag kommer: Språkkafé")
     expect(page.locator("h1")).to_contain_text("Vi ses")
-    (prospect,) = prospects(embedded, EDA)
+    assert len(prospects(embedded, EDA)) == 1
     embedded.settle()
     ok(embedded.call("PATCH", "campaign", f"/activities/{meeting}", just_ended()))
-    tick_as_present(browser, embedded, meeting, prospect["name"])
+    tick_as_present(browser, embedded, meeting, "Bo Ström")
 
     page.get_by_role("link", name="Bli medlem").click()
     expect(page.get_by_label("Kommun där du bor")).to_have_value(EDA)

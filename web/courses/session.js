@@ -70,7 +70,8 @@ function details(session) {
 
 /** @param {Session} session */
 function moreButtons(session) {
-  const { id, kind, completed } = session;
+  const { id, kind, completed, ends_at } = session;
+  const isOver = Date.parse(ends_at ?? "") < Date.now();
   const saveCalendar = async () => {
     await download("/training/sessions/{session_id}/calendar.ics", { path: { session_id: id } }, "kurs.ics");
     return { done: t("goals.downloaded") };
@@ -78,7 +79,7 @@ function moreButtons(session) {
   const isOwed = kind === "member_education" || kind === "leader_education" || kind === "digital_introduction";
   const invite = isOwed ? addressOf("/courses", { kind }) : addressOf("/members");
   return html`<div class="buttons">
-    ${completed ? nothing : button(t("courses.choose_invited"), invite, { icon: "mail" })}
+    ${completed || isOver ? nothing : button(t("courses.choose_invited"), invite, { icon: "mail" })}
     ${button(t("courses.change"), () => changeSession(session), { icon: "pencil" })}
     ${button(t("courses.calendar"), () => act(saveCalendar), { variant: "tertiary", icon: "download" })}
     ${completed ? nothing : button(t("courses.cancel"), () => cancel(id), { variant: "tertiary", isDestructive: true })}

@@ -61,9 +61,8 @@ function sessionEnd(session) {
   const { state, title, starts_on, free_seats, required, link } = session;
   const about = starts_on ? `${title}, ${formatDay(starts_on)}` : title;
   if (state) {
-    return html`${tag(t(`courses.own.${state}`), state === "enrolled" ? "success" : "warning")}
-      ${link ? button(t("courses.own.open"), link, { about }) : nothing}
-      ${button(t("courses.withdraw"), () => askToWithdraw(session), { variant: "tertiary", about })}`;
+    return html`${link ? button(t("courses.own.open"), link, { about }) : nothing}
+      ${button(t("courses.withdraw"), () => askToWithdraw(session), { about })}`;
   }
   if (required.length)
     return html`<span class="soft">${t("courses.own.requires", { titles: required.join(", ") })}</span>`;
@@ -75,6 +74,7 @@ const sessionRow = (session) => ({
   lead: session.starts_on ? dateBadge(session.starts_on) : icon("graduation-cap"),
   title: session.title,
   about: html`${besideDate(session)}
+    ${session.state ? html`<br>${tag(t(`courses.own.${session.state}`), session.state === "enrolled" ? "success" : "warning")}` : nothing}
     ${session.description ? html`<details><summary>${t("courses.description")}</summary><p class="prose">${session.description}</p></details>` : nothing}`,
   end: sessionEnd(session),
 });

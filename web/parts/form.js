@@ -63,7 +63,8 @@ export class Form {
         event.preventDefault();
         document.getElementById(id)?.focus();
       };
-      return html`<li><a href="#${id}" @click=${focus}>${declared.get(name)?.label}: ${error}</a></li>`;
+      const label = String(declared.get(name)?.label ?? "");
+      return html`<li><a href="#${id}" @click=${focus}>${label}${label.endsWith("?") ? "" : ":"} ${error}</a></li>`;
     });
     return html`<div class="ds-error-summary" role="alert" tabindex="-1">
       <p><b>${this.#problem ?? t("form.check")}</b></p>${entries.length ? html`<ul>${entries}</ul>` : nothing}</div>`;

@@ -29,8 +29,7 @@ export default function workplaceScreen({ path, unit, session }) {
   });
   const reports = reportList(unit.code, async () => (await read()).name);
   /** @param {Workplace} value */
-  const view = (value) =>
-    html`<div class="split">${card({ title: t("doors.conversations") }, reports())}${meetingsCard(value)}</div>`;
+  const view = (value) => html`${meetingsCard(value)}${card({ title: t("doors.conversations") }, reports())}`;
   return () => {
     const { value } = workplace;
     const heading = { title: value?.name ?? t("workplaces.workplace"), subtitle: value && unitName(value.unit) };

@@ -44,3 +44,20 @@ class HistoryEntry:
 @dataclass(frozen=True, kw_only=True)
 class History:
     entries: list[HistoryEntry]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SeatsRequest:
+    session_id: UUID
+    members: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Seats:
+    """Those of the members whose names the organisers of a course session may read.
+
+    `unit` holds the session. It is None if there is no such session.
+    """
+
+    unit: str | None
+    members: list[UUID]

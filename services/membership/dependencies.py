@@ -14,7 +14,6 @@ from infra.errors import Problem
 from infra.observability import outages
 from infra.organisation.tree import Tree
 from infra.organisation.units import VersionCache, load_tree
-from infra.privacy.schemas import PersonRequest
 from infra.rpc.client import RpcClient
 from infra.security.encryption import Cipher
 from infra.service import Provider, Service
@@ -83,13 +82,13 @@ class CallingBase(Service):
     call_training = RpcClient("training", CALL_TIMEOUT_SECONDS)
 
     def ask_services(
-        self, services: Sequence[str], method: str, request: PersonRequest, cls: type[Reply]
+        self, services: Sequence[str], method: str, request: object, cls: type[Reply]
     ) -> dict[str, Reply]:
         """Call the services in parallel, and return the replies of those that answered.
 
         Never call this inside a transaction.
         """
-        token, body = self.tokens.for_service(self.name), dump(PersonRequest, request)
+        token, body = self.tokens.for_service(self.name), dump(type(request), request)
 
         def ask(service: str) -> Any:
             outage = outages.calls(self.name, service)

@@ -104,6 +104,19 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     expect(shown).to_contain_text(re.compile(r"100\s%.*25\s% har deltagit", re.DOTALL))
 
 
+def test_guest_from_another_branch_has_a_name_but_no_link(page: Page, embedded: System) -> None:
+    unit = "2283"
+    guest = add_member(embedded, "2284", "Gun Gäst")
+    session_id = plan_session(embedded, unit, "academy")
+    sign_in(page, embedded, "study_organiser", unit)
+    embedded.settle()
+    body = {"member_ids": [guest]}
+    assert embedded.call("POST", "training", f"/sessions/{session_id}/enrolments", body).ok
+    page.goto(f"/courses/sessions/{session_id}")
+    expect(row_of(page, "Gun Gäst")).to_be_visible()
+    expect(row_of(page, "Gun Gäst").locator("a, button")).to_have_count(0)
+
+
 def test_study_plan_is_set_and_undone(page: Page, embedded: System) -> None:
     unit, title = "2262", "Tala i Timrå"
     plan_session(embedded, unit, "academy", title)

@@ -16,7 +16,7 @@ import { t } from "../texts/text.js";
 import { PURPOSES, withNames } from "./sections.js";
 
 /** @typedef {Training["SessionResponse"] & {id: string}} Session */
-/** @typedef {Training["ListedEnrolment"] & {name: string | undefined}} Participant */
+/** @typedef {Training["ListedEnrolment"] & {name: string | undefined, guestName?: string | undefined}} Participant */
 
 const purpose = PURPOSES.participants;
 const MAX_BATCH = 1000;
@@ -71,8 +71,8 @@ export async function addParticipant({ id }) {
   }, explainEnrolment);
 }
 
-/** Members of other units have no name here. @param {Participant} participant */
-const nameOf = ({ name, number }) => name ?? t("courses.unnamed", { number });
+/** A guest from another unit has no page here, and only their own unit withdraws them. @param {Participant} participant */
+const nameOf = ({ name, guestName, number }) => name ?? guestName ?? t("courses.unnamed", { number });
 
 /** @type {(session: Session, participant: Participant) => Promise<void>} */
 function askToWithdraw(session, participant) {
@@ -159,10 +159,11 @@ export function participantCards(first) {
   let session = first;
   const participants = load(async () => {
     const all = await getAll("/training/sessions/{session_id}/enrolments", { path: { session_id: first.id } });
-    return withNames(
-      all.filter(({ state }) => state !== "withdrawn"),
-      purpose,
-    );
+    const current = all.filter(({ state }) => state !== "withdrawn");
+    const rows = await withNames(current, purpose);
+    const unnamed = rows.filter(({ name }) => name === undefined);
+    const guests = new Map((await withNames(unnamed, purpose, first.id)).map(({ number, name }) => [number, name]));
+    return rows.map((row) => ({ ...row, guestName: guests.get(row.number) }));
   });
   const [seats, queue] = [newTable("enrolled", () => session), newTable("waiting", () => session)];
   return (latest) => {

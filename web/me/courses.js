@@ -114,7 +114,7 @@ export function coursesCard() {
   /** @param {Training["OwnCoursesResponse"]} response */
   const view = ({ sessions, completed }) => {
     const ownFirst = [...sessions].sort((a, b) => Number(!a.state) - Number(!b.state));
-    return html`${sessions.length ? coming(ownFirst.map(sessionRow)) : empty(t("courses.own.none"))}
+    return html`${sessions.length ? html`<p class="soft">${t("courses.own.name_shown")}</p>${coming(ownFirst.map(sessionRow))}` : empty(t("courses.own.none"))}
       ${completed.length ? html`<h3>${t("courses.own.completed")}</h3>${taken(completed.map(completionRow))}` : nothing}`;
   };
   return () => card({ title: t("person.courses") }, part(courses, view));

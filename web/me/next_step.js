@@ -24,7 +24,7 @@ export function nextStepCard() {
       return step(t("me.step.introduction"), t("me.step.begin"), "/me/introduction");
     const session = course.value;
     if (session && !session.state)
-      return step(html`<b>${session.title}</b><br>${aboutSession(session)}`, t("courses.own.enrol"), () =>
+      return step(html`<b>${session.title}</b><br>${aboutSession(session)}<br>${t("courses.own.name_shown")}`, t("courses.own.enrol"), () =>
         enrol(session),
       );
     const [task] = tasks.value?.held.length ? [] : (tasks.value?.open ?? []);

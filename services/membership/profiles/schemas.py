@@ -18,9 +18,14 @@ MAX_NAMES = 500
 
 @dataclass(frozen=True, kw_only=True)
 class NamesRequest:
-    """The people are looked for in `unit` and below, by default in the caller's unit."""
+    """The people are looked for in `unit` and below, by default in the caller's unit.
+
+    `session_id` is a course session of the caller's units, and needs the scope `training:read`.
+    Members with a seat there are found in any unit, until 90 days after the session.
+    """
 
     unit: UnitCode | None = None
+    session_id: UUID | None = None
     members: Annotated[list[UUID], Length(max=MAX_NAMES)] = field(default_factory=list)
     prospects: Annotated[list[UUID], Length(max=MAX_NAMES)] = field(default_factory=list)
 

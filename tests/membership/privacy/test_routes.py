@@ -178,6 +178,37 @@ def test_only_own_unit_reads_or_erases_protected_identity(site: System) -> None:
         assert site.call("POST", "membership", f"{path}/erase", {}, token).status_code == status
 
 
+def test_organiser_reads_only_the_names_of_guests_with_a_seat(site: System) -> None:
+    guest, hidden, stranger = (
+        new_member(site, name="Gun Gäst", protected=each)["id"] for each in (False, True, False)
+    )
+    course = create(site, "training", "/courses", kind="academy", title="Tala", unit="SE")
+    when = {"starts_on": TODAY, "mode": "physical", "open": True}
+    held = create(site, "training", "/sessions", course_id=course["id"], unit="1281", **when)
+    path = f"/sessions/{held['id']}/enrolments"
+    create(site, "training", path, site.token(unit="1280"), member_ids=[guest, hidden])
+    organiser = site.token("membership:names training:read training:write", "1281")
+
+    def search(token: str) -> requests.Response:
+        running = site.running["membership"]
+        return running.http.post(
+            running.url("membership") + "/names/search",
+            json={"session_id": held["id"], "members": [guest, hidden, stranger]},
+            headers={"Authorization": f"Bearer {token}", "X-Purpose": "Deltagare i kurs"},
+            timeout=TIMEOUT_SECONDS,
+        )
+
+    enrolled = site.call("POST", "training", path, {"member_ids": [stranger]}, organiser)
+    assert enrolled.status_code == 403
+    assert search(organiser).json()["items"] == [{"id": guest, "name": "Gun Gäst"}]
+    log = fetch(site, f"/members/{guest}/access-log")["items"]
+    assert [each["purpose"] for each in log].count("Deltagare i kurs") == 1
+    assert search(site.token("membership:names", "1281")).status_code == 403
+    assert search(site.token(unit="1282")).status_code == 403
+    create(site, "training", f"{path}/{guest}/withdraw")
+    assert search(organiser).json()["items"] == []
+
+
 def guests_in_campaign(site: System) -> set[UUID]:
     return stored_ids(site, "campaign", "SELECT prospect_id FROM prospect_attendance")
 

@@ -1,12 +1,15 @@
-"""Tests for enrolments after members leave or are merged."""
+"""Tests for enrolments after members leave or are merged, and for whose names are read."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.organisation.tree import Tree
+from infra.privacy.schemas import SeatsRequest
 from services.training.enrolments.use_cases import withdraw_enrolment
+from services.training.privacy.seats import find_seats
 from tests.training.factories import (
     course,
     deliver,
@@ -45,3 +48,15 @@ def test_merge_moves_old_enrolments_to_surviving_member(session: Session, tree: 
     enrol(session, course_session, ANNA)
     deliver(session, [merged(ANNA, BO)])
     assert enrolment_states(session, course_session) == {BO: "enrolled"}
+
+
+@pytest.mark.parametrize(("days", "named"), [(90, [ANNA]), (91, [])])
+def test_names_of_the_seated_are_read_for_90_days(
+    session: Session, tree: Tree, days: int, named: list[object]
+) -> None:
+    join(session, ANNA, BO, CIA)
+    day = clock.today() - timedelta(days=days)
+    held = plan_day(session, tree, course(session, tree), day, capacity=1)
+    enrol(session, held, ANNA, BO)
+    request = SeatsRequest(session_id=held.id, members=[ANNA, BO, CIA])
+    assert find_seats(session, request).members == named

@@ -30,7 +30,8 @@ class Activity(Replayable):
     `members` and `guests` are attendee counts. `signatures` is the number of petition signatures.
 
     `entry_id` links the activity to an entry in the yearly plan, and `template_id` to its material.
-    The dates of a series have the id of the first one as their `series_id`.
+    The dates of a series have the id of the first one as their `series_id`. `series_every` is
+    the interval with which they were planned.
 
     For door-knocking, `areas` lists the areas to assign to volunteers. `campaign_id` is the
     campaign that the visits count towards.
@@ -58,6 +59,7 @@ class Activity(Replayable):
     entry_id: Mapped[UUID | None]
     template_id: Mapped[UUID | None]
     series_id: Mapped[UUID | None]
+    series_every: Mapped[str | None] = mapped_column(String(20))
     leader_group: Mapped[str | None] = mapped_column(String(20))
     partners: Mapped[list[str]] = mapped_column(JSON)
     other_partners: Mapped[list[str]] = mapped_column(JSON)

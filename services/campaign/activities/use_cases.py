@@ -48,14 +48,18 @@ MOVING_FIELDS = {"starts_at", "ends_at", "place", "link", "mode"}
 
 
 def plan_activity(
-    session: Session, tree: Tree, request: ActivityRequest, series_id: UUID | None = None
+    session: Session,
+    tree: Tree,
+    request: ActivityRequest,
+    series_id: UUID | None = None,
+    series_every: str | None = None,
 ) -> tuple[Activity, bool]:
     """Plan an activity. Activities other than decision meetings are public by default."""
     activity = Activity(**_columns(request), status="planned", members=0, guests=0, version=1)
     if request.open is None:
         activity.open = request.kind != "decision_meeting"
     activity.held_on = clock.day_of(request.starts_at)
-    activity.series_id = series_id
+    activity.series_id, activity.series_every = series_id, series_every
     activity.digest = digest(activity, (*REQUEST_FIELDS, "series_id"))
     stored, is_new = create_one(
         session,

@@ -34,7 +34,7 @@ class SeriesRoutes(Service):
         """Change a planned activity and the later dates of its series.
 
         A later date keeps a value in which it differs from most dates. So a date that was moved
-        stays where it is, but gets a new title.
+        stays where it is, but gets a new title. A monthly series follows the new week of the month.
         """
         with self.database.transaction() as session:
             activity = self.get_reachable(session, Activity, activity_id)

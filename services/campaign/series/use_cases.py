@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from functools import partial
 from typing import Any
-from uuid import uuid5
+from uuid import UUID, uuid5
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -24,7 +24,7 @@ from services.campaign.activities.schemas import (
 from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
 from services.campaign.members.former_members import lock_merges
 from services.campaign.series.dates import Hours, nth_day
-from services.campaign.series.schemas import SeriesRequest
+from services.campaign.series.schemas import MAX_DATES, SeriesRequest
 
 TIMES = ("starts_at", "ends_at")
 GROUPS = (TIMES, ("mode", "place", "link"), ("open", "closed_reason"))
@@ -34,7 +34,7 @@ GROUPS = (TIMES, ("mode", "place", "link"), ("open", "closed_reason"))
 def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[Activity, bool]:
     """Plan all dates of a series, and return the first. Its id is also the id of the series."""
     first = from_attributes(ActivityRequest, request)
-    stored, is_new = plan_activity(session, tree, first, request.id)
+    stored, is_new = plan_activity(session, tree, first, request.id, request.every)
     dates = select(func.count()).where(Activity.series_id == request.id)
     if not is_new and session.scalar(dates) != request.count:
         raise Conflict(ID_IN_USE)
@@ -44,7 +44,7 @@ def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[A
         if times["ends_at"] > LAST_INSTANT:
             raise invalid("count", "The series goes on after 2099. Use fewer dates.")
         later = replace(first, id=uuid5(request.id, str(number)), **times)
-        plan_activity(session, tree, later, request.id)
+        plan_activity(session, tree, later, request.id, request.every)
     return stored, is_new
 
 
@@ -72,18 +72,31 @@ def change_series(session: Session, tree: Tree, first: Activity, request: Activi
     followers = {group: _followers(first, later, partial(_values, group)) for group in groups}
     before, old_day = {group: _values(group, first) for group in groups}, first.held_on
     change_activity(session, tree, first, request)
-    shift = first.held_on - old_day
     changed = [each for each in groups if _values(each, first) != before[each]]
-    if shift and TIMES not in changed:
+    if first.held_on != old_day and TIMES not in changed:
         changed.append(TIMES)
-    if shift and followers[TIMES]:
-        shift = _shift_of_later(old_day, first.held_on, followers[TIMES][0].held_on)
+    days = _new_days(first, old_day, followers.get(TIMES, []))
     for activity in later:
         values: dict[str, Any] = {}
         for group in changed:
             if activity in followers[group]:
-                values |= _new_values(group, first, activity, shift)
+                values |= _new_values(group, first, days.get(activity.id, activity.held_on))
         change_activity(session, tree, activity, replace(ActivityChange(), **values))
+
+
+def _new_days(first: Activity, old_day: date, later: Sequence[Activity]) -> dict[UUID, date]:
+    """Return the days of the later dates, now that `first` has moved from `old_day`."""
+    if first.held_on == old_day or first.series_id is None or not later:
+        return {}
+    shift = _shift_of_later(old_day, first.held_on, later[0].held_on)
+    days = {each.id: each.held_on + shift for each in later}
+    if first.series_every == "month":
+        numbers = {uuid5(first.series_id, str(number)): number for number in range(1, MAX_DATES)}
+        for each in later:
+            months = numbers.get(each.id, 0) - numbers.get(first.id, 0)
+            if months > 0:
+                days[each.id] = nth_day(first.held_on, "month", months)
+    return days
 
 
 def _shift_of_later(old_day: date, new_day: date, later_day: date) -> timedelta:
@@ -114,14 +127,12 @@ def _followers(
     return [each for each in later if values_of(each) == usual]
 
 
-def _new_values(
-    group: tuple[str, ...], first: Activity, activity: Activity, shift: timedelta
-) -> dict[str, Any]:
+def _new_values(group: tuple[str, ...], first: Activity, day: date) -> dict[str, Any]:
     if group == ("leader",):
         return {"leader": first.leader_group and ActivityLeader(group=first.leader_group)}
     if group != TIMES:
         return {name: getattr(first, name) for name in group}
-    times = Hours.between(first.starts_at, first.ends_at).on(activity.held_on + shift)
+    times = Hours.between(first.starts_at, first.ends_at).on(day)
     if times["ends_at"] > LAST_INSTANT:
         raise invalid("starts_at", "The series would go on after 2099. Use an earlier day.")
     return times

@@ -122,6 +122,22 @@ def test_later_dates_get_the_new_weekday_of_a_moved_date(
     assert shown(dates[1:]) == [f"{each} 19:00-21:00" for each in (day, *later)]
 
 
+@pytest.mark.parametrize(
+    ("day", "later"),
+    [("05", ["11-02", "01-04"]), ("15", ["11-19", "01-21"]), ("06", ["11-03", "01-05"])],
+)
+def test_moved_monthly_series_follows_the_new_week_of_the_month(
+    session: Session, day: str, later: list[str]
+) -> None:
+    dates = plan(session, tuesdays(every="month", **times("2026-10-06 18:00", "2026-10-06 20:00")))
+    cancel_activity(session, dates[2], "weather")
+
+    moved = ActivityChange(**times(f"2026-10-{day} 19:00", f"2026-10-{day} 21:00"))
+    change_series(session, load_tree(session), dates[0], moved)
+
+    assert [f"{each.held_on:%m-%d}" for each in dates[1:]] == [later[0], "12-01", later[1]]
+
+
 def test_cancelling_series_spares_earlier_and_cancelled_dates(session: Session) -> None:
     dates = plan(session, tuesdays())
     cancel_activity(session, dates[2], "weather")

@@ -69,6 +69,7 @@ def upgrade() -> None:
         sa.Column("entry_id", sa.Uuid),
         sa.Column("template_id", sa.Uuid),
         sa.Column("series_id", sa.Uuid),
+        sa.Column("series_every", sa.String(20)),
         sa.Column("leader_group", sa.String(20)),
         sa.Column("partners", sa.JSON, nullable=False),
         sa.Column("other_partners", sa.JSON, nullable=False),

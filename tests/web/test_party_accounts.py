@@ -87,7 +87,7 @@ def test_officer_signs_in_and_confirms_in_another_tab(page: Page, site: System) 
 
     add_authenticator(page)
     age_sessions(site, anna)
-    page.reload()
+    page.goto("/me/details")
     page.get_by_role("button", name="Lägg till en nyckel").click()
     with page.expect_popup() as opened:
         page.get_by_role("button", name="Bekräfta med partikonto").click()

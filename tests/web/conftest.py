@@ -235,8 +235,9 @@ def just_ended() -> dict[str, str]:
 
 def check(page: Page) -> None:
     """Nothing is against WCAG 2.2 AA as far as axe knows, and nothing is wider than the screen."""
-    # The phone's bar covers what is scrolled behind it, and axe would report that as too small.
-    set_bar = "(to) => document.querySelector('.bottom')?.style.setProperty('position', to)"
+    # Sticky bars cover what is scrolled behind them, and axe would report that as too small.
+    set_bar = """(to) => document.querySelectorAll(".bottom, .list-actions")
+      .forEach((bar) => bar.style.setProperty("position", to))"""
     page.evaluate(set_bar, "static")
     # Without `resultTypes`, axe also describes every element that passes, which takes far longer.
     options = {"runOnly": {"type": "tag", "values": WCAG}, "resultTypes": ["violations"]}

@@ -47,7 +47,10 @@ export async function withNames(rows, purpose, session_id) {
   const names = new Map();
   for (let start = 0; start < ids.length; start += NAMES_PER_REQUEST) {
     const members = ids.slice(start, start + NAMES_PER_REQUEST);
-    const { items } = await post("/membership/names/search", { body: { members, session_id: session_id ?? null }, purpose });
+    const { items } = await post("/membership/names/search", {
+      body: { members, session_id: session_id ?? null },
+      purpose,
+    });
     for (const { id, name } of items) names.set(id, name);
   }
   return rows.map((row) => ({ ...row, name: names.get(row.member_id) }));

@@ -24,8 +24,10 @@ export function nextStepCard() {
       return step(t("me.step.introduction"), t("me.step.begin"), "/me/introduction");
     const session = course.value;
     if (session && !session.state)
-      return step(html`<b>${session.title}</b><br>${aboutSession(session)}<br>${t("courses.own.name_shown")}`, t("courses.own.enrol"), () =>
-        enrol(session),
+      return step(
+        html`<b>${session.title}</b><br>${aboutSession(session)}<br>${t("courses.own.name_shown")}`,
+        t("courses.own.enrol"),
+        () => enrol(session),
       );
     const [task] = tasks.value?.held.length ? [] : (tasks.value?.open ?? []);
     if (task) return step(t("me.step.task", { title: task.title }), t("me.step.see_tasks"), "/me/help");

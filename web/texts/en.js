@@ -314,7 +314,8 @@ export default {
   "courses.only_remote": "Online only",
   "courses.no_session": "Nothing planned",
   "courses.own.enrol": "Enrol",
-  "courses.own.name_shown": "The organiser sees your name once you have a seat, but never a protected identity from another unit.",
+  "courses.own.name_shown":
+    "The organiser sees your name once you have a seat, but never a protected identity from another unit.",
   "courses.own.queue": "Join the waiting list",
   "courses.own.enrolled": "Enrolled",
   "courses.own.waiting": "Waiting",

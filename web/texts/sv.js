@@ -311,7 +311,8 @@ export default {
   "courses.only_remote": "Bara på distans",
   "courses.no_session": "Inget planerat",
   "courses.own.enrol": "Anmäl mig",
-  "courses.own.name_shown": "Arrangören ser ditt namn när du har en plats, men aldrig en skyddad identitet från en annan enhet.",
+  "courses.own.name_shown":
+    "Arrangören ser ditt namn när du har en plats, men aldrig en skyddad identitet från en annan enhet.",
   "courses.own.queue": "Ställ mig i kö",
   "courses.own.enrolled": "Anmäld",
   "courses.own.waiting": "I kö",

@@ -1445,6 +1445,7 @@ INSTEAD: dict[str, Any] = {
     "dry_run": False,
     "description": "En forskare berättar.",
     "campaign_id": str(uuid4()),
+    "session_id": str(uuid4()),
     "assigned_at": f"{TODAY}T00:00:00Z",
     "done_since": f"{TODAY}T00:00:00Z",
     "text": "Lyssna först.",

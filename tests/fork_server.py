@@ -20,6 +20,7 @@ from importlib import import_module
 from itertools import product
 from pathlib import Path
 from select import select
+from typing import Any
 
 import orjson
 
@@ -33,6 +34,8 @@ LARGEST = 200_000
 
 NUMBER = 20
 """The width in bytes of a process id or exit code sent over the pipe."""
+
+RARE_JOB_SECONDS = 600
 
 # Keep the original functions. The runner patches in eventlet versions, which need its event loop.
 read, write, waitpid = os.read, os.write, os.waitpid
@@ -179,10 +182,24 @@ def _whole(file: int) -> str:
         return lines.read()
 
 
+def _stop_repeating_rare_jobs() -> None:
+    """No test waits ten minutes for a job, and its tick would disturb whichever test runs then."""
+    job = import_module("infra.service.job").Job
+    start_timer = job.start
+
+    def start_job(self: Any) -> None:
+        if self.interval >= RARE_JOB_SECONDS:
+            self.interval = 24 * 3600
+        start_timer(self)
+
+    job.start = start_job
+
+
 def _import_all(kind: str) -> None:
     main, run = import_module("samtal.main"), import_module("samtal.run")
     if kind == "green":
         import_module("infra.startup.runner")
+        _stop_repeating_rare_jobs()
     for service in SERVICES:
         run.service_class(service)
     for name in main.COMMANDS:

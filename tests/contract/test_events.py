@@ -650,7 +650,7 @@ def handled(given: Given) -> Iterator[str]:
 def mailed(given: Given, member_id: str, unit: str) -> Iterator[str]:
     """Send `PERSON` a mailing and a test message, and yield the response bodies."""
     system, draft = given.api.system, {"unit": unit, "subject": "Nytt", "text": "Hej."}
-    yield system.call("POST", "mail", "/mailings", draft).text
+    yield system.call("POST", "mail", "/mailings", {**draft, "member_ids": [member_id]}).text
     key = key_sent_to(system, PERSON["email"])
     yield system.call("POST", "mail", "/choices/lookup", {"key": key}).text
     token = system.token(subject=member_id, person=Person(UUID(member_id), uuid4()))

@@ -81,7 +81,8 @@ def test_subscriber_recovers_after_missing_heartbeats(
     finally:
         os.kill(metrics.process.pid, signal.SIGCONT)
     platform.counts(before + 6)
-    assert '"down":"broker"' in since(metrics, size)
+    # An earlier test's outage may still be open. Then only its end is logged, a little later.
+    eventually(lambda: '"down":"broker"' in since(metrics, size), "the outage is logged")
     assert lives(metrics)
 
 

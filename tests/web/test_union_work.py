@@ -75,7 +75,7 @@ def test_union_leader_works_with_a_workplace_and_contacts(
     expect(page.get_by_text("Ingen har sagt ja än")).to_be_visible()
 
     with new_page(browser, embedded) as own:
-        member = sign_in(own, embedded, "member", BRANCH, name="Åsa Provgren", phone="0701740611")
+        member = sign_in(own, embedded, "member", BRANCH, name="Frida Fackprov", phone="0701740611")
         own.goto("/me/details")
         press(own, "Ja, kontakta mig")
         expect(own.get_by_text("Du har sagt ja.")).to_be_visible()

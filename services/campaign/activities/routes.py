@@ -31,8 +31,10 @@ class ActivityRoutes(Service):
     def plan_activity(self, body: schemas.ActivityRequest) -> Created[Activity]:
         """Plan an activity."""
         with self.transaction_in(body.unit) as (session, tree):
-            check_template(session, tree, body.template_id, body.unit)
-            return Created(*use_cases.plan_activity(session, tree, body))
+            activity, is_new = use_cases.plan_activity(session, tree, body)
+            if is_new:
+                check_template(session, tree, body.template_id, body.unit)
+            return Created(activity, is_new)
 
     @route("GET", "/activities", "campaign:read")
     def list_activities(self, query: schemas.ActivitiesQuery) -> Page[schemas.ListedActivity]:

@@ -21,8 +21,10 @@ class SeriesRoutes(Service):
         `GET /activities?series_id=` lists all dates.
         """
         with self.transaction_in(body.unit) as (session, tree):
-            check_template(session, tree, body.template_id, body.unit)
-            return Created(*use_cases.plan_series(session, tree, body))
+            activity, is_new = use_cases.plan_series(session, tree, body)
+            if is_new:
+                check_template(session, tree, body.template_id, body.unit)
+            return Created(activity, is_new)
 
     @route(
         "PATCH",

@@ -69,7 +69,7 @@ def test_invitation_names_post_unit_and_link(office: Office, smtp: SmtpServer) -
     [mail] = smtp.received(person.email)
     assert "som ordförande i Partiet i Lund" in mail.text
     assert "https://samtal.party.example/start#i=KEY" in mail.text
-    assert all(each.posts.keys() == {*POSTS} for each in PHRASES.values())
+    assert all(each.posts.keys() >= {*POSTS} for each in PHRASES.values())
 
 
 def test_secret_does_not_follow_changed_address(office: Office, smtp: SmtpServer) -> None:

@@ -13,7 +13,7 @@ from tests import fork_server
 from tests.conftest import real_environment
 from tests.process import eventually
 from tests.samtal.broker_admin import virtual_host
-from tests.servers import PostgresServer, RabbitServer
+from tests.servers import PostgresServer, RabbitServer, free_ports
 
 VHOST = "dead_lettered"
 QUEUE = "training.subscription"
@@ -106,8 +106,9 @@ def test_discard_deletes_message(site: Site) -> None:
 
 def test_list_command_includes_number_of_dead_letters_in_broker(site: Site) -> None:
     site.dead_letter(POISON)
+    env = site.env | {"SAMTAL_TRAINING_ADDRESS": f"127.0.0.1:{free_ports(1)[0]}"}
     result = fork_server.samtal(
-        ["dead-letters", "list", "--subscription", "training"], site.home, site.env, ok=False
+        ["dead-letters", "list", "--subscription", "training"], site.home, env, ok=False
     )
     assert (
         "training: RabbitMQ dead-lettered 1. Show them with: samtal dead-letters" in result.stdout

@@ -33,14 +33,12 @@ test-all: setup ## run all tests, including upgrades and faults; with Docker, al
 
 test-host: setup ## run all tests except those of the containers
 	@scripts/servers-install
-	@scripts/tag-releases
 	@failed=0; \
 	servers=$$(scripts/current-servers) || failed=1; \
 	TMPDIR=$(TMPDIR) SERVERS=$$servers EXAMPLES=more scripts/run-tests --ignore tests/containers $(PYTEST_ARGS) || failed=1; \
 	exit $$failed
 
 containers: setup ## test the Compose files with Docker
-	@scripts/tag-releases
 	@docker compose version
 	@TMPDIR=$(TMPDIR) TEST_CLOCK_OFFSET_SECONDS=0 .venv/bin/pytest tests/containers $(PYTEST_ARGS)
 
@@ -55,8 +53,7 @@ chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@.venv/bin/python -m tests.chaos $(CHAOS_ARGS)
 
 # All of it runs, so that one call shows everything that is wrong.
-check: setup ## check format, lint, types, imports, web pages, deployment, documents, published events and migrations
-	@scripts/tag-releases
+check: setup ## check format, lint, types, imports, web pages, deployment, documents, published names and migrations
 	@failed=0; \
 	.venv/bin/ruff format --check --quiet --output-format concise . || { echo "Mended by: make format"; failed=1; }; \
 	.venv/bin/ruff check --quiet --output-format concise . || failed=1; \
@@ -67,6 +64,7 @@ check: setup ## check format, lint, types, imports, web pages, deployment, docum
 	.venv/bin/python scripts/check-documents || failed=1; \
 	.venv/bin/python scripts/generate-documents --check || failed=1; \
 	.venv/bin/python scripts/check-migrations || failed=1; \
+	.venv/bin/python scripts/release --check || failed=1; \
 	exit $$failed
 
 format: setup ## format the code and apply lint fixes

@@ -21,7 +21,7 @@ x-careful: &careful
 x-samtal: &samtal
   <<: *careful
   # Built once, for `migrate`.
-  image: samtal:0.2.0
+  image: samtal:1.0.0
   pull_policy: never
   user: "10001:10001"
   init: true

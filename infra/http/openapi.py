@@ -6,7 +6,7 @@ import mimetypes
 import re
 import sys
 from functools import cache
-from importlib import resources
+from importlib import metadata, resources
 from inspect import getdoc
 from pathlib import PurePosixPath
 from typing import Any
@@ -93,7 +93,7 @@ def _build_document(service_cls: type) -> dict[str, Any]:
     plugin = SchemaPlugin(schema_name_resolver=lambda schema: type(schema).__name__)
     spec = APISpec(
         title=f"Samtal {name}",
-        version="1",
+        version=metadata.version("samtal"),
         openapi_version="3.1.0",
         plugins=[plugin],
         info={"description": f"The HTTP API of Samtal's {name} service."},

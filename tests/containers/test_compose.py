@@ -289,7 +289,7 @@ def test_image_does_not_contain_pytest_or_second_python(site: Site) -> None:
 
 def test_code_change_rebuilds_only_one_image_layer(site: Site) -> None:
     def layers() -> list[str]:
-        command = ["docker", "image", "inspect", "samtal:0.2.0", "--format", "{{.RootFS.Layers}}"]
+        command = ["docker", "image", "inspect", "samtal:1.0.0", "--format", "{{.RootFS.Layers}}"]
         result = subprocess.run(command, capture_output=True, text=True, check=True, env=os.environ)
         return result.stdout.strip("[]\n").split()
 

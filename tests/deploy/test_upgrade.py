@@ -3,31 +3,30 @@
 import subprocess
 import sys
 from pathlib import Path
+from runpy import run_path
 
 import pytest
 
 from tests.process import PROJECT
 
+SCRIPT = PROJECT / "scripts" / "check-migrations"
 VERSIONS = "services/campaign/migrations/versions"
 NEW_TABLE = 'op.create_table("plan", sa.Column("id", sa.Uuid, nullable=False))'
 
 
 class Project:
-    """A temporary git repository with one committed migration."""
+    """A temporary project with one migration."""
 
     def __init__(self, root: Path) -> None:
         self.root = root
-        self.git("init", "--quiet")
         self.write("0001", 'op.create_table("visit", sa.Column("id", sa.Uuid))')
-        self.commit()
 
-    def commit(self) -> None:
-        self.git("add", ".")
-        who = ["-c", "user.name=Test", "-c", "user.email=test@example.org"]
-        self.git(*who, "commit", "--quiet", "--message", "Change")
-
-    def git(self, *arguments: str) -> None:
-        subprocess.run(["git", "-C", self.root, *arguments], check=True)
+    def release(self, version: str) -> None:
+        """Record the migrations, as `scripts/release` does."""
+        lines = run_path(str(SCRIPT))["record_lines"](self.root)
+        path = self.root / "docs" / "releases" / f"{version}.txt"
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text("\n".join(lines), encoding="utf-8")
 
     def write(self, revision: str, *operations: str, head: str = "") -> Path:
         """Write a migration file whose `upgrade()` runs `operations`."""
@@ -40,7 +39,7 @@ class Project:
 
     def check(self) -> str:
         """Run `scripts/check-migrations` and return its output."""
-        command = [sys.executable, PROJECT / "scripts" / "check-migrations", self.root]
+        command = [sys.executable, SCRIPT, self.root]
         result = subprocess.run(command, capture_output=True, text=True, check=False)
         assert result.returncode == int(".py" in result.stdout)
         assert result.stderr == ""
@@ -50,7 +49,7 @@ class Project:
 @pytest.fixture
 def project(tmp_path: Path) -> Project:
     repository = Project(tmp_path)
-    repository.git("tag", "v1.0.0")
+    repository.release("1.0.0")
     return repository
 
 
@@ -108,14 +107,15 @@ def test_deleting_released_migration_is_rejected(project: Project) -> None:
     assert "0001_change.py: was released with v1.0.0" in project.check()
 
 
-def test_any_migration_is_accepted_before_first_release(tmp_path: Path) -> None:
-    project = Project(tmp_path)
-    project.write("0001", 'op.drop_table("visit")')
-    assert "No release is tagged yet" in project.check()
+def test_released_migration_may_change_its_imports(project: Project) -> None:
+    path = project.root / VERSIONS / "0001_change.py"
+    path.write_text("import sqlalchemy as sa" + path.read_text("utf-8"), "utf-8")
+    assert project.check() == ""
 
 
-def test_second_migration_is_refused_before_first_release(tmp_path: Path) -> None:
-    project = Project(tmp_path)
-    project.git("tag", "v0.2.0")
+def test_migrations_are_compared_with_the_highest_release(project: Project) -> None:
+    project.release("1.9.0")
     project.write("0002", NEW_TABLE)
-    assert "0002_change.py: until 1.0, edit 0001_change.py instead" in project.check()
+    project.release("1.10.0")
+    project.write("0003", 'op.drop_table("plan")')
+    assert "0003_change.py:4: drop_table: v1.10.0 would not survive" in project.check()

@@ -1,7 +1,5 @@
 """Column types and operations that the migrations share."""
 
-import hashlib
-from pathlib import Path
 from typing import Any
 
 import sqlalchemy as sa
@@ -9,15 +7,6 @@ from alembic import op
 
 BIG_KEY = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 INSTANT = sa.DateTime(timezone=True)
-
-
-def draft_revision(file: str) -> str:
-    """Return a revision id derived from the hash of the migration file.
-
-    Editing the file changes the id, so databases built from an earlier draft are rejected. Release
-    1.0 will use a fixed id, such as `v1_0`.
-    """
-    return "draft_" + hashlib.sha256(Path(file).read_bytes()).hexdigest()[:12]
 
 
 def where(condition: str) -> dict[str, Any]:

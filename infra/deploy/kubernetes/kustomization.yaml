@@ -13,4 +13,4 @@ resources:
   - ../rabbitmq
   - ../gateway
 images:
-  - {name: samtal, newName: registry.example.org/samtal, newTag: 0.2.0}
+  - {name: samtal, newName: registry.example.org/samtal, newTag: 1.0.0}

@@ -1,4 +1,4 @@
-"""The tables that every service has. Until 1.0, edit this migration instead of adding one."""
+"""The tables that every service has, as of 1.0."""
 
 from uuid import uuid4
 
@@ -9,11 +9,10 @@ from infra import clock
 from infra.database.migrations.operations import (
     BIG_KEY,
     INSTANT,
-    draft_revision,
 )
 from infra.events import partitions
 
-revision = draft_revision(__file__)
+revision = "v1_0"
 down_revision = None
 
 

@@ -1,4 +1,4 @@
-"""The schema of campaign. Until 1.0, edit this migration instead of adding one."""
+"""The schema of campaign, as of 1.0."""
 
 import tomllib
 from datetime import UTC, datetime
@@ -10,11 +10,10 @@ from alembic import op
 from infra.database.migrations.operations import (
     BIG_KEY,
     INSTANT,
-    draft_revision,
     where,
 )
 
-revision = draft_revision(__file__)
+revision = "v1_0"
 down_revision = None
 
 KINDS = {

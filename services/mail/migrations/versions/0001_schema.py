@@ -1,11 +1,11 @@
-"""The schema of mail. Until 1.0, edit this migration instead of adding one."""
+"""The schema of mail, as of 1.0."""
 
 import sqlalchemy as sa
 from alembic import op
 
-from infra.database.migrations.operations import INSTANT, draft_revision
+from infra.database.migrations.operations import INSTANT
 
-revision = draft_revision(__file__)
+revision = "v1_0"
 down_revision = None
 
 

@@ -1,4 +1,4 @@
-"""The schema of membership. Until 1.0, edit this migration instead of adding one."""
+"""The schema of membership, as of 1.0."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -6,12 +6,11 @@ from alembic import op
 from infra.database.migrations.operations import (
     BIG_KEY,
     INSTANT,
-    draft_revision,
     forbid_changes,
     where,
 )
 
-revision = draft_revision(__file__)
+revision = "v1_0"
 down_revision = None
 
 INTERESTS = (

@@ -1,4 +1,4 @@
-"""The schema of metrics. Until 1.0, edit this migration instead of adding one."""
+"""The schema of metrics, as of 1.0."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -7,11 +7,10 @@ from sqlalchemy.dialects.postgresql import JSONB
 from infra.database.migrations.operations import (
     BIG_KEY,
     INSTANT,
-    draft_revision,
     forbid_changes,
 )
 
-revision = draft_revision(__file__)
+revision = "v1_0"
 down_revision = None
 
 

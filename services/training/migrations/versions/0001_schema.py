@@ -1,15 +1,14 @@
-"""The schema of training. Until 1.0, edit this migration instead of adding one."""
+"""The schema of training, as of 1.0."""
 
 import sqlalchemy as sa
 from alembic import op
 
 from infra.database.migrations.operations import (
     INSTANT,
-    draft_revision,
     where,
 )
 
-revision = draft_revision(__file__)
+revision = "v1_0"
 down_revision = None
 
 

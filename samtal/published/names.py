@@ -1,0 +1,45 @@
+"""Lists the names that callers, subscribers and operators rely on. scripts/release records them."""
+
+from collections.abc import Iterator
+from typing import Any
+
+import click
+
+from infra.config import SERVICES
+from infra.http import openapi
+from samtal.main import cli
+from samtal.published import documents, metric_names
+from samtal.run import service_class
+
+
+def published_names() -> Iterator[str]:
+    """Yield one line per name, such as `command samtal goals --unit`."""
+    for service in SERVICES:
+        yield from _api_names(service, openapi.document(service_class(service)))
+    for event_type, schema in documents.schemas().items():
+        yield from (f"event {event_type} {field}" for field in schema["properties"])
+    yield from (f"metric {metric.name}" for metric in metric_names.metrics())
+    yield from _command_names("samtal", cli)
+
+
+def _api_names(service: str, document: dict[str, Any]) -> Iterator[str]:
+    for path, operations in document["paths"].items():
+        for method, operation in operations.items():
+            name = operation["operationId"]
+            yield f"operation {service} {name} {method.upper()} {path}"
+            for parameter in operation.get("parameters", ()):
+                yield f"parameter {service} {name} {parameter['name']}"
+    for name, schema in document["components"]["schemas"].items():
+        yield from (f"field {service} {name} {field}" for field in schema.get("properties", ()))
+
+
+def _command_names(path: str, command: click.Command) -> Iterator[str]:
+    yield f"command {path}"
+    for parameter in command.params:
+        if isinstance(parameter, click.Option):
+            yield from (f"command {path} {option}" for option in parameter.opts)
+    if isinstance(command, click.Group):
+        context = click.Context(command)
+        for name in command.list_commands(context):
+            if subcommand := command.get_command(context, name):
+                yield from _command_names(f"{path} {name}", subcommand)

@@ -1,0 +1,43 @@
+"""`scripts/release` records the published names, and refuses a change that removes one."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.process import PROJECT
+
+pytestmark = pytest.mark.long
+
+
+def release(root: Path, version: str, *options: str) -> tuple[int, str]:
+    (root / "pyproject.toml").write_text(f'[project]\nversion = "{version}"\n', encoding="utf-8")
+    command = [sys.executable, str(PROJECT / "scripts" / "release"), *options, str(root)]
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    return result.returncode, result.stdout
+
+
+def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
+    (tmp_path / "services").symlink_to(PROJECT / "services")
+    assert release(tmp_path, "1.0.0") == (0, "written: docs/releases/1.0.0.txt\n")
+    record = tmp_path / "docs" / "releases" / "1.0.0.txt"
+    text = record.read_text(encoding="utf-8")
+    for line in (
+        "operation campaign log_conversation POST /conversations",
+        "parameter campaign list_conversations unit",
+        "field campaign ConversationRequest arena",
+        "event campaign.conversation_logged.v1 count",
+        "command samtal dead-letters list --json",
+        "setting SAMTAL_HOME",
+        "metric samtal_",
+        "migration campaign/0001_schema.py ",
+    ):
+        assert f"\n{line}" in text
+
+    record.write_text(text + "setting SAMTAL_GONE\n", encoding="utf-8")
+    status, output = release(tmp_path, "1.1.0", "--check")
+    gone, unrecorded = output.splitlines()
+    assert status == 1
+    assert gone.startswith("setting SAMTAL_GONE: was published with 1.0.0.")
+    assert unrecorded.startswith("1.1.0 has no record.")

@@ -31,6 +31,7 @@ from services.membership.oversight.routes import AuditRoutes
 from services.membership.own_pages.routes import OwnPageRoutes
 from services.membership.panel.jobs import WaveJob
 from services.membership.panel.routes import PanelRoutes
+from services.membership.path.routes import PathRoutes
 from services.membership.privacy.routes import PersonalRoutes
 from services.membership.profiles.routes import ProfileRoutes
 from services.membership.prospects.jobs import ProspectJob
@@ -76,6 +77,7 @@ class MembershipService(
     TaskRoutes,
     JourneyHandlers,
     JourneyRoutes,
+    PathRoutes,
     PanelRoutes,
     WaveJob,
     CommitmentHandlers,

@@ -3,8 +3,8 @@
 /** @import { Fields } from "../parts/fields.js" */
 import { getAll } from "../api/client.js";
 import { html } from "../parts/html.js";
-import { bar } from "../parts/layout.js";
-import { capitalise, compareTexts, formatNumber } from "../texts/formats.js";
+import { countBars } from "../parts/layout.js";
+import { capitalise, compareTexts } from "../texts/formats.js";
 
 /** The topics that are offered. */
 export async function readTopics() {
@@ -24,11 +24,28 @@ export function topicChoices(fields, { summary, label, words, ...options }) {
     ${fields.choices("topics", label, choices, { ...options, isOptional: true })}</details>`;
 }
 
+/** @typedef {{topic: string, conversations: number, months: Map<string, number>}} TopicYear */
+
+/**
+ * Returns one row for each topic that came up, the most common first.
+ * @param {string} unit
+ * @param {number} year
+ */
+export async function readTopicsOfYear(unit, year) {
+  const query = { unit, from: `${year}-01-01`, to: `${year}-12-31` };
+  /** @type {Map<string, TopicYear>} */
+  const rows = new Map();
+  for (const { topic, month, conversations } of await getAll("/campaign/conversations/topics", { query })) {
+    const row = rows.get(topic) ?? { topic, conversations: 0, months: new Map() };
+    row.conversations += conversations;
+    row.months.set(month, conversations);
+    rows.set(topic, row);
+  }
+  return [...rows.values()].sort((a, b) => b.conversations - a.conversations);
+}
+
 /** @param {{topic: string, conversations: number}[]} topics */
 export function topicBars(topics) {
-  const most = Math.max(...topics.map((each) => each.conversations));
-  return html`<ul class="topic-bars">${topics.map(
-    ({ topic, conversations }) =>
-      html`<li><span>${capitalise(topic)}</span> ${bar(conversations / most)} <b>${formatNumber(conversations)}</b></li>`,
-  )}</ul>`;
+  const entries = topics.map(({ topic, conversations }) => ({ label: capitalise(topic), count: conversations }));
+  return countBars(entries, { isQuiet: true });
 }

@@ -7,7 +7,7 @@ import { addressWith } from "../frame/address.js";
 import { PARTY } from "../frame/session.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
-import { button, card, deadEnd, page } from "../parts/layout.js";
+import { button, card, deadEnd, page, yearMenu } from "../parts/layout.js";
 import { part } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
 import { pickUnit } from "../parts/pickers.js";
@@ -17,7 +17,6 @@ import { goalDetail } from "./detail.js";
 import { goalAddress, goalRows, MAIN_GOALS, mainGoals, meaningOf, nameOf } from "./goal_card.js";
 import { lagNotice, loadBoard, updateControl } from "./live_board.js";
 
-const FIRST_YEAR = 2018;
 const GROUPS = /** @type {const} */ (["members", "learning", "officers", "local", "panel"]);
 
 /** @param {Metrics["GoalResponse"]} goal */
@@ -59,16 +58,6 @@ function trail({ above, name }) {
   </nav>`;
 }
 
-/** @param {number} chosen */
-function yearMenu(chosen) {
-  const recent = Array.from({ length: thisYear() - FIRST_YEAR + 1 }, (_, index) => FIRST_YEAR + index);
-  const years = [...new Set([chosen, ...recent])].sort((a, b) => b - a);
-  const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
-    location.assign(addressWith({ year: event.target.value }));
-  return html`<select class="ds-input year" aria-label=${t("goals.year")} autocomplete="off" @change=${choose}>
-    ${years.map((year) => html`<option ?selected=${year === chosen}>${year}</option>`)}</select>`;
-}
-
 /** Unlike the menu's switch, this offers the whole party: everybody may read every unit's goals. */
 async function chooseUnit() {
   const unit = await pickUnit(t("goals.other_unit"), { code: PARTY, name: "", kind: "party" });
@@ -81,7 +70,7 @@ function actions(query) {
     await download("/metrics/goals.xlsx", { query }, `${t("goals.file")}-${query.unit}-${query.year}.xlsx`);
     return { done: t("goals.downloaded") };
   };
-  return html`${yearMenu(query.year)}
+  return html`${yearMenu(query.year, (year) => location.assign(addressWith({ year })))}
     ${button(t("goals.download"), () => act(save), { variant: "primary", icon: "download" })}`;
 }
 

@@ -1,10 +1,10 @@
-/** The overview: the first day's checklist, the three main goals, the other goals that are behind, and the coming meetings. */
+/** The overview: the first day's checklist, the three main goals, the week, the coming meetings and the year. */
 
 /** @import { Context, Screen } from "../frame/types.js" */
-/** @import { Board } from "../goals/goal_card.js" */
 import { get } from "../api/client.js";
 import { addressOf } from "../frame/address.js";
-import { goalAddress, goalRows, isBehind, MAIN_GOALS, mainGoals } from "../goals/goal_card.js";
+import { loadStyles } from "../frame/drawing.js";
+import { mainGoals } from "../goals/goal_card.js";
 import { lagNotice } from "../goals/live_board.js";
 import { startTimeOf } from "../meetings/times.js";
 import { html, nothing } from "../parts/html.js";
@@ -13,20 +13,11 @@ import { load, part } from "../parts/loading.js";
 import { capitalise, formatLongDay, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { firstDay } from "./first_day.js";
+import { yearCards } from "./path.js";
+
+await loadStyles(new URL("overview.css", import.meta.url));
 
 const MAX_ROWS = 5;
-
-/** @param {Board} board */
-function goalsBehind(board) {
-  const goals = board.goals.filter((goal) => isBehind(goal) && !MAIN_GOALS.includes(goal.key));
-  const count = html`<p class="soft">${t("table.shown", { shown: MAX_ROWS, count: goals.length })}</p>`;
-  return card(
-    { title: t("overview.behind"), actions: html`<a href=${goalAddress(board)}>${t("goals.all")}</a>` },
-    goals.length
-      ? html`${goalRows(board, goals.slice(0, MAX_ROWS))}${goals.length > MAX_ROWS ? count : nothing}`
-      : empty(t("overview.none_behind")),
-  );
-}
 
 /**
  * @param {Campaign["ListedActivity"]} meeting
@@ -66,11 +57,13 @@ function coming({ session, unit }) {
 export default function overview(context) {
   const board = load(() => get("/metrics/goals", { query: { unit: context.unit.code } }));
   const meetings = coming(context);
+  const year = yearCards(context);
   const checklist = firstDay(context, board);
   return () =>
     page(
       { title: t("overview.title"), subtitle: capitalise(formatLongDay(today())) },
       html`${checklist()}${part(board, (shown) => html`${lagNotice(shown)}${mainGoals(shown)}`)}
-        <div class="columns overview">${meetings()}${board.value && goalsBehind(board.value)}</div>`,
+        <div class="split overview">${meetings()}</div>
+        <div class="split overview">${year()}</div>`,
     );
 }

@@ -1,10 +1,12 @@
 /** The small pieces that screens are made of. */
 
 /** @import { Content, IconName } from "../frame/types.js" */
-import { formatDate, formatNumber, formatPhone } from "../texts/formats.js";
+import { formatDate, formatNumber, formatPhone, thisYear } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { html, keyed, nothing } from "./html.js";
 import { icon } from "./icon.js";
+
+const FIRST_YEAR = 2018;
 
 /**
  * A screen. Its title is also the browser tab's, unless `tabTitle` is given: the history must not hold names.
@@ -131,6 +133,30 @@ export const bar = (share, { mark, isBehind } = {}) => html`
     <span .style=${`width: ${Math.max(0, Math.min(share, 1)) * 100}%`}></span>
     ${mark === undefined ? nothing : html`<i .style=${`left: ${Math.min(mark, 1) * 100}%`}></i>`}
   </span>`;
+
+/**
+ * Numbers with bars on one scale.
+ * @param {{label: string, count: number}[]} entries
+ */
+export function countBars(entries, { isQuiet = false } = {}) {
+  const most = Math.max(1, ...entries.map((each) => each.count));
+  return html`<ul class="count-bars ${isQuiet ? "quiet" : ""}">${entries.map(
+    ({ label, count }) => html`<li><span>${label}</span> ${bar(count / most)} <b>${formatNumber(count)}</b></li>`,
+  )}</ul>`;
+}
+
+/**
+ * A choice among the years since the programme began.
+ * @param {number} chosen
+ * @param {(year: number) => void} choose
+ */
+export function yearMenu(chosen, choose) {
+  const recent = Array.from({ length: thisYear() - FIRST_YEAR + 1 }, (_, index) => FIRST_YEAR + index);
+  const years = [...new Set([chosen, ...recent])].sort((a, b) => b - a);
+  const onChange = (/** @type {Event & {target: HTMLSelectElement}} */ event) => choose(Number(event.target.value));
+  return html`<select class="ds-input year" aria-label=${t("goals.year")} autocomplete="off" @change=${onChange}>
+    ${years.map((year) => html`<option ?selected=${year === chosen}>${year}</option>`)}</select>`;
+}
 
 /** Encoded, since strangers write these: an e-mail address can hold `?bcc=`. @param {string} address */
 export const mailAddress = (address) => `mailto:${encodeURIComponent(address).replace(/%40(?!.*%40)/, "@")}`;

@@ -197,7 +197,7 @@ def _digest(vault: Vault, request: MemberRequest) -> bytes:
 def _insert(
     session: Session, tree: Tree, joins: list[Join], vault: Vault, way: Way
 ) -> dict[UUID, Member | Problem]:
-    members = [_new_member(join, vault) for join in joins]
+    members = [_new_member(join, vault, way) for join in joins]
     if way == "application":
         for member in members:
             member.name_phone_mark = None
@@ -242,7 +242,7 @@ def _refuse_known_people(
     return refused
 
 
-def _new_member(join: Join, vault: Vault) -> Member:
+def _new_member(join: Join, vault: Vault, way: Way) -> Member:
     request, personal = join.request, personal_part(join.request)
     return Member(
         id=join.id,
@@ -257,6 +257,7 @@ def _new_member(join: Join, vault: Vault) -> Member:
         left_on=request.left_on,
         leave_reason=request.reason,
         unpublished_until=request.left_on,
+        imported_on=clock.today() if way == "import" else None,
         personal=vault.encrypt(personal),
         digest=join.digest,
         **{name: getattr(request, name) for name in UPDATABLE_COLUMNS},

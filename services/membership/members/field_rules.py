@@ -100,6 +100,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "merged_into": Column(),
     "revision": Column(),
     "unpublished_until": Column(),
+    "imported_on": Column(),
     # `identity_indexes.py` derives the blind indexes from the encrypted fields, and erases them.
     "personal_number_mark": Column(exported=False),
     "name_email_mark": Column(exported=False),

@@ -32,6 +32,7 @@ class Member(Base):
 
     `revision` increases with each correction. Memberships that ended on or before
     `unpublished_until` were imported from another register, and have no published events.
+    `imported_on` is the day when an import created the record.
     """
 
     __tablename__ = "member"
@@ -54,6 +55,7 @@ class Member(Base):
     merged_into: Mapped[UUID | None]
     revision: Mapped[int | None]
     unpublished_until: Mapped[date | None]
+    imported_on: Mapped[date | None]
     interests: Mapped[list[str]] = mapped_column(JSON)
     competences: Mapped[list[str]] = mapped_column(JSON)
     protected: Mapped[bool] = mapped_column(server_default=false())

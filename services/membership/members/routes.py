@@ -5,7 +5,6 @@ from uuid import UUID
 from infra.database.paging import Page
 from infra.errors import Conflict, invalid
 from infra.http import Created, route
-from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.lifecycle import corrections
 from services.membership.lifecycle.joins import JOINING, check_recent_join, join
@@ -18,7 +17,6 @@ from services.membership.members.field_rules import scope_to_update
 from services.membership.members.identity_indexes import Duplicate, lock_identities
 from services.membership.members.member_view import PersonalDataRoutesBase, describe_member
 from services.membership.members.models import Member
-from services.membership.members.retention import retention_by_year
 from services.membership.members.schemas import (
     CorrectionRequest,
     EndedResponse,
@@ -28,7 +26,6 @@ from services.membership.members.schemas import (
     MembersQuery,
     RejoinRequest,
     RestoredMemberResponse,
-    RetentionResponse,
     RevisedMemberPatch,
     ShownMemberResponse,
     TransferRequest,
@@ -182,13 +179,3 @@ class MemberRoutes(PersonalDataRoutesBase):
                 for member in page.items
             ]
         return Page(items, page.next)
-
-    @route("GET", "/retention", "membership:read")
-    def get_retention(self, query: UnitQuery) -> RetentionResponse:
-        """Show how many new members left within a year, by year of joining.
-
-        The counts cover the unit and its descendants.
-        """
-        with self.read_only_in(query.unit) as (session, tree):
-            years = retention_by_year(session, tree, query.unit)
-        return RetentionResponse(unit=query.unit, items=years, next=None)

@@ -222,34 +222,6 @@ class RevisedMemberPatch(MemberPatch, Revised):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CohortResponse:
-    """Memberships that began in one period, and how many ended within a year."""
-
-    year: int
-    joined: int
-    left: int
-    share: float | None
-    complete: bool
-
-
-@dataclass(frozen=True, kw_only=True)
-class QuarterResponse(CohortResponse):
-    quarter: Annotated[int, Count(1, 4)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class YearResponse(CohortResponse):
-    quarters: list[QuarterResponse]
-
-
-@dataclass(frozen=True, kw_only=True)
-class RetentionResponse:
-    unit: UnitCode
-    items: list[YearResponse]
-    next: str | None
-
-
-@dataclass(frozen=True, kw_only=True)
 class PersonalResponse:
     """A member's personal data. After erasure, all fields except `protected` are null."""
 

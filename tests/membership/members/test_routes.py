@@ -356,30 +356,7 @@ def test_invalid_lapsing_query_returns_422(membership: Running, name: str, value
     assert (answer.status_code, set(answer.json()["errors"])) == (422, {name})
 
 
-def test_retention_is_reported_by_year_and_quarter(membership: Running) -> None:
-    post_member(membership, unit="2401")
-    post_former_member(membership, unit="2401")
-
-    answer = get(membership, "/retention?unit=2401")
-    years = {each["year"]: each for each in answer["items"]}
-
-    assert (answer["unit"], answer["next"]) == ("2401", None)
-    assert sorted(years) == list(range(2024, TODAY.year + 1))
-    cohort = {"joined": 2, "left": 1, "share": 0.5, "complete": True}
-    nobody = {"joined": 0, "left": 0, "share": None, "complete": True}
-    assert years[2024] == {
-        "year": 2024,
-        **cohort,
-        "quarters": [
-            {"year": 2024, "quarter": 1, **nobody},
-            {"year": 2024, "quarter": 2, **cohort},
-            {"year": 2024, "quarter": 3, **nobody},
-            {"year": 2024, "quarter": 4, **nobody},
-        ],
-    }
-
-
-@pytest.mark.parametrize("path", ["/lapsing", "/retention"])
+@pytest.mark.parametrize("path", ["/lapsing", "/path"])
 def test_district_token_is_limited_to_its_district(membership: Running, path: str) -> None:
     token = membership.token("membership:read", "skane")
 

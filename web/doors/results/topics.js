@@ -1,7 +1,7 @@
 /** `/doors/topics`: what voters bring up, by topic and month. */
 
 /** @import { Screen } from "../../frame/types.js" */
-import { getAll } from "../../api/client.js";
+/** @import { TopicYear as Row } from "../topics.js" */
 import { addressWith } from "../../frame/address.js";
 import { IS_DEMO } from "../../frame/session.js";
 import { html } from "../../parts/html.js";
@@ -11,25 +11,10 @@ import { Table } from "../../parts/table.js";
 import { capitalise, formatDate, formatNumber, thisYear, today } from "../../texts/formats.js";
 import { t } from "../../texts/text.js";
 import { sectionPage } from "../sections.js";
-import { topicBars } from "../topics.js";
-
-/** @typedef {{topic: string, conversations: number, months: Map<string, number>}} Row */
+import { readTopicsOfYear, topicBars } from "../topics.js";
 
 const FIRST_YEAR = 2015;
 const TOP = 7;
-
-/** Returns one row for each topic, the most common first. @param {Campaign["TopicMonthResponse"][]} counts */
-function byTopic(counts) {
-  /** @type {Map<string, Row>} */
-  const rows = new Map();
-  for (const { topic, month, conversations } of counts) {
-    const row = rows.get(topic) ?? { topic, conversations: 0, months: new Map() };
-    row.conversations += conversations;
-    row.months.set(month, conversations);
-    rows.set(topic, row);
-  }
-  return [...rows.values()].sort((a, b) => b.conversations - a.conversations);
-}
 
 /**
  * @param {number} year
@@ -63,8 +48,7 @@ export default function topics(context) {
   const isKnown = (/** @type {number} */ year) => Number.isInteger(year) && year >= FIRST_YEAR && year <= thisYear();
   const asked = Number(context.query.get("year"));
   const year = isKnown(asked) ? asked : thisYear();
-  const query = { unit: context.unit.code, from: `${year}-01-01`, to: `${year}-12-31` };
-  const rows = load(async () => byTopic(await getAll("/campaign/conversations/topics", { query })));
+  const rows = load(() => readTopicsOfYear(context.unit.code, year));
   const table = monthTable(year);
   const years = [year - 1, year + 1].filter(isKnown).map((each) => button(String(each), addressWith({ year: each })));
   const title = t("topics.title", { year: String(year) });

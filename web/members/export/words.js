@@ -199,6 +199,7 @@ const LABELS = {
   union: ["Fack", "Union"],
   topic: ["Ämne", "Topic"],
   unit: ["Del av partiet", "Unit"],
+  imported_on: ["Importerad", "Imported on"],
   unpublished_until: ["Importerad historik till", "Imported history until"],
   until: ["Gäller till", "Valid until"],
   used_at: ["Senast använd", "Last used"],

@@ -115,6 +115,7 @@ def upgrade() -> None:
         sa.Column("member_number_mark", sa.LargeBinary),
         sa.Column("revision", sa.Integer),
         sa.Column("unpublished_until", sa.Date),
+        sa.Column("imported_on", sa.Date),
         sa.Column("protected", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("identified_by", sa.String(64)),
         sa.Column("registered_by", sa.Text),

@@ -14,32 +14,38 @@ theme:
     - {media: "(prefers-color-scheme: dark)", scheme: slate, primary: red}
 nav:
   - Samtal: index.md
-  - Tutorial: tutorial.md
-  - How to:
-      - Get a party started: first-day.md
-      - Use the pages: pages.md
-      - Call it: calling.md
-      - Subscribe to its events: subscribing.md
-      - Export its data: exports.md
-      - Operate it:
-          - operating/index.md
-          - operating/install.md
-          - operating/configure.md
-          - operating/mail.md
-          - operating/import.md
-          - operating/upgrade.md
-          - operating/monitor.md
-          - operating/runbook.md
-          - operating/back-up.md
-  - Reference:
-      - Every screen: screens.md
-      - Events: events.md
-      - What the numbers count: goals.md
-  - Explanation:
-      - Architecture: architecture.md
-      - Security: security.md
-      - Performance: performance.md
-      - Names and sentences: words.md
+  - Members:
+      - members.md
+      - sv/medlemmar.md
+  - Officers:
+      - officers.md
+      - sv/funktionarer.md
+      - first-day.md
+      - rules.md
+      - goals.md
+      - screens.md
+  - Operators:
+      - operating/index.md
+      - operating/install.md
+      - operating/configure.md
+      - operating/mail.md
+      - operating/import.md
+      - operating/upgrade.md
+      - operating/monitor.md
+      - operating/runbook.md
+      - operating/back-up.md
+      - security.md
+  - Callers:
+      - tutorial.md
+      - calling.md
+      - exports.md
+  - Subscribers:
+      - subscribing.md
+      - events.md
+  - Contributors:
+      - architecture.md
+      - performance.md
+      - words.md
 validation:
   nav: {omitted_files: ignore}
   links: {anchors: warn}

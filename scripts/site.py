@@ -12,7 +12,7 @@ def on_config(config: Any) -> Any:
     """Add each decision record to the navigation, since MkDocs cannot list a folder."""
     found = sorted(Path(config.docs_dir, "decisions").glob("*.md"))
     decisions = [f"decisions/{each.name}" for each in found]
-    config.nav[-1]["Explanation"].append({"Decisions": decisions})
+    config.nav[-1]["Contributors"].append({"Decisions": decisions})
     return config
 
 

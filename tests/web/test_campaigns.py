@@ -86,7 +86,7 @@ def test_topics_are_summed_by_month_and_can_be_retired(page: Page, embedded: Sys
     ]
     page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": items}))
     page.goto(f"/doors/topics?year={today().year - 1}")
-    expect(page.locator(".topic-bars li")).to_have_text(["Skola 403", "Vård 120"])
+    expect(page.locator(".count-bars li")).to_have_text(["Skola 403", "Vård 120"])
     expect(page.locator("tbody tr").first.locator(".number")).to_have_text(["403", "3", "400"])
     check(page)
 

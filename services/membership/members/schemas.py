@@ -7,7 +7,6 @@ from marshmallow import ValidationError
 
 from infra.correspondence.languages import LANGUAGES
 from infra.validation.fields import (
-    Count,
     Text,
     UnitCode,
     Word,

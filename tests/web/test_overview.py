@@ -1,0 +1,54 @@
+"""The overview's path from curious to active, and what voters bring up."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.conftest import System
+from tests.people import somebody
+from tests.web.conftest import check, sign_in, wait_until_loaded
+
+pytestmark = pytest.mark.long
+
+BRANCH = "2422"
+"""A branch, Sorsele, that nobody else joins in these years."""
+
+
+def join(system: System, joined_on: str, source: str = "digital") -> str:
+    body = {**somebody(), "unit": BRANCH, "joined_on": joined_on, "source": source}
+    return str(system.call("POST", "membership", "/members", body).json()["id"])
+
+
+def test_path_and_topics_follow_chosen_year(page: Page, embedded: System) -> None:
+    join(embedded, "2019-03-01", "import")
+    join(embedded, "2019-03-01")
+    leave = {"left_on": "2019-12-01", "reason": "unpaid"}
+    embedded.call("POST", "membership", f"/members/{join(embedded, '2019-03-01')}/leave", leave)
+    for source in ("digital", "digital", "digital", "import"):
+        join(embedded, "2020-03-01", source)
+    items = [{"topic": "skola", "month": f"2020-0{n}-01", "conversations": n} for n in (3, 4)]
+    page.route("**/conversations/topics?*from=2020*", lambda to: to.fulfill(json={"items": items}))
+    sign_in(page, embedded, "chair", BRANCH)
+    page.goto("/")
+    path = page.locator(".card", has_text="Från intresserad till aktiv")
+    expect(path).to_contain_text("Året är inte slut")
+
+    path.get_by_label("År").select_option("2020")
+
+    expect(path.get_by_role("listitem").nth(1)).to_have_text("Blev medlemmar 3")
+    expect(path).to_contain_text("1 importerad medlem")
+    expect(path).not_to_contain_text("Året är inte slut")
+    expect(path.locator("dd")).to_have_text(
+        ["50 % 1 av 2 som gick med 2019", "– Ingen från 2018 att följa upp"]
+    )
+    topics = page.locator(".card", has_text="Det här tar väljarna upp")
+    expect(topics.get_by_role("listitem")).to_have_text(["Skola 7"])
+    page.set_viewport_size({"width": 320, "height": 700})
+    page.reload()
+    expect(path.get_by_label("År")).to_have_value("2020")
+    wait_until_loaded(page)
+    check(page)
+    page.route("**/membership/path?*", lambda to: to.abort())
+    path.get_by_label("År").select_option(str(today().year))
+    expect(path.get_by_role("alert")).to_be_visible()
+    expect(path.get_by_role("listitem")).to_have_count(0)

@@ -14,6 +14,7 @@ from samtal.client import Client, Json
 from samtal.data_key import exposure
 from samtal.demo.separation import check_not_demo
 from samtal.doctor.sign_in import check_address
+from samtal.first_wheel import create_first_wheel
 from services.membership.import_files.unit_names import UnitNames
 from services.membership.members.models import HOME_KINDS
 from services.membership.personal_data.normalisation import normalise_email
@@ -26,6 +27,8 @@ SCOPES = (
     "membership:appoint",
     "ops",
     "mail:invite",
+    "campaign:read",
+    "campaign:write",
 )
 PURPOSE = {"X-Purpose": "Appointing the party's chair"}
 WAIT_SECONDS = 60
@@ -54,7 +57,8 @@ def command(name: str | None, email: str | None, branch: str | None, *, yes: boo
     """Make a person the party's chair, and print the link with which they create a passkey.
 
     The command asks for what the options leave out. It finds the member, or registers them. If the
-    member has passkeys and sessions, they end. Other chairs keep their posts.
+    member has passkeys and sessions, they end. Other chairs keep their posts. A party without a
+    yearly wheel gets its first one.
     """
     settings = config.load()
     client = Client(settings, SCOPES)
@@ -69,6 +73,7 @@ def command(name: str | None, email: str | None, branch: str | None, *, yes: boo
     # Access mails no invitation of its own for a post that this one opens.
     invitation = client.post("access", "/invitations/setup", {"member_id": member_id})
     _appoint(client, member_id)
+    _publish_first_wheel(client)
     if transport["is_local_mailbox"]:
         _say(
             "There is no mail server, so invitations and sign-in codes stay in the local mailbox. "
@@ -177,6 +182,15 @@ def _appoint(client: Client, member_id: str) -> None:
                 "says, then run this command again."
             )
         time.sleep(POLL_SECONDS)
+
+
+def _publish_first_wheel(client: Client) -> None:
+    """Only warns if it fails, since the chair must get in also while campaign is down."""
+    try:
+        if create_first_wheel(client, clock.today().year):
+            _say("This year's wheel is published, with its templates. Change it at /plan.")
+    except click.ClickException as error:
+        _say(f"Warning: if the party has no yearly wheel, run this again later. {error.message}")
 
 
 def _chairs_in_access(client: Client) -> set[str]:

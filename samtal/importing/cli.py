@@ -7,7 +7,7 @@ from uuid import UUID
 
 import click
 
-from infra import clock, config
+from infra import config
 from infra.organisation.tree import ROOT
 from infra.tables.cells import UNCLEAR_ORDER
 from infra.tables.columns import Columns, header_test
@@ -16,11 +16,10 @@ from infra.tables.tables import Layout, Table, read
 from samtal.client import Client
 from samtal.data_key import exposure
 from samtal.demo.separation import check_not_demo
-from samtal.importing import organisation, wheel
+from samtal.importing import organisation
 from samtal.importing.columns import choose_columns, chosen_columns, column_notes
 from samtal.importing.importer import Importer, Reject
 from samtal.importing.options import (
-    EXISTING_FILE,
     TableOptions,
     file_options,
     table_options,
@@ -71,24 +70,6 @@ def units(file: Path, first: bool, **layout: Any) -> None:
     response = organisation.load(client, table)
     counts = ", ".join(f"{name} {n}" for name, n in response.items() if isinstance(n, int))
     click.echo(f"The organisation was loaded from {file.name}. {counts}".strip())
-
-
-@command.command("wheel")
-@click.argument("file", type=EXISTING_FILE, default=wheel.STARTER)
-@click.option("--first", is_flag=True, help="Do nothing if there is a wheel already.")
-def national_wheel(file: Path, first: bool) -> None:
-    """Create the national yearly plan (wheel) from a TOML file of activity templates.
-
-    The default is the starter file that ships with Samtal.
-    """
-    client = _client(["campaign:read", "campaign:write"])
-    templates = wheel.read_templates(file)
-    wheel.wait_for_organisation(client)
-    if first and client.get("campaign", "/wheels", unit=ROOT, limit=1)["items"]:
-        click.echo("There is a wheel already. Nothing was created.")
-        return
-    entries = wheel.create(client, templates, clock.today())
-    click.echo(f"The wheel was created with {len(templates)} templates and {entries} entries.")
 
 
 @command.command("members")

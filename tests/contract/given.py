@@ -734,8 +734,9 @@ def _wheel(given: Given) -> Body:
     }
 
 
-def _wheel_change(given: Given) -> Body:
-    return {name: value for name, value in _wheel(given).items() if name not in ("id", "unit")}
+def _entry_change(given: Given) -> Body:
+    days = {"from": str(RECENT), "to": str(TODAY)}
+    return {"title": "Temakväll", "version": 1, "withdrawn": False, **days}
 
 
 def _entry(given: Given) -> Body:
@@ -1234,7 +1235,6 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "campaign POST /templates/{template_id}/unshare": lambda _: {},
     "campaign POST /templates/{template_id}/reviews": _review,
     "campaign POST /wheels": _wheel,
-    "campaign PATCH /wheels/{wheel_id}": _wheel_change,
     "campaign POST /wheels/{wheel_id}/publish": lambda _: {},
     "campaign POST /wheels/{wheel_id}/next": lambda _: {
         "id": str(uuid4()),
@@ -1242,7 +1242,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "years": 1,
     },
     "campaign POST /wheels/{wheel_id}/entries": _entry,
-    "campaign POST /wheels/{wheel_id}/entries/{entry_id}/withdraw": lambda _: {},
+    "campaign PATCH /wheels/{wheel_id}/entries/{entry_id}": _entry_change,
     "campaign PUT /wheels/{wheel_id}/entries/{entry_id}/adaptations/{unit}": _adaptation,
     "campaign POST /units/{code}/calendar": _calendar,
     "campaign POST /calendars/{calendar_id}/revoke": lambda _: {},
@@ -1580,7 +1580,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     "campaign GET /conferences/{year}": {"year": lambda _: RECENT.year},
     "campaign POST /activities/{activity_id}/attendance/void": {"activity_id": Given.held_activity},
     "campaign POST /activities/{activity_id}/evaluation": {"activity_id": Given.held_activity},
-    "campaign POST /wheels/{wheel_id}/entries/{entry_id}/withdraw": {"entry_id": Given.entry},
+    "campaign PATCH /wheels/{wheel_id}/entries/{entry_id}": {"entry_id": Given.entry},
     "campaign POST /units/{code}/calendar": {"code": lambda given: given.home},
     "campaign GET /units/{code}/calendar.ics": {"code": lambda given: given.home},
     "campaign POST /me/signups/{signup_id}/cancel": {"signup_id": Given.own_signup},

@@ -92,10 +92,12 @@ def apply_adaptations(entry: WheelEntry, adaptations: Sequence[WheelAdaptation])
     if not adaptations:
         return AdaptedEntry(entry.title, entry.from_on, entry.to_on, False, None)
     nearest = adaptations[0]
+    from_on = nearest.from_on or entry.from_on
     return AdaptedEntry(
         title=entry.title if nearest.title is None else nearest.title,
-        from_on=nearest.from_on or entry.from_on,
-        to_on=nearest.to_on or entry.to_on,
+        from_on=from_on,
+        # The entry may have moved past the one day that the unit changed.
+        to_on=max(from_on, nearest.to_on or entry.to_on),
         dropped=nearest.dropped,
         adapted_by=nearest.unit,
     )

@@ -1,4 +1,4 @@
-"""Adds and withdraws the entries of a yearly plan (wheel)."""
+"""Adds, changes and withdraws the entries of a yearly plan (wheel)."""
 
 from operator import attrgetter
 from uuid import UUID
@@ -11,11 +11,12 @@ from infra.database.idempotent_create import create_one
 from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
+from infra.validation.schema import provided_fields
 from services.campaign.templates.models import Template
 from services.campaign.templates.queries import get_version
 from services.campaign.wheel.models import Wheel, WheelEntry
 from services.campaign.wheel.queries import get_entry
-from services.campaign.wheel.schemas import EntryRequest
+from services.campaign.wheel.schemas import EntryChange, EntryRequest
 
 MAX_ENTRIES = 500
 request_values = attrgetter(
@@ -56,9 +57,14 @@ def _check_template(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntr
         raise invalid(
             "template_id", "The wheel's unit sees no such template. `GET /templates` lists them."
         )
-    entry.version = template.check_version(entry.version)
-    if not get_version(session, template.id, entry.version).has_material:
-        raise invalid("template_id", "The template has no material.")
+    entry.version = _check_version(session, template, entry.version, "template_id")
+
+
+def _check_version(session: Session, template: Template, version: int | None, field: str) -> int:
+    version = template.check_version(version)
+    if not get_version(session, template.id, version).has_material:
+        raise invalid(field, "The template has no material. Add some to it first.")
+    return version
 
 
 def _check_entry(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry) -> None:
@@ -77,8 +83,19 @@ def _check_entry(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry) 
         raise Conflict(f"A wheel has at most {MAX_ENTRIES} entries.")
 
 
-def withdraw_entry(session: Session, wheel_id: UUID, entry_id: UUID) -> WheelEntry:
-    """Mark an entry in a yearly plan as withdrawn. The entry is not deleted."""
-    entry = get_entry(session, wheel_id, entry_id, lock=True)
-    entry.withdrawn_at = entry.withdrawn_at or clock.now()
+def change_entry(
+    session: Session, wheel: Wheel, entry_id: UUID, request: EntryChange
+) -> WheelEntry:
+    """Change, withdraw or restore an entry. The caller must have locked the wheel."""
+    entry = get_entry(session, wheel.id, entry_id, lock=True)
+    changes = dict(provided_fields(request))
+    wheel.check_days(changes.get("from_on", entry.from_on), changes.get("to_on", entry.to_on))
+    if "version" in changes:
+        template = session.get_one(Template, entry.template_id)
+        _check_version(session, template, request.version, "version")
+    if "withdrawn" in changes:
+        is_withdrawn = changes.pop("withdrawn")
+        changes["withdrawn_at"] = (entry.withdrawn_at or clock.now()) if is_withdrawn else None
+    for name, value in changes.items():
+        setattr(entry, name, value)
     return entry

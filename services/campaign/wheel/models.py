@@ -52,8 +52,6 @@ class WheelEntry(Replayable):
 
     The entry is based on one version of a template. The entry applies to the units listed in
     `units` and to their descendants. If `unit_kind` is set, only units of that kind are included.
-
-    Entries are immutable. To change one, withdraw it and add another.
     """
 
     __tablename__ = "wheel_entry"

@@ -13,7 +13,7 @@ from infra.validation.schema import from_attributes
 from services.campaign.wheel import queries, schemas, use_cases
 from services.campaign.wheel.adaptations import adapt_entry
 from services.campaign.wheel.copies import copy_wheel
-from services.campaign.wheel.entries import add_entry, withdraw_entry
+from services.campaign.wheel.entries import add_entry, change_entry
 from services.campaign.wheel.models import Wheel, WheelAdaptation, WheelEntry
 from services.campaign.wheel.progress import wheel_progress
 from services.campaign.wheel.resolved_plans import entry_for_unit, plan_for_unit
@@ -41,14 +41,6 @@ class WheelRoutes(Service):
             tree, wheel, unit = self._read_wheel(session, wheel_id, query.unit)
             entries = plan_for_unit(session, tree, wheel, unit)
         return from_attributes(schemas.WheelWhole, wheel, entries=entries)
-
-    @route("PATCH", "/wheels/<uuid:wheel_id>", "campaign:write", response=schemas.WheelResponse)
-    def change_wheel(self, wheel_id: UUID, body: schemas.WheelChange) -> Wheel:
-        """Update a yearly plan, which can be a draft or published."""
-        with self.database.transaction() as session:
-            tree, wheel = self._lock_wheel(session, wheel_id)
-            use_cases.change_wheel(session, tree, wheel, body)
-        return wheel
 
     @route(
         "POST", "/wheels/<uuid:wheel_id>/publish", "campaign:write", response=schemas.WheelResponse
@@ -86,18 +78,18 @@ class WheelRoutes(Service):
             return entry_for_unit(session, tree, wheel, entry, unit)
 
     @route(
-        "POST",
-        "/wheels/<uuid:wheel_id>/entries/<uuid:entry_id>/withdraw",
+        "PATCH",
+        "/wheels/<uuid:wheel_id>/entries/<uuid:entry_id>",
         "campaign:write",
         response=schemas.EntryResponse,
     )
-    def withdraw_wheel_entry(
-        self, wheel_id: UUID, entry_id: UUID, body: schemas.WithdrawRequest
+    def change_wheel_entry(
+        self, wheel_id: UUID, entry_id: UUID, body: schemas.EntryChange
     ) -> WheelEntry:
-        """Mark an entry in a yearly plan as withdrawn. The entry is not deleted."""
+        """Change, withdraw or restore an entry. It keeps its activities and adaptations."""
         with self.database.transaction() as session:
-            self._lock_wheel(session, wheel_id)
-            return withdraw_entry(session, wheel_id, entry_id)
+            _, wheel = self._lock_wheel(session, wheel_id)
+            return change_entry(session, wheel, entry_id, body)
 
     @route(
         "PUT",

@@ -47,17 +47,6 @@ class WheelRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class WheelChange:
-    """A partial update of a yearly plan. `phases` replaces the whole list."""
-
-    title: Annotated[str, ImpersonalText()] = UNSET
-    starts_on: Annotated[date, Day(FIRST_DAY)] = UNSET
-    ends_on: Annotated[date, Day(FIRST_DAY)] = UNSET
-    phases: Annotated[list[WheelPhase], Length(max=MAX_PHASES)] = UNSET
-    conference_id: UUID | None = UNSET
-
-
-@dataclass(frozen=True, kw_only=True)
 class WheelResponse(WheelRequest):
     previous_id: UUID | None
     created_at: datetime
@@ -129,8 +118,14 @@ class WheelWhole(WheelResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class WithdrawRequest:
-    pass
+class EntryChange:
+    """A partial update of an entry. `version` is that of its template."""
+
+    title: Annotated[str, ImpersonalText()] = UNSET
+    version: Annotated[int, Count(1, MAX_VERSIONS)] = UNSET
+    from_on: Annotated[date, Day(FIRST_DAY, data_key="from")] = UNSET
+    to_on: Annotated[date, Day(FIRST_DAY, data_key="to")] = UNSET
+    withdrawn: bool = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

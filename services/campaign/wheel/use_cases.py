@@ -10,18 +10,16 @@ from infra.database.idempotent_create import create_one, digest
 from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
-from infra.validation.schema import provided_fields
 from services.campaign.activities.models import Activity
 from services.campaign.templates.models import TemplateVersion
 from services.campaign.wheel.models import Wheel, WheelEntry
 from services.campaign.wheel.queries import active_entries
-from services.campaign.wheel.schemas import WheelChange, WheelPhase, WheelRequest
+from services.campaign.wheel.schemas import WheelPhase, WheelRequest
 
 WHEEL_LEVELS = ("party", "district")
 MAX_TERM_YEARS = 4
 MAX_YEARS_AHEAD = 10
-CHANGEABLE_FIELDS = ("title", "starts_on", "ends_on", "phases", "conference_id")
-REQUEST_FIELDS = ("unit", *CHANGEABLE_FIELDS, "previous_id")
+REQUEST_FIELDS = ("unit", "title", "starts_on", "ends_on", "phases", "conference_id", "previous_id")
 
 
 def plan_wheel(session: Session, tree: Tree, request: WheelRequest) -> tuple[Wheel, bool]:
@@ -81,32 +79,6 @@ def _check_phases(wheel: Wheel) -> None:
             raise invalid(f"phases.{index}.name", "Another phase has this name. Choose another.")
         names.add(phase["name"])
         first_free_day = to_on + timedelta(days=1)
-
-
-def change_wheel(session: Session, tree: Tree, wheel: Wheel, request: WheelChange) -> None:
-    """Update a yearly plan. The caller must have locked it.
-
-    Raises Invalid if an active entry does not fit the new dates or phases.
-    """
-    changed = Wheel(**{name: getattr(wheel, name) for name in ("unit", *CHANGEABLE_FIELDS)})
-    for name, value in provided_fields(request).items():
-        setattr(changed, name, _phases_as_json(value) if name == "phases" else value)
-    _check_wheel(session, tree, changed)
-    phases = {None, *(phase["name"] for phase in changed.phases)}
-    for entry in active_entries(session, wheel.id):
-        if entry.from_on < changed.starts_on:
-            raise invalid(
-                "starts_on",
-                "An entry begins before that. Use an earlier day, or withdraw the entry.",
-            )
-        if entry.to_on > changed.ends_on:
-            raise invalid(
-                "ends_on", "An entry ends after that. Use a later day, or withdraw the entry."
-            )
-        if entry.phase not in phases:
-            raise invalid("phases", "An entry belongs to a phase that is missing. Keep that phase.")
-    for name in CHANGEABLE_FIELDS:
-        setattr(wheel, name, getattr(changed, name))
 
 
 def publish_wheel(session: Session, wheel_id: UUID) -> Wheel:

@@ -9,7 +9,6 @@ from sqlalchemy.orm import Session
 from infra.formats.ical import Occasion
 from services.campaign.calendars.queries import calendar_entries
 from services.campaign.wheel.adaptations import adapt_entry
-from services.campaign.wheel.entries import withdraw_entry
 from tests.campaign.factories.wheel import (
     adaptation_request,
     make_entry,
@@ -17,6 +16,7 @@ from tests.campaign.factories.wheel import (
     make_wheel_activity,
     publish,
     unit_tree_of,
+    withdraw_entry,
 )
 
 TODAY = date(2027, 3, 10)

@@ -14,10 +14,11 @@ from services.campaign.activities.use_cases import plan_activity
 from services.campaign.templates.models import Template
 from services.campaign.templates.schemas import LinkToMaterial, TemplateRequest, VersionRequest
 from services.campaign.templates.use_cases import add_template
-from services.campaign.wheel.entries import add_entry
+from services.campaign.wheel.entries import add_entry, change_entry
 from services.campaign.wheel.models import Wheel, WheelEntry
 from services.campaign.wheel.schemas import (
     AdaptationRequest,
+    EntryChange,
     EntryRequest,
     NextWheelRequest,
     WheelPhase,
@@ -104,6 +105,11 @@ def make_entry(session: Session, wheel_id: UUID, **changes: Any) -> WheelEntry:
     request = entry_request(template_id, **changes)
     created, _ = add_entry(session, unit_tree_of(session), wheel_id, request)
     return session.get_one(WheelEntry, created.id)
+
+
+def withdraw_entry(session: Session, wheel_id: UUID, entry_id: UUID) -> WheelEntry:
+    wheel = session.get_one(Wheel, wheel_id)
+    return change_entry(session, wheel, entry_id, EntryChange(withdrawn=True))
 
 
 def publish(session: Session, wheel_id: UUID) -> Wheel:

@@ -13,7 +13,6 @@ from services.campaign.wheel.adaptations import (
     adaptations_for_unit,
     apply_adaptations,
 )
-from services.campaign.wheel.entries import withdraw_entry
 from services.campaign.wheel.models import Wheel, WheelAdaptation, WheelEntry
 from services.campaign.wheel.queries import entries_of_wheel
 from tests.campaign.factories.wheel import (
@@ -22,6 +21,7 @@ from tests.campaign.factories.wheel import (
     make_wheel,
     publish,
     unit_tree_of,
+    withdraw_entry,
 )
 
 MARCH = (date(2027, 3, 1), date(2027, 3, 31))

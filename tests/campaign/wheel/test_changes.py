@@ -1,86 +1,75 @@
-"""Tests for updating a yearly wheel (the activity plan)."""
+"""Tests for changing an entry of a yearly wheel."""
 
-from dataclasses import replace
 from datetime import date
 from typing import Any
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid
-from services.campaign.wheel.copies import copy_wheel
-from services.campaign.wheel.entries import withdraw_entry
-from services.campaign.wheel.models import Wheel
-from services.campaign.wheel.schemas import WheelChange
-from services.campaign.wheel.use_cases import change_wheel, plan_wheel
+from infra.errors import Invalid
+from services.campaign.templates.use_cases import add_version
+from services.campaign.wheel.adaptations import adapt_entry
+from services.campaign.wheel.entries import change_entry
+from services.campaign.wheel.resolved_plans import plan_for_unit
+from services.campaign.wheel.schemas import EntryChange
 from tests.campaign.factories.wheel import (
-    PHASES,
+    adaptation_request,
     make_entry,
     make_wheel,
-    next_wheel_request,
+    make_wheel_activity,
     publish,
     unit_tree_of,
-    wheel_request,
+    version_request,
 )
 
 pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
-
-def change(session: Session, changed: Wheel, **changes: Any) -> None:
-    """Apply the changes as the route does."""
-    change_wheel(session, unit_tree_of(session), changed, WheelChange(**changes))
+MAY = date(2027, 5, 1)
 
 
-def test_wheel_creation_can_be_replayed_after_wheel_is_edited(session: Session) -> None:
-    request = wheel_request()
-    created = session.get_one(Wheel, plan_wheel(session, unit_tree_of(session), request)[0].id)
-    make_entry(session, created.id)
-    publish(session, created.id)
-    shorter = [replace(PHASES[0], to_on=date(2027, 6, 30))]
+def test_moved_entry_keeps_its_activities_and_adaptations(session: Session) -> None:
+    wheel, tree = make_wheel(session), unit_tree_of(session)
+    entry = make_entry(session, wheel.id)
+    publish(session, wheel.id)
+    make_wheel_activity(session, entry_id=entry.id)
+    own = adaptation_request(title="Torgmöte", to_on=date(2027, 3, 20))
+    adapt_entry(session, tree, wheel, entry.id, "1280", own)
 
-    change(session, created, title="Årshjul", ends_on=date(2029, 12, 31), phases=shorter)
+    change_entry(session, wheel, entry.id, EntryChange(from_on=MAY, to_on=date(2027, 5, 31)))
+    session.flush()
 
-    assert (created.title, created.ends_on) == ("Årshjul", date(2029, 12, 31))
-    assert [phase["to_on"] for phase in created.phases] == ["2027-06-30"]
-    assert created.published_at is not None
-    assert plan_wheel(session, unit_tree_of(session), request) == (created, False)
-    with pytest.raises(Conflict):
-        plan_wheel(session, unit_tree_of(session), replace(request, title="Årshjul"))
+    (shown,) = plan_for_unit(session, tree, wheel, "1280")
+    assert (shown.title, shown.planned, shown.from_on, shown.to_on) == ("Torgmöte", 1, MAY, MAY)
+
+
+def test_withdrawn_entry_stays_withdrawn_until_restored(session: Session) -> None:
+    wheel = make_wheel(session)
+    entry = make_entry(session, wheel.id)
+    changes = (EntryChange(withdrawn=True), EntryChange(title="Ny"), EntryChange(withdrawn=False))
+
+    states = [bool(change_entry(session, wheel, entry.id, each).withdrawn_at) for each in changes]
+
+    assert (states, entry.title) == ([True, True, False], "Ny")
 
 
 @pytest.mark.parametrize(
     ("changes", "field"),
     [
-        ({"starts_on": date(2027, 3, 2), "phases": []}, "starts_on"),
-        ({"ends_on": date(2027, 3, 30), "phases": []}, "ends_on"),
-        ({"phases": PHASES[1:]}, "phases"),
-        ({"ends_on": date(2029, 12, 31)}, "phases.1.from"),
-        ({"ends_on": date(2031, 1, 1)}, "ends_on"),
+        ({"from_on": date(2026, 12, 31)}, "from"),
+        ({"from_on": MAY}, "to"),
+        ({"to_on": date(2031, 1, 1)}, "to"),
+        ({"version": 2}, "version"),
+        ({"version": 3}, "version"),
     ],
 )
-def test_invalid_change_to_dates_or_phases_is_rejected(
+def test_invalid_change_leaves_the_entry_as_it_was(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
-    created = make_wheel(session)
-    withdrawn = make_entry(session, created.id, phase="Valrörelse")
-    withdraw_entry(session, created.id, withdrawn.id)
-    make_entry(session, created.id)
+    wheel = make_wheel(session)
+    entry = make_entry(session, wheel.id)
+    add_version(session, entry.template_id, version_request(material=None))
 
     with pytest.raises(Invalid) as refused:
-        change(session, created, **changes)
+        change_entry(session, wheel, entry.id, EntryChange(title="Ny", **changes))
 
-    assert set(refused.value.errors) == {field}
-    assert (created.starts_on, len(created.phases)) == (date(2027, 1, 1), 2)
-    change(session, created, phases=PHASES[:1])
-
-
-def test_copying_is_idempotent_even_if_original_wheel_has_changed(session: Session) -> None:
-    created = make_wheel(session)
-    request = next_wheel_request()
-    copied = copy_wheel(session, unit_tree_of(session), created.id, request)[0].id
-    change(session, created, title="Årshjul", phases=[])
-
-    again, new = copy_wheel(session, unit_tree_of(session), created.id, request)
-    assert (again.id, new) == (copied, False)
-    with pytest.raises(Conflict):
-        copy_wheel(session, unit_tree_of(session), created.id, replace(request, years=3))
+    assert (list(refused.value.errors), entry.title) == ([field], "Temamöte i mars")

@@ -9,7 +9,6 @@ from sqlalchemy.orm import Session
 from infra.errors import Conflict, Invalid
 from services.campaign.templates.use_cases import add_version
 from services.campaign.wheel.copies import copy_wheel
-from services.campaign.wheel.entries import withdraw_entry
 from services.campaign.wheel.queries import entries_of_wheel
 from tests.campaign.factories.wheel import (
     make_entry,
@@ -19,6 +18,7 @@ from tests.campaign.factories.wheel import (
     next_wheel_request,
     unit_tree_of,
     version_request,
+    withdraw_entry,
 )
 
 pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))

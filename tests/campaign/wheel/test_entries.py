@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra.errors import Conflict, Invalid, NotFound
 from services.campaign.templates.models import TemplateVersion
 from services.campaign.templates.use_cases import add_version, share_template
-from services.campaign.wheel.entries import add_entry, withdraw_entry
+from services.campaign.wheel.entries import add_entry
 from services.campaign.wheel.queries import entries_of_wheel, get_entry
 from services.campaign.wheel.use_cases import publish_wheel
 from tests.campaign.factories.wheel import (
@@ -22,6 +22,7 @@ from tests.campaign.factories.wheel import (
     publish,
     unit_tree_of,
     version_request,
+    withdraw_entry,
 )
 
 NOBODY = UUID("6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11")

@@ -8,7 +8,6 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Invalid
 from services.campaign.wheel.adaptations import adapt_entry
-from services.campaign.wheel.entries import withdraw_entry
 from services.campaign.wheel.models import Wheel, WheelEntry
 from services.campaign.wheel.progress import wheel_progress
 from services.campaign.wheel.queries import entries_of_wheel
@@ -20,6 +19,7 @@ from tests.campaign.factories.wheel import (
     make_wheel_activity,
     publish,
     unit_tree_of,
+    withdraw_entry,
 )
 
 NONE = {"entries": 0, "planned": 0, "held": 0, "activities_planned": 0, "activities_held": 0}

@@ -19,7 +19,7 @@ from services.campaign.templates.schemas import ReviewRequest, TemplatesQuery
 from services.campaign.templates.use_cases import add_version
 from services.campaign.wheel.adaptations import adapt_entry
 from services.campaign.wheel.copies import copy_wheel
-from services.campaign.wheel.entries import add_entry, withdraw_entry
+from services.campaign.wheel.entries import add_entry
 from services.campaign.wheel.models import Wheel
 from services.campaign.wheel.progress import wheel_progress
 from services.campaign.wheel.queries import entries_of_wheel, list_wheels
@@ -36,6 +36,7 @@ from tests.campaign.factories.wheel import (
     publish,
     unit_tree_of,
     version_request,
+    withdraw_entry,
 )
 from tests.concurrency import during
 

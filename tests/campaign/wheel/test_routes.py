@@ -147,7 +147,7 @@ def test_wheel_can_be_published_once_it_has_entries(campaign: Running) -> None:
     of_another = send(campaign, "GET", path, unit="0180")
     published = [send(campaign, "POST", f"{path}/publish", {}) for _ in range(2)]
     seen = send(campaign, "GET", f"{path}?unit=1280", unit="1280")
-    withdrawn = send(campaign, "POST", f"{path}/entries/{body['id']}/withdraw", {})
+    withdrawn = send(campaign, "PATCH", f"{path}/entries/{body['id']}", {"withdrawn": True})
 
     assert (empty[0], refused[0], added[0], seen[0]) == (409, 422, 201, 200)
     # Child units take part in planning, so they can see their parent's drafts.
@@ -297,7 +297,7 @@ def test_district_token_is_limited_to_its_district(campaign: Running) -> None:
         ("POST", f"{path}/publish", {}),
         ("POST", f"{path}/next", {"title": "x", "years": 1}),
         ("POST", f"{path}/entries", entry_body(template["id"])),
-        ("POST", f"{path}/entries/{entry}/withdraw", {}),
+        ("PATCH", f"{path}/entries/{entry}", {"withdrawn": True}),
         ("PUT", f"{path}/entries/{entry}/adaptations/0180", {}),
     ]
     for method, to, body in calls:

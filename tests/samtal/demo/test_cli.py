@@ -21,7 +21,7 @@ from infra import clock
 from infra.config import SERVICES
 from samtal.demo import mailings, state
 from tests import fork_server, process
-from tests.process import TIMEOUT_SECONDS, Running, eventually
+from tests.process import ORGANISATION, TIMEOUT_SECONDS, Running, eventually
 from tests.servers import free_ports
 
 SMALL = ["demo", "--scale", "0.002"]
@@ -230,7 +230,7 @@ def test_demo_refuses_postgresql(tmp_path: Path) -> None:
     assert "does not play into PostgreSQL" in result.stderr
 
 
-@pytest.mark.parametrize("kind", ["members", "conversations", "completions", "units", "wheel"])
+@pytest.mark.parametrize("kind", ["members", "conversations", "completions", "units"])
 def test_import_into_demo_is_refused(played: Running, tmp_path: Path, kind: str) -> None:
     file = tmp_path / "members.csv"
     file.write_text("Medlemsnr;Namn;Kommunkod;Medlem sedan\n7001;Ada Provsson;1280;2024-05-06\n")
@@ -242,9 +242,8 @@ def test_import_into_demo_is_refused(played: Running, tmp_path: Path, kind: str)
 def test_running_demo_rejects_import_started_from_another_folder(
     played: Running, tmp_path: Path
 ) -> None:
-    result = fork_server.samtal(
-        ["import", "wheel"], tmp_path, {**played.env, "SAMTAL_HOME": str(tmp_path)}, ok=False
-    )
+    env = {**played.env, "SAMTAL_HOME": str(tmp_path)}
+    result = fork_server.samtal(["import", "units", str(ORGANISATION)], tmp_path, env, ok=False)
     assert "has the demo" in result.stderr
     assert f"export SAMTAL_HOME={tmp_path}\n" in result.stderr
 

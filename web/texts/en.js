@@ -564,7 +564,10 @@ export default {
   "path.step.attended": "Came to a meeting",
   "path.step.took_task": "Took on a task",
   "path.not_over": "The year is not over, so the numbers will grow.",
-  "path.imported": { one: "{count} imported member from this year is left out.", other: "{count} imported members from this year are left out." },
+  "path.imported": {
+    one: "{count} imported member from this year is left out.",
+    other: "{count} imported members from this year are left out.",
+  },
   "path.none_yet": "People who show interest or join in {year} appear here. Start with an open meeting.",
   "path.none": "Nobody showed interest or joined through Samtal in {year}.",
   "path.after_one": "Still members after one year",
@@ -573,9 +576,12 @@ export default {
   "path.stayed_so_far": "So far {stayed} of {members} who joined in {year}",
   "path.nobody_yet": "Nobody from {year} to follow up",
   "path.counting": "How this is counted",
-  "path.counting.steps": "The first bar is the year's new members and its other prospects, each counted once. The last four show what the new members did in their first twelve months. A welcome call counts if you talked, and a meeting if the person was ticked off by name.",
-  "path.counting.retention": "Somebody has stayed if their membership is unbroken on its anniversary. Until that day, they do not count.",
-  "path.counting.imported": "Imported members do not count: another register lacks those who had left, so everybody would seem to stay. The numbers can therefore differ from the goals'.",
+  "path.counting.steps":
+    "The first bar is the year's new members and its other prospects, each counted once. The last four show what the new members did in their first twelve months. A welcome call counts if you talked, and a meeting if the person was ticked off by name.",
+  "path.counting.retention":
+    "Somebody has stayed if their membership is unbroken on its anniversary. Until that day, they do not count.",
+  "path.counting.imported":
+    "Imported members do not count: another register lacks those who had left, so everybody would seem to stay. The numbers can therefore differ from the goals'.",
 
   // /goals
   "goals.title": "Goals",

@@ -560,7 +560,10 @@ export default {
   "path.step.attended": "Kom på ett möte",
   "path.step.took_task": "Tog ett uppdrag",
   "path.not_over": "Året är inte slut, så talen växer.",
-  "path.imported": { one: "{count} importerad medlem från året räknas inte.", other: "{count} importerade medlemmar från året räknas inte." },
+  "path.imported": {
+    one: "{count} importerad medlem från året räknas inte.",
+    other: "{count} importerade medlemmar från året räknas inte.",
+  },
   "path.none_yet": "Här syns de som anmäler intresse eller går med under {year}. Börja med ett öppet möte.",
   "path.none": "Ingen anmälde intresse eller gick med genom Samtal under {year}.",
   "path.after_one": "Kvar efter ett år",
@@ -569,9 +572,12 @@ export default {
   "path.stayed_so_far": "Hittills {stayed} av {members} som gick med {year}",
   "path.nobody_yet": "Ingen från {year} att följa upp",
   "path.counting": "Så räknas det",
-  "path.counting.steps": "Första stapeln är årets nya medlemmar och årets övriga intresserade, var och en räknad en gång. De fyra sista visar vad de nya medlemmarna gjorde under sina första tolv månader. Ett välkomstsamtal räknas om ni pratades vid, och ett möte om personen prickades av med namn.",
-  "path.counting.retention": "Kvar är den som utan avbrott är medlem på årsdagen. Den vars årsdag inte har varit räknas inte än.",
-  "path.counting.imported": "Importerade medlemmar räknas inte: ett annat register saknar dem som hade lämnat, så alla skulle se ut att stanna. Därför kan talen skilja sig från målens.",
+  "path.counting.steps":
+    "Första stapeln är årets nya medlemmar och årets övriga intresserade, var och en räknad en gång. De fyra sista visar vad de nya medlemmarna gjorde under sina första tolv månader. Ett välkomstsamtal räknas om ni pratades vid, och ett möte om personen prickades av med namn.",
+  "path.counting.retention":
+    "Kvar är den som utan avbrott är medlem på årsdagen. Den vars årsdag inte har varit räknas inte än.",
+  "path.counting.imported":
+    "Importerade medlemmar räknas inte: ett annat register saknar dem som hade lämnat, så alla skulle se ut att stanna. Därför kan talen skilja sig från målens.",
 
   // /goals
   "goals.title": "Mål",

@@ -244,6 +244,20 @@ export const ROUTES = [
     screen: () => import("./consultations/inputs.js"),
   },
   {
+    path: "/consultations/panel",
+    title: "panel.title",
+    scope: "membership:organise",
+    isPartyWide: true,
+    screen: () => import("./consultations/panel.js"),
+  },
+  {
+    path: "/consultations/panel/{id}",
+    title: "panel.title",
+    scope: "membership:organise",
+    isPartyWide: true,
+    screen: () => import("./consultations/wave.js"),
+  },
+  {
     path: "/consultations/{id}",
     title: "consultations.title",
     scope: "mail:send",

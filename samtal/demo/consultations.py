@@ -21,14 +21,20 @@ class Question(NamedTuple):
     options: tuple[str, ...]
     answers: int
     """How many members answer."""
+    is_closed: bool = False
+
+    def id_in(self, plan: Plan) -> str:
+        return plan.id("consultation", self.unit, self.text)
 
 
 def questions(plan: Plan) -> tuple[Question, ...]:
-    """Return a question each from the party, the largest branch's district and the tried branch."""
+    """Return two questions from the party, and one each from a district and the tried branch."""
+    issues = ("Skolan", "Vården", "Jobben", "Klimatet")
     focus = ("Samtal vid dörren", "Öppna möten", "Studiecirklar")
     district = plan.largest(1)[0].district
     local = round(120 * plan.tried_size)
     return (
+        Question(ROOT, "Vilken fråga är viktigast i valet?", issues, plan.scaled(5_000), True),
         Question(ROOT, "Vad ska vi lägga mest kraft på i vår?", focus, plan.scaled(1_200)),
         Question(district, "Ska bussen bli gratis för unga?", ("Ja", "Nej"), plan.scaled(400)),
         Question(plan.tried.code, "Ska skoldagen börja senare?", ("Ja", "Nej", "Vet inte"), local),
@@ -40,7 +46,7 @@ def generate(plan: Plan) -> Iterator[Fact]:
     closes = plan.imported_on + timedelta(days=OPEN_AFTER_DAYS)
     for question in questions(plan):
         body = {
-            "id": plan.id("consultation", question.unit),
+            "id": question.id_in(plan),
             "unit": question.unit,
             "question": question.text,
             "options": question.options,
@@ -62,15 +68,23 @@ def answers(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
         each for each in members if each.is_member_on(day) and each.branch_on(day) == each.branch
     ]
     for question in questions(plan):
-        rng = plan.random(question.unit, "consultation")
-        consultation_id = plan.id("consultation", question.unit)
+        rng = plan.random(question.text, "consultation")
+        consultation_id = question.id_in(plan)
         weights = range(len(question.options) + 1, 1, -1)
         invited = [each for each in present if question.unit in each.branch_on(day).path]
         for member in rng.sample(invited, min(len(invited), question.answers)):
             (option,) = rng.choices(range(len(question.options)), weights)
-            answer_id = plan.id("consultation answer", question.unit, member.id)
+            answer_id = plan.id("consultation answer", question.text, member.id)
             body = {"id": answer_id, "option": option}
             yield Fact(day, [partial(_answer, consultation_id, member.id, body)])
+
+
+def closings(plan: Plan) -> Iterator[Fact]:
+    """Close the questions that are to show a result, once their answers are in."""
+    for question in questions(plan):
+        if question.is_closed:
+            path = f"/consultations/{question.id_in(plan)}/close"
+            yield Fact(plan.imported_on, [Request("campaign", path, {})])
 
 
 def _answer(

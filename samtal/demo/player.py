@@ -76,6 +76,7 @@ class Player:
         # Campaign rejects the attendance and answers of members that it does not know yet.
         self._wait_for("campaign")
         self._play_facts("Officers, activities, doors", story.activities)
+        self._play_facts("Results", consultations.closings(story.plan))
         self._play_facts("Mentorships", story.mentorships)
         # Training rejects an offer until it has opened the obligation.
         self._wait_for("training")

@@ -1255,6 +1255,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "campaign POST /topics": _topics,
     "campaign POST /consultations": _consultation,
     "campaign POST /consultations/{consultation_id}/answers": _consultation_answer,
+    "campaign POST /consultations/{consultation_id}/close": lambda _: {},
     "campaign POST /consultations/{consultation_id}/withdraw": lambda _: {
         "reason": "Frågan var felstavad."
     },

@@ -148,6 +148,7 @@ REPEATABLE = {
     "membership PATCH /tasks/{task_id}",
     "membership POST /tasks/{task_id}/withdraw",
     "campaign POST /conversations/batch",
+    "campaign POST /consultations/{consultation_id}/close",
     "campaign POST /policy-inputs/{input_id}/pass",
     "campaign POST /policy-inputs/{input_id}/take-up",
     "campaign POST /conferences/{activity_id}/attendance",

@@ -227,6 +227,15 @@ def wait_until_loaded(page: Page) -> None:
     expect(page.locator(".loading")).to_have_count(0)
 
 
+def expect_on_board(page: Page, system: System, query: str = "", **values: object) -> None:
+    """Open the goal board, and expect these values of its goals and other figures."""
+    system.settle()
+    page.goto(f"/goals?{query}")
+    for key, value in values.items():
+        shown = page.locator(f"[data-goal={key}] .figure b, [data-figure={key}] b")
+        expect(shown).to_have_text(str(value))
+
+
 def just_ended() -> dict[str, str]:
     """The times of a meeting that ended a minute ago."""
     starts_at, ends_at = (now() - timedelta(minutes=minutes) for minutes in (2, 1))

@@ -14,9 +14,10 @@ import { Table } from "../parts/table.js";
 import { formatNumber, formatShare } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { statusTag } from "./sections.js";
-import { formatMoment, resultBars } from "./shared.js";
+import { formatMoment, nameOfUnit, resultBars } from "./shared.js";
 
 /** @typedef {Awaited<ReturnType<typeof readConsultation>>} Consultation */
+/** @typedef {Consultation["children"][number]} Child */
 
 const REFRESH_MS = 20_000;
 
@@ -31,12 +32,19 @@ async function readConsultation(id, chosen, top) {
   const consultation = await get("/campaign/consultations/{consultation_id}", { path });
   const asker = await getUnit(consultation.unit);
   const unit = asker.ancestors.includes(chosen.code) ? asker.code : chosen.code;
-  const [results, counts] = await Promise.all([
+  const [results, counts, below] = await Promise.all([
     get("/campaign/consultations/{consultation_id}/results", { path, query: { unit } }),
     get("/membership/member-list/counts", { query: { unit } }).catch(() => null),
+    get("/metrics/goals/{key}/breakdown", { path: { key: "members_total" }, query: { unit } }).catch(() => null),
   ]);
   const isOwn = [asker.code, ...asker.ancestors].includes(top.code);
-  return { ...consultation, askerName: asker.name, results, members: counts?.all, isOwn };
+  const members = new Map(below?.children.map((child) => [child.unit, child.value]));
+  const children = results.children.map((child) => {
+    const count = members.get(child.unit);
+    return { ...child, turnout: count ? Math.min((child.answers ?? 0) / count, 1) : null };
+  });
+  const askerName = nameOfUnit(asker.code, asker.name);
+  return { ...consultation, askerName, results, children, members: counts?.all, isOwn };
 }
 
 /** The invitation has the consultation's id, so it is sent once. @param {string} id */
@@ -71,6 +79,16 @@ const withdraw = ({ id }) =>
   });
 
 /** @param {Consultation} consultation */
+function closeEarly({ id, closes_at }) {
+  const title = t("consultations.close");
+  const consequence = t("consultations.close_about", { day: formatMoment(closes_at) });
+  return askAndAct({ title, consequence, action: title }, async () => {
+    await post("/campaign/consultations/{consultation_id}/close", { path: { consultation_id: id }, body: {} });
+    return { done: t("consultations.closed") };
+  });
+}
+
+/** @param {Consultation} consultation */
 const isRunning = ({ status }) => status === "open" || status === "planned";
 
 /** @type {(consultation: Consultation, isMailed: boolean | undefined) => unknown} */
@@ -83,6 +101,7 @@ function actionsOf(consultation, isMailed) {
   }
   if (!isOwn || !isRunning(consultation)) return null;
   return html`${button(t("consultations.withdraw"), () => withdraw(consultation), { isDestructive: true })}
+    ${status === "open" ? button(t("consultations.close"), () => closeEarly(consultation)) : nothing}
     ${isMailed ? button(t("consultations.see_mail"), addressOf(`/mailings/${id}`)) : nothing}
     ${isMailed === false ? button(t("consultations.mail"), () => mail(consultation), { variant: "primary", icon: "mail" }) : nothing}`;
 }
@@ -96,7 +115,10 @@ function turnoutCard(consultation) {
       <p class="soft">${t("consultations.share", { share: formatShare(Math.min(count / members, 1)), count: members })}</p>`
     : nothing;
   return card(
-    { title: t("consultations.turnout", { unit: results.name }), actions: statusTag(consultation) },
+    {
+      title: t("consultations.turnout", { unit: nameOfUnit(results.unit, results.name) }),
+      actions: statusTag(consultation),
+    },
     html`<p class="turnout"><b>${formatNumber(count)}</b> ${t("consultations.have_answered")}</p>${share}
       ${facts([
         [t("consultations.asked_by"), askerName],
@@ -120,15 +142,17 @@ function resultCard({ status, options, results, withdrawal_reason }) {
   );
 }
 
+/** @param {number | null} share */
+const shareOrDash = (share) => (share === null ? "–" : formatShare(share));
+
 /** @param {Consultation} consultation */
 function unitTable({ options, results }) {
-  /** @type {import("../parts/table.js").Column<Campaign["UnitResult"]>[]} */
-  const counts = options.map((label, index) => ({
-    label,
-    cell: (unit) => (typeof unit.counts[index] === "number" ? formatNumber(unit.counts[index]) : "–"),
-    sortBy: (unit) => unit.counts[index],
-    isNumber: true,
-  }));
+  /** @type {import("../parts/table.js").Column<Child>[]} */
+  const counts = options.map((label, index) => {
+    const shareOf = (/** @type {Child} */ { counts: all, answers }) =>
+      typeof all[index] === "number" && answers ? all[index] / answers : null;
+    return { label, cell: (unit) => shareOrDash(shareOf(unit)), sortBy: shareOf, isNumber: true };
+  });
   return new Table({
     label: t("consultations.by_unit"),
     key: (unit) => unit.unit,
@@ -139,6 +163,12 @@ function unitTable({ options, results }) {
         label: t("consultations.answers"),
         cell: (unit) => formatNumber(unit.answers ?? 0),
         sortBy: (unit) => unit.answers,
+        isNumber: true,
+      },
+      {
+        label: t("consultations.turnout_share"),
+        cell: (unit) => shareOrDash(unit.turnout),
+        sortBy: (unit) => unit.turnout,
         isNumber: true,
       },
       ...(results.is_final ? counts : []),
@@ -156,12 +186,14 @@ export default function consultationScreen({ path: { id = "" }, unit, session })
 
   /** @param {Consultation} value */
   function content(value) {
-    const { children, is_final } = value.results;
+    const [{ children }, { is_final }] = [value, value.results];
+    const isHidden = is_final && children.some((child) => child.counts.includes(null));
+    const note = isHidden ? html`<p class="soft">${t("consultations.dash")}</p>` : nothing;
     const table = tables.get(is_final) ?? unitTable(value);
     tables.set(is_final, table);
     if (value.status === "withdrawn") return resultCard(value);
     return html`<div class="columns wide">${turnoutCard(value)}${resultCard(value)}</div>
-      ${children.length ? card({ title: t("consultations.by_unit") }, table.view(children)) : nothing}`;
+      ${children.length ? card({ title: t("consultations.by_unit") }, html`${note}${table.view(children)}`) : nothing}`;
   }
   return () => {
     const { value } = consultation;

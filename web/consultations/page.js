@@ -5,6 +5,7 @@
 import { get, post } from "../api/client.js";
 import { newId } from "../api/requests.js";
 import { addressOf } from "../frame/address.js";
+import { PARTY } from "../frame/session.js";
 import { Invalid } from "../parts/errors.js";
 import { openForm } from "../parts/form.js";
 import { html } from "../parts/html.js";
@@ -15,7 +16,8 @@ import { Table } from "../parts/table.js";
 import { unitName } from "../parts/unit_name.js";
 import { addDays, formatDay, instantOf, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
-import { sectionPage, statusTag } from "./sections.js";
+import { hasLocalTab, sectionPage, statusTag } from "./sections.js";
+import { nameOfUnit } from "./shared.js";
 
 const MAX_OPTIONS = 10;
 const MAX_OPTION_LENGTH = 200;
@@ -37,9 +39,12 @@ function questionFields(fields, unit) {
     ${fields.textarea("question", t("consultations.question"), { rows: 2, maxLength: 500, invalid })}
     ${fields.textarea("options", t("consultations.options"), { rows: 4, hint: t("consultations.options_hint"), value: t("consultations.yes_no"), invalid })}
     ${fields.input("closes_at", t("consultations.last_day"), lastDay)}
-    ${fields.checkbox("mail", t("consultations.mail_now"), { value: true })}
-    <p class="soft">${t("consultations.about", { unit: unit.name })}</p>`;
+    ${fields.checkbox("mail", t("consultations.mail_now"), { value: true, hint: t("consultations.mail_hint") })}
+    <p class="soft">${t("consultations.about", { unit: nameOfUnit(unit.code, unit.name) })}</p>`;
 }
+
+/** @param {Unit} unit */
+const askLabel = ({ code }) => t(code === PARTY ? "consultations.ask_all" : "consultations.new");
 
 /** @param {Unit} unit */
 function ask(unit) {
@@ -47,7 +52,7 @@ function ask(unit) {
   // The day's start, since this device's clock may be ahead of the server's.
   const common = { id, unit: unit.code, opens_at: instantOf(today()) };
   return openForm({
-    title: t("consultations.new"),
+    title: askLabel(unit),
     submit: t("consultations.ask"),
     fields: (fields) => questionFields(fields, unit),
     save: async (values) => {
@@ -63,13 +68,14 @@ function ask(unit) {
 }
 
 /** @type {Screen} */
-export default function consultations({ unit }) {
-  const list = loadPages((cursor) => get("/campaign/consultations", { query: { unit: unit.code, cursor } }));
+export default function consultations({ unit, query }) {
+  const local = hasLocalTab(unit) ? query.get("list") === "local" : undefined;
+  const list = loadPages((cursor) => get("/campaign/consultations", { query: { unit: unit.code, local, cursor } }));
   /** @type {Table<Campaign["ConsultationResponse"]>} */
   const table = new Table({
     label: t("consultations.tab.questions"),
     key: ({ id }) => id,
-    empty: empty(t("consultations.none")),
+    empty: empty(local ? t("consultations.none_local") : t("consultations.none", { button: askLabel(unit) })),
     columns: [
       {
         label: t("consultations.question"),
@@ -80,7 +86,7 @@ export default function consultations({ unit }) {
       { label: t("consultations.status"), cell: statusTag },
     ],
   });
-  const actions = button(t("consultations.new"), () => ask(unit), { variant: "primary", icon: "plus" });
+  const actions = button(askLabel(unit), () => ask(unit), { variant: "primary", icon: "plus" });
   const content = () => part(list, ({ items, more }) => table.view(items, { more }));
-  return () => sectionPage(unit, "questions", actions, content());
+  return () => sectionPage(unit, local ? "local" : "questions", actions, content());
 }

@@ -40,7 +40,7 @@ function otherGoals(board) {
 function otherFigures(board) {
   const figures = Object.entries(board.counters).flatMap(([key, value]) =>
     value
-      ? html`<details><summary>${icon("chevron-right")}${nameOf(key)} <b>${formatNumber(value)}</b></summary>
+      ? html`<details data-figure=${key}><summary>${icon("chevron-right")}${nameOf(key)} <b>${formatNumber(value)}</b></summary>
           <p class="soft">${meaningOf(key)}</p></details>`
       : [],
   );

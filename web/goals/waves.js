@@ -14,7 +14,7 @@ import { formatValue, nameOf } from "./goal_card.js";
 /** @typedef {Metrics["WaveResponse"]} Wave */
 
 /** @param {Wave} wave */
-function describeChange({ change, more_than_noise }) {
+export function describeChange({ change, more_than_noise }) {
   if (change === null) return "";
   const points = `${change < 0 ? "−" : "+"}${formatNumber(100 * Math.abs(change))}`;
   return t(more_than_noise ? "goals.real_change" : "goals.within_error", { points });

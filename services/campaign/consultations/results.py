@@ -23,8 +23,9 @@ def list_consultations(
     They are sorted by opening time, latest first.
     """
     is_asked = is_related(AskedUnit.unit, tree, query.unit)
-    asks = exists().where(AskedUnit.consultation_id == Consultation.id, is_asked)
-    statement = select(Consultation).where(asks)
+    asks = exists().where(AskedUnit.consultation_id == Consultation.id)
+    is_local = ~asks.where(AskedUnit.unit.in_(tree.path(query.unit)))
+    statement = select(Consultation).where(asks.where(is_asked), agrees(is_local, query.local))
     now = clock.now()
     if query.status is not None:
         is_withdrawn = Consultation.withdrawal_reason.is_not(None)

@@ -17,6 +17,7 @@ from services.campaign.consultations import schemas, use_cases
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.respondents import list_own_questions, show_question
 from services.campaign.consultations.results import list_consultations, results_table, show_results
+from services.campaign.consultations.schedule import close_early
 from services.campaign.members.signed_in import signed_in_member
 
 
@@ -63,6 +64,21 @@ class ConsultationRoutes(Service):
         with self.database.transaction() as session:
             consultation = self.get_reachable(session, Consultation, consultation_id, lock=True)
             use_cases.withdraw_consultation(session, consultation, body.reason)
+        return consultation
+
+    @route(
+        "POST",
+        "/consultations/<uuid:consultation_id>/close",
+        "campaign:write",
+        response=schemas.ConsultationResponse,
+    )
+    def close_consultation(
+        self, consultation_id: UUID, body: schemas.CloseConsultationRequest
+    ) -> Consultation:
+        """Close a consultation before its time, and publish its results."""
+        with self.database.transaction() as session:
+            consultation = self.get_reachable(session, Consultation, consultation_id, lock=True)
+            close_early(session, self.units.tree(session), consultation)
         return consultation
 
     @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")

@@ -7,6 +7,7 @@ from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.errors import Conflict
 from infra.events import outbox
 from infra.organisation.tree import ROOT, Tree
 from services.campaign.consultations.events import ConsultationClosed, OptionCount
@@ -19,6 +20,19 @@ def open_or_close_one(session: Session, tree: Tree) -> bool:
     """Open or close the next consultation that is due. Return False if none was due."""
     now = clock.now()
     return _open_one(session, now) or _close_one(session, tree, now)
+
+
+def close_early(session: Session, tree: Tree, consultation: Consultation) -> None:
+    """Close an open consultation now, and publish its results. A closed one stays as it is.
+
+    The caller must hold the consultation's row lock.
+    """
+    if consultation.status in ("planned", "withdrawn"):
+        raise Conflict(f"The consultation is {consultation.status}. Only an open one can close.")
+    if consultation.status == "open":
+        publish_opened(session, consultation)
+        consultation.closes_at = clock.now()
+        _close(session, tree, consultation, consultation.closes_at)
 
 
 def _open_one(session: Session, now: datetime) -> bool:
@@ -44,10 +58,14 @@ def _close_one(session: Session, tree: Tree, now: datetime) -> bool:
     consultation = _lock_first(session, due.order_by(Consultation.closes_at, Consultation.id))
     if consultation is None:
         return False
+    _close(session, tree, consultation, now)
+    return True
+
+
+def _close(session: Session, tree: Tree, consultation: Consultation, now: datetime) -> None:
     consultation.results = final_results(session, tree, consultation)
     consultation.closed_at = now
     outbox.append(session, _closed_event(tree, consultation, consultation.results))
-    return True
 
 
 def _lock_first(session: Session, due: Select[Any]) -> Consultation | None:

@@ -9,6 +9,7 @@ from infra.ids import new_id
 from infra.validation.fields import (
     Count,
     NewId,
+    QueryFlag,
     Text,
     UnitCode,
     Word,
@@ -53,6 +54,11 @@ class WithdrawConsultationRequest:
     """
 
     reason: Annotated[str, ImpersonalText(high=MAX_REASON_LENGTH)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class CloseConsultationRequest:
+    """An empty object."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -101,6 +107,9 @@ class QuestionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationsQuery(UnitPageQuery):
+    """`local` selects, or leaves out, the consultations that ask only units below `unit`."""
+
+    local: QueryFlag | None = None
     status: Annotated[str | None, Word(*STATUSES)] = None
 
 

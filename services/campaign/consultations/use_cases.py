@@ -23,7 +23,7 @@ from services.campaign.consultations.schemas import ConsultationAnswerRequest, C
 from services.campaign.members.former_members import has_left, lock_merges, with_merged_ids
 from services.campaign.members.known_members import resolve_known_members, units_of_members
 
-consultation_values = attrgetter("unit", "question", "options", "units", "opens_at", "closes_at")
+consultation_values = attrgetter("unit", "question", "options", "units", "opens_at")
 answer_values = attrgetter("consultation_id", "option")
 
 FORMER_MEMBER = "The owner of this link is no longer a member."
@@ -39,7 +39,7 @@ def plan_consultation(
         session,
         consultation,
         check=lambda: _prepare(tree, consultation),
-        is_replay=lambda stored: consultation_values(stored) == consultation_values(consultation),
+        is_replay=lambda stored: _is_replay(stored, consultation),
     )
     if is_new:
         asked_units = [AskedUnit(consultation_id=stored.id, unit=unit) for unit in units]
@@ -47,6 +47,13 @@ def plan_consultation(
         if stored.opened_at is not None:
             outbox.append(session, ConsultationOpened(consultation_id=stored.id, unit=stored.unit))
     return stored, is_new
+
+
+def _is_replay(stored: Consultation, new: Consultation) -> bool:
+    """Closing early moves `closes_at`, and the first request is still a replay after that."""
+    closed_early = stored.closed_at == stored.closes_at and stored.closes_at < new.closes_at
+    same_end = closed_early or stored.closes_at == new.closes_at
+    return same_end and consultation_values(stored) == consultation_values(new)
 
 
 def _prepare(tree: Tree, consultation: Consultation) -> None:

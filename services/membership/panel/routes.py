@@ -23,7 +23,7 @@ from services.membership.panel.sampling import invite_sample
 
 
 class PanelRoutes(MembershipRoutesBase):
-    @route("POST", "/panel/waves", "membership:write")
+    @route("POST", "/panel/waves", "membership:organise")
     def plan_wave(self, body: schemas.WaveRequest) -> Created[schemas.WaveResponse]:
         """Plan a wave (one round of the member survey)."""
         with self.transaction_in(ROOT) as (session, _):
@@ -43,7 +43,7 @@ class PanelRoutes(MembershipRoutesBase):
         with self.read_only_in(ROOT) as (session, _):
             return _with_counts(session, get_row(session, Wave, wave_id))
 
-    @route("POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:write")
+    @route("POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:organise")
     def invite_to_wave(
         self, wave_id: UUID, body: schemas.InvitationsRequest
     ) -> Created[schemas.InvitationsResponse]:
@@ -56,7 +56,7 @@ class PanelRoutes(MembershipRoutesBase):
             draw, new = invite_sample(session, tree, wave_id, body)
         return Created(from_attributes(schemas.InvitationsResponse, draw), new)
 
-    @route("POST", "/panel/waves/<uuid:wave_id>/close", "membership:write")
+    @route("POST", "/panel/waves/<uuid:wave_id>/close", "membership:organise")
     def close_wave(self, wave_id: UUID, body: schemas.CloseRequest) -> schemas.WaveResponse:
         """Close a survey wave and publish its answers."""
         with self.transaction_in(ROOT) as (session, _):

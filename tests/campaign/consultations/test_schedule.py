@@ -6,8 +6,11 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.errors import Conflict
 from infra.organisation import units
-from services.campaign.consultations.schedule import open_or_close_one
+from services.campaign.consultations.results import list_consultations
+from services.campaign.consultations.schedule import close_early, open_or_close_one
+from services.campaign.consultations.schemas import ConsultationsQuery
 from tests.campaign.factories.consultations import (
     HOUR,
     NOW,
@@ -96,3 +99,39 @@ def test_overdue_consultation_is_opened_and_then_closed(
         "consultation_opened",
         "consultation_closed",
     ]
+
+
+def test_early_close_publishes_once_and_ends_answering(session: Session) -> None:
+    consultation, tree = make_consultation(session), units.load_tree(session)
+    make_answers(session, consultation.id, "0001", [4, 2])
+    for _ in range(2):
+        close_early(session, tree, consultation)
+
+    assert (consultation.status, consultation.closes_at) == ("closed", NOW)
+    assert advance_all(session) == 0
+    assert [each["answers"] for each in published_data(session, "consultation_closed")] == [6]
+    assert make_consultation(session, id=consultation.id) is consultation
+    with pytest.raises(Conflict, match="closed"):
+        make_answers(session, consultation.id, "0001", [1])
+
+
+def test_planned_or_withdrawn_consultation_cannot_close_early(session: Session) -> None:
+    planned = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
+    withdrawn = make_consultation(session)
+    withdrawn.withdraw("Fel vecka.")
+    for consultation in (planned, withdrawn):
+        with pytest.raises(Conflict, match="Only an open one"):
+            close_early(session, units.load_tree(session), consultation)
+
+
+def test_local_flag_separates_consultations_of_units_below(session: Session) -> None:
+    for unit in ("SE", "norr", "0001", "syd"):
+        make_consultation(session, unit=unit)
+
+    def askers(local: bool | None) -> set[str]:
+        query = ConsultationsQuery(unit="norr", local=local)
+        listed = list_consultations(session, units.load_tree(session), query)
+        return {each.unit for each in listed.items}
+
+    assert (askers(True), askers(False)) == ({"0001"}, {"SE", "norr"})
+    assert askers(None) == {"SE", "norr", "0001"}

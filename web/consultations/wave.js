@@ -60,7 +60,7 @@ function draw({ id }) {
       ${fields.input("size", t("panel.size"), { ...size, hint: t("panel.size_hint"), invalid: t("panel.size_invalid") })}
       <p class="soft">${t("panel.draw_about")}</p>`,
     save: async (values) => {
-      const body = { seed: seed >>> 3, size: values.number("size") };
+      const body = { seed, size: values.number("size") };
       const drawn = await post("/membership/panel/waves/{wave_id}/invitations", { path: { wave_id: id }, body });
       return { done: t(drawn.invited < body.size ? "panel.drawn_few" : "panel.drawn", { count: drawn.invited }) };
     },

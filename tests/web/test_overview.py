@@ -1,4 +1,4 @@
-"""The overview's path from curious to active, and what voters bring up."""
+"""The overview's path from curious to active, what voters bring up, and its search."""
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -52,3 +52,13 @@ def test_path_and_topics_follow_chosen_year(page: Page, embedded: System) -> Non
     path.get_by_label("År").select_option(str(today().year))
     expect(path.get_by_role("alert")).to_be_visible()
     expect(path.get_by_role("listitem")).to_have_count(0)
+
+
+def test_post_with_only_names_finds_member(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "study_organiser", BRANCH, name="Ottilia Översiktsson")
+    page.goto("/")
+    page.get_by_role("button", name="Sök medlem").click()
+    page.get_by_label("Sök namn").fill("Översiktsson")
+    page.get_by_role("dialog").get_by_role("button", name="Ottilia").click()
+
+    expect(page.locator("h1")).to_have_text("Ottilia Översiktsson")

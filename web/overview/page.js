@@ -14,10 +14,11 @@ import { capitalise, formatLongDay, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { firstDay } from "./first_day.js";
 import { yearCards } from "./path.js";
+import { searchButton } from "./search.js";
 
 await loadStyles(new URL("overview.css", import.meta.url));
 
-const MAX_ROWS = 5;
+const MAX_ROWS = 3;
 
 /**
  * @param {Campaign["ListedActivity"]} meeting
@@ -61,7 +62,7 @@ export default function overview(context) {
   const checklist = firstDay(context, board);
   return () =>
     page(
-      { title: t("overview.title"), subtitle: capitalise(formatLongDay(today())) },
+      { title: t("overview.title"), subtitle: capitalise(formatLongDay(today())), actions: searchButton(context) },
       html`${checklist()}${part(board, (shown) => html`${lagNotice(shown)}${mainGoals(shown)}`)}
         <div class="split overview">${meetings()}</div>
         <div class="split overview">${year()}</div>`,

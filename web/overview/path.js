@@ -15,6 +15,7 @@ import { t } from "../texts/text.js";
 
 const STEPS = /** @type {const} */ (["interested", "joined", "welcomed", "educated", "attended", "took_task"]);
 const FIRST_YEAR = 2000;
+const MAX_TOPICS = 8;
 
 /** @param {Membership["Retention"]} retention */
 function stillMembers({ after_years, joined_in, members, stayed }) {
@@ -56,7 +57,7 @@ function topicsCard({ session, unit }, year) {
     const none = empty(t(IS_DEMO ? "topics.demo" : "topics.none"));
     return card(
       { title: t("overview.topics"), actions: session.scopes.includes("campaign:write") && all },
-      part(topics, (rows) => (rows.length ? html`${topicBars(rows.slice(0, STEPS.length))}${about}` : none)),
+      part(topics, (rows) => (rows.length ? html`${topicBars(rows.slice(0, MAX_TOPICS))}${about}` : none)),
     );
   };
   return { topics, draw };

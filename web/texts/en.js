@@ -553,6 +553,7 @@ export default {
   "overview.nothing_planned": "No meeting is planned.",
   "overview.plan": "Plan a meeting",
   "overview.signed_up": { one: "{count} signed up", other: "{count} signed up" },
+  "overview.search": "Find a member",
   "overview.topics": "What voters bring up",
   "overview.topics_about": "Conversations in {year}. Today's reports count tomorrow.",
   "overview.all_topics": "All topics",

@@ -549,6 +549,7 @@ export default {
   "overview.nothing_planned": "Inget möte är planerat.",
   "overview.plan": "Planera ett möte",
   "overview.signed_up": { one: "{count} anmäld", other: "{count} anmälda" },
+  "overview.search": "Sök medlem",
   "overview.topics": "Det här tar väljarna upp",
   "overview.topics_about": "Antal samtal {year}. Dagens rapporter räknas i morgon.",
   "overview.all_topics": "Alla ämnen",

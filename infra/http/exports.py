@@ -1,4 +1,4 @@
-"""Streams exports of any size as CSV or JSON Lines, and builds Excel files of limited size."""
+"""Streams exports of any size as CSV, and builds Excel files of limited size."""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -10,7 +10,7 @@ from infra.api.results import Raw
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
 from infra.errors import Unavailable, invalid
-from infra.formats import csv, json
+from infra.formats import csv
 
 PAGE_ROWS = 500
 """Rows read per transaction. No transaction stays open while a slow client downloads."""
@@ -36,17 +36,6 @@ def as_csv(columns: Sequence[str], read: Read) -> Raw:
         return csv.lines([*header, *page.items]), page.next
 
     return Raw.streamed(lines, csv.CONTENT_TYPE)
-
-
-def as_json_lines(columns: Sequence[str], read: Read) -> Raw:
-    """Stream all rows as JSON Lines, one object per row."""
-
-    def lines(cursor: str | None) -> tuple[bytes, str | None]:
-        page = read(cursor)
-        rows = [json.dumps(dict(zip(columns, row, strict=True))) for row in page.items]
-        return b"".join(row + b"\n" for row in rows), page.next
-
-    return Raw.streamed(lines, "application/x-ndjson")
 
 
 def as_workbook(columns: Sequence[str], read: Read) -> Raw:

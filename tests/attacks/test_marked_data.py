@@ -169,13 +169,11 @@ def ask_a_prospect(site: Site, person: Person) -> None:
     for wrong in ({"source": "union"}, {"consent_at": person.name}, {person.email: 1}):
         site.tell("POST", "membership", "/prospects", {**body, **wrong})
     path, today = f"/prospects/{body['id']}", str(clock.today())
-    assert person.name in site.ask("GET", "membership", path, **WHY).text
+    assert person.name in site.ask("GET", "membership", f"{path}/profile", **WHY).text
     site.tell("GET", "membership", f"/prospects?unit={site.unit}")
-    for action, answer in (
-        ("asks", {"asked_on": today, "by": "v-1", "answer": "later"}),
-        ("decline", {"declined_on": today}),
-    ):
-        assert site.tell("POST", "membership", f"{path}/{action}", answer).status_code < 300
+    for answer in ("later", "declined"):
+        ask = {"asked_on": today, "by": "v-1", "answer": answer}
+        assert site.tell("POST", "membership", f"{path}/asks", ask).status_code == 201
 
 
 def write_texts(site: Site, person: Person, text: str) -> None:

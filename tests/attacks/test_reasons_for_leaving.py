@@ -98,8 +98,8 @@ def test_outsiders_cannot_tell_why_a_member_left(
 
 def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
     assert find_differences(worlds, "metrics:read", "SE") == {
-        *("/goals", "/goals.csv", "/goals.jsonl", "/snapshots/kongress", "/weak-units"),
-        *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/comparison", "/series")),
+        *("/goals", "/goals.csv", "/snapshots/kongress", "/weak-units"),
+        *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/series")),
         *("/goals.xlsx", "/goals/members_left/series.csv", "/goals/members_left/series.xlsx"),
     }
 

@@ -1082,7 +1082,6 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     },
     "membership POST /member-list/search": lambda given: {"name": "Öberg", "unit": given.home},
     "membership POST /call-list/search": lambda given: {"name": "Öberg", "unit": given.home},
-    "membership POST /prospects/search": lambda given: {"name": "Öberg", "unit": given.home},
     "membership PATCH /members/{member_id}": lambda _: {
         "interests": ["vård"],
         "competences": ["juridik"],
@@ -1125,7 +1124,6 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "membership PATCH /prospects/{prospect_id}": lambda _: {"interests": ["skola"]},
     "membership POST /prospects/{prospect_id}/asks": _ask,
     "membership POST /prospects/{prospect_id}/erase": lambda _: {},
-    "membership POST /prospects/{prospect_id}/decline": lambda _: {"declined_on": str(TODAY)},
     "membership POST /assignments": _assignment,
     "membership POST /assignments/{assignment_id}/end": lambda _: {"ended_on": str(TODAY)},
     "membership POST /assignments/{assignment_id}/void": lambda _: {},

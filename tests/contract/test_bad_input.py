@@ -66,7 +66,6 @@ OF_THE_PAST = {
     "membership POST /members/search",
     "membership POST /member-list/search",
     "membership POST /names/search",
-    "membership POST /prospects/search",
     "membership POST /call-list/search",
     "metrics PUT /baselines/{key}",
     "metrics POST /snapshots",

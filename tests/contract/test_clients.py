@@ -212,6 +212,6 @@ def test_guide_example_works_with_python_client(
 ) -> None:
     monkeypatch.setenv("CAMPAIGN_URL", embedded.url("campaign"))
     monkeypatch.setenv("TOKEN", embedded.token("campaign:write", "1280"))
-    script, output = examples("python", generated=True)
+    script, output = examples("python", "generated")
     exec(script, {})
     assert re.fullmatch(output, capsys.readouterr().out.strip())

@@ -33,30 +33,33 @@ def exported(api: Api, service: str, address: str) -> str:
     return response.text
 
 
+def as_cell(value: object) -> str:
+    if isinstance(value, list):
+        return "|".join(value)
+    return "" if value is None else str(value)
+
+
 @pytest.mark.parametrize("noun", NOUNS)
 def test_export_rows_match_list_items(given: Given, api: Api, noun: str) -> None:
     service = NOUNS[noun]
     listed = {item["id"]: item for item in api.listed(api.operation(f"{service} GET /{noun}"))}
-    lines = [json.loads(line) for line in exported(api, service, f"/{noun}.jsonl").splitlines()]
-    table = list(csv.DictReader(exported(api, service, f"/{noun}.csv").splitlines()))
+    table = list(csv.DictReader(io.StringIO(exported(api, service, f"/{noun}.csv"), newline="")))
 
-    assert len(lines) == len(table) == len(listed) > 0
-    for row, texts in zip(lines, table, strict=True):
-        assert row.keys() == texts.keys()
-        assert texts["id"] == row["id"]
+    assert len(table) == len(listed) > 0
+    for row in table:
         item = listed[row["id"]]
-        assert {name: row[name] for name in row.keys() & item.keys()} == {
-            name: item[name] for name in row.keys() & item.keys()
+        # A text that could be a formula gets an apostrophe.
+        assert {name: row[name].replace("'", "") for name in row.keys() & item.keys()} == {
+            name: as_cell(item[name]).replace("'", "") for name in row.keys() & item.keys()
         }
 
 
 def test_exported_goals_are_same_as_in_api_response(given: Given, api: Api) -> None:
-    lines = exported(api, "metrics", "/goals.jsonl?unit=1280&year=2026").splitlines()
     table = exported(api, "metrics", "/goals.csv?unit=1280&year=2026").splitlines()
     goals_by_unit: dict[str, dict[str, Any]] = {}
-    for row in map(json.loads, lines):
-        goals_by_unit.setdefault(row["unit"], {})[row["key"]] = row["value"], row["status"]
-    assert len(table) == len(lines) + 1
+    for row in csv.DictReader(table):
+        value = float(row["value"]) if row["value"] else None
+        goals_by_unit.setdefault(row["unit"], {})[row["key"]] = value, row["status"]
     assert {"1280", given.home} <= goals_by_unit.keys()
     for unit, goals in list(goals_by_unit.items())[:3]:
         board = api.system.call("GET", "metrics", f"/goals?unit={unit}&year=2026").json()
@@ -104,6 +107,7 @@ def test_guide_examples_download_and_sum_correctly(given: Given, api: Api, tmp_p
     own = api.system.running["metrics"].env
     env = environment(Path(own["SAMTAL_HOME"]), {}, own)
     env |= {f"{name.upper()}_URL": api.system.url(name) for name in SERVICES}
+    env["CONSULTATION"] = given.consultation()
     env["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     script = "".join(re.findall(r"```sh\n(.*?)```", GUIDE, re.DOTALL))
     subprocess.run(["bash", "-ec", script], cwd=tmp_path, env=env, check=True)

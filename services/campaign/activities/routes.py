@@ -84,12 +84,6 @@ class ActivityRoutes(Service):
         read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/activities.jsonl", "campaign:read")
-    def export_activity_lines(self, query: schemas.ActivitiesExportQuery) -> Raw:
-        """Export the activities of a unit and all units below it as JSON Lines."""
-        read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
-        return exports.as_json_lines(queries.EXPORT_COLUMNS, read)
-
     @route(
         "GET", "/activities/<uuid:activity_id>", "campaign:read", response=schemas.ActivityResponse
     )

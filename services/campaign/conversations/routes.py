@@ -67,12 +67,6 @@ class ConversationRoutes(Service):
         read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/conversations.jsonl", "campaign:read")
-    def export_conversation_lines(self, query: schemas.ExportQuery) -> Raw:
-        """Export the reports of a unit and the units below it as JSON Lines."""
-        read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
-        return exports.as_json_lines(queries.EXPORT_COLUMNS, read)
-
     @route(
         "POST",
         "/conversations/<uuid:conversation_id>/void",

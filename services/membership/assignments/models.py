@@ -6,18 +6,16 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
-from infra.organisation.posts import CHAIR
 from infra.validation.date_checks import check_not_before, check_not_future
 
 UNIT_KINDS_OF_ROLE = {
-    CHAIR: ("party", "district", "branch"),
     "welcome_officer": ("district", "branch", "association"),
     "programme_officer": ("branch",),
     "union_leader": ("branch",),
 }
 """Maps each required role to the kinds of unit that should fill it."""
 
-OFFICER_ROLES = tuple(role for role in UNIT_KINDS_OF_ROLE if role != CHAIR)
+OFFICER_ROLES = tuple(UNIT_KINDS_OF_ROLE)
 """The roles that the programme asks for. A unit that lacks one needs support."""
 
 

@@ -1,8 +1,6 @@
 from functools import partial
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row
 from sqlalchemy.orm import Session
 
 from infra.database import Database
@@ -15,7 +13,6 @@ from services.membership.assignments import corrections, queries, schemas, use_c
 from services.membership.assignments.events import TASK_ROLES
 from services.membership.assignments.holders import APPOINT_SCOPE, check_still_holder
 from services.membership.assignments.models import Assignment
-from services.membership.assignments.vacancies import list_vacancies
 from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.members.queries import check_role_visible
 from services.membership.personal_data.schemas import OptionalPurpose
@@ -100,11 +97,6 @@ class AssignmentRoutes(PersonalDataRoutesBase):
                 for each in page.items
             ]
         return Page(items, page.next)
-
-    @route("GET", "/vacancies", "membership:read", response=schemas.VacancyResponse)
-    def list_vacancies(self, query: schemas.VacanciesQuery) -> Page[Row[Any]]:
-        """List the required roles that are vacant in a unit and its descendants."""
-        return self.list_page(list_vacancies, query)
 
     def _lock_assignment(self, session: Session, assignment_id: UUID) -> Assignment:
         """Lock and return an assignment that the caller may change."""

@@ -15,7 +15,6 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from infra.validation.text_fields import Label
 from services.membership.assignments.events import ROLES, SPHERES
-from services.membership.assignments.models import UNIT_KINDS_OF_ROLE
 from services.membership.personal_data.contacts import ContactResponse
 
 
@@ -88,14 +87,3 @@ class AssignmentsQuery(UnitPageQuery):
     role: Annotated[str | None, Word(*ROLES)] = None
     member_id: UUID | None = None
     open: QueryFlag | None = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class VacancyResponse:
-    unit: UnitCode
-    role: Annotated[str, Word(*UNIT_KINDS_OF_ROLE)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class VacanciesQuery(UnitPageQuery):
-    role: Annotated[str | None, Word(*UNIT_KINDS_OF_ROLE)] = None

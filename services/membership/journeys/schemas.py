@@ -4,13 +4,7 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.validation.fields import Text, UnitCode, Version
-from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET
-from services.membership.assignments.schemas import VacancyResponse
 from services.membership.facts.schemas import CourseData
-from services.membership.personal_data.contacts import ContactResponse
-from services.membership.personal_data.unions import UnionQuery
-from services.membership.vocabulary.filters import WordsQuery
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -71,29 +65,3 @@ class JourneyResponse(Steps):
     joined_on: date
     welcome_call: WelcomeCall
     first_task_on: date | None
-
-
-@dataclass(frozen=True, kw_only=True)
-class WelcomeQuery(UnitPageQuery, WordsQuery, UnionQuery):
-    """Filters for the list of new members. The vacancies and mentors are not filtered."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class Newcomer(Steps):
-    """A new member. `due_on` is the next deadline for offering them training."""
-
-    member_id: UUID
-    unit: UnitCode
-    joined_on: date
-    due_on: date | None
-    contact: ContactResponse = UNSET
-
-
-@dataclass(frozen=True, kw_only=True)
-class WelcomeResponse:
-    """A page of new members. Every page includes all vacancies and available mentors."""
-
-    items: list[Newcomer]
-    next: str | None
-    vacancies: list[VacancyResponse]
-    mentor_ids: list[UUID]

@@ -1,34 +1,11 @@
 from collections.abc import Collection, Sequence
-from datetime import timedelta
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, and_, exists, select, tuple_
 from sqlalchemy.orm import Session, aliased
 
-from infra import clock
-from infra.database.paging import Page, page
-from infra.database.queries import is_within
-from infra.organisation.tree import Tree
 from services.membership.member_calls.models import TALKED_ANSWERS, MemberCall
-from services.membership.member_calls.schemas import LapsingQuery
 from services.membership.members.models import Member
-from services.membership.members.queries import member_has_words
-
-
-def list_lapsing(session: Session, tree: Tree, query: LapsingQuery) -> Page[Member]:
-    """Return members whose fee has expired or expires within `query.within` days.
-
-    The earliest expiry comes first. Members without a recorded payment are left out.
-    """
-    last_day = clock.today() + timedelta(days=query.within)
-    statement = select(Member).where(
-        is_within(Member.unit, tree, query.unit),
-        Member.status == "member",
-        Member.paid_until <= last_day,
-        *member_has_words(session, query),
-        Member.is_visible(),
-    )
-    return page(session, statement, (Member.paid_until, Member.id), query, ascending=True)
 
 
 def latest_calls(session: Session, member_ids: Collection[UUID]) -> dict[UUID, MemberCall]:

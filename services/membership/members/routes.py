@@ -5,13 +5,10 @@ from uuid import UUID
 from infra.database.paging import Page
 from infra.errors import Conflict, invalid
 from infra.http import Created, route
-from infra.validation.schema import from_attributes
 from services.membership.lifecycle import corrections
 from services.membership.lifecycle.joins import JOINING, check_recent_join, join
 from services.membership.lifecycle.updates import changes_personal_data, update_member
 from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
-from services.membership.member_calls.queries import latest_calls, list_lapsing
-from services.membership.member_calls.schemas import LapsingQuery, LapsingResponse
 from services.membership.members import queries
 from services.membership.members.field_rules import scope_to_update
 from services.membership.members.identity_indexes import Duplicate, lock_identities
@@ -34,7 +31,7 @@ from services.membership.members.schemas import (
 )
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.schemas import OptionalPurpose
-from services.membership.personal_data.scopes import CARING_SCOPES, PERSONAL_SCOPE
+from services.membership.personal_data.scopes import PERSONAL_SCOPE
 from services.membership.personal_data.unions import list_in_union
 
 
@@ -154,28 +151,3 @@ class MemberRoutes(PersonalDataRoutesBase):
                 who = self.caller.subject
                 log_access(session, who=who, members=[member_id], purpose=purpose, what="patch")
         return describe_member(MemberResponse, member)
-
-    @route("GET", "/lapsing", "membership:read")
-    def list_lapsing_members(
-        self, query: LapsingQuery, headers: OptionalPurpose
-    ) -> Page[LapsingResponse]:
-        """List members of a unit and its descendants whose fee has expired or expires soon.
-
-        `call` is null without the scope `membership:contacts` or `membership:welcome`.
-        """
-        with self.open_view(headers.purpose, query.scope) as view:
-            tree = self.authorise_unit(view.session, query.unit)
-            read = partial(list_lapsing, view.session, tree)
-            page = list_in_union(view.vault, query, read, attrgetter("personal"))
-            contacts = view.contacts(
-                [member.id for member in page.items], partial(self.caller.reaches, tree)
-            )
-            sees_calls = CARING_SCOPES & self.caller.scopes
-            calls = latest_calls(view.session, contacts.keys()) if sees_calls else {}
-            items = [
-                from_attributes(
-                    LapsingResponse, member, contact=contacts[member.id], call=calls.get(member.id)
-                )
-                for member in page.items
-            ]
-        return Page(items, page.next)

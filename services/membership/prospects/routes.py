@@ -77,22 +77,6 @@ class ProspectRoutes(PersonalDataRoutesBase):
                 )
         return Page(items, page.next)
 
-    @route("GET", "/prospects/<uuid:prospect_id>", "membership:read")
-    def get_prospect(
-        self, prospect_id: UUID, headers: OptionalPurpose
-    ) -> schemas.ShownProspectResponse:
-        """Read a prospect.
-
-        Personal data requires the `X-Purpose` header and the `membership:personal` scope.
-        """
-        with self.open_view(headers.purpose) as view:
-            prospect = self._get_prospect(view.session, prospect_id)
-            personal = UNSET
-            if view.vault is not None:
-                view.log([prospect.id], "read")
-                personal = queries.decrypt_prospect(view.vault, prospect)
-            return from_attributes(schemas.ShownProspectResponse, prospect, personal=personal)
-
     @route("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome")
     def change_prospect(
         self, prospect_id: UUID, body: schemas.ProspectPatch, headers: RequiredPurpose
@@ -135,19 +119,6 @@ class ProspectRoutes(PersonalDataRoutesBase):
             ask = get_row(session, RecruitmentContact, ask_id, lock=True)
             prospect = self._get_prospect(session, ask.prospect_id, lock=True)
             void_ask(session, prospect, ask)
-        return prospect
-
-    @route(
-        "POST",
-        "/prospects/<uuid:prospect_id>/decline",
-        "membership:welcome",
-        response=schemas.ProspectResponse,
-    )
-    def decline_prospect(self, prospect_id: UUID, body: schemas.DeclineRequest) -> Prospect:
-        """Record that a prospect does not want to be asked again."""
-        with self.database.transaction() as session:
-            prospect = self._get_prospect(session, prospect_id, lock=True)
-            prospect.decline(body.declined_on)
         return prospect
 
     @route("GET", "/funnel", "membership:read")

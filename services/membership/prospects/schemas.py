@@ -12,7 +12,6 @@ from services.membership.members.events import SOURCES
 from services.membership.members.schemas import (
     Revised,
     UnionRequest,
-    UnionResponse,
     check_any_field,
 )
 from services.membership.personal_data.contacts import ContactResponse
@@ -122,25 +121,6 @@ class BirthYearResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProspectPersonResponse:
-    name: str | None
-    email: str | None
-    phone: str | None
-    union: UnionResponse | None
-    birth_year: BirthYearResponse | None
-
-
-@dataclass(frozen=True, kw_only=True)
-class ShownProspectResponse(ProspectResponse):
-    """A person's record, optionally with personal data.
-
-    `personal` requires the `X-Purpose` header and the `membership:personal` scope.
-    """
-
-    personal: ProspectPersonResponse = UNSET
-
-
-@dataclass(frozen=True, kw_only=True)
 class ProspectsQuery(UnitPageQuery, InterestQuery, UnionQuery):
     """Filters for the prospect list.
 
@@ -171,11 +151,6 @@ class AskResponse:
     asked_on: date
     by: str
     answer: Annotated[str | None, Word(*ANSWERS)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class DeclineRequest:
-    declined_on: date
 
 
 @dataclass(frozen=True, kw_only=True)

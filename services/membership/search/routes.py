@@ -4,14 +4,10 @@ from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.contacts import contact_of
 from services.membership.personal_data.schemas import RequiredPurpose
 from services.membership.personal_data.scopes import CONTACTS_SCOPE, PERSONAL_SCOPE
-from services.membership.prospects.queries import decrypt_prospect
-from services.membership.search.queries import search_members, search_prospects
+from services.membership.search.queries import search_members
 from services.membership.search.schemas import (
     MAX_FOUND,
     FoundMember,
-    FoundProspect,
-    PersonSearchRequest,
-    ProspectSearchResponse,
     SearchRequest,
     SearchResponse,
 )
@@ -37,25 +33,3 @@ class SearchRoutes(PersonalDataRoutesBase):
                 )
             ]
             return SearchResponse(members=results, truncated=len(hits) > MAX_FOUND)
-
-    @route("POST", "/prospects/search", CONTACTS_SCOPE)
-    def search_prospects(
-        self, body: PersonSearchRequest, headers: RequiredPurpose
-    ) -> ProspectSearchResponse:
-        """Search for prospects in the caller's units.
-
-        Each result is recorded in the access log.
-        """
-        vault = self.open_vault()
-        unit = body.unit or self.caller.unit
-        with self.open_view(headers.purpose, CONTACTS_SCOPE) as view:
-            tree = self.authorise_unit(view.session, unit)
-            hits = search_prospects(view.session, tree, vault, unit, body)
-            results = [
-                from_attributes(
-                    FoundProspect, each, contact=contact_of(decrypt_prospect(vault, each))
-                )
-                for each in hits[:MAX_FOUND]
-            ]
-            view.log([each.id for each in results], "search")
-            return ProspectSearchResponse(prospects=results, truncated=len(hits) > MAX_FOUND)

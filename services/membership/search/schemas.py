@@ -8,7 +8,6 @@ from services.membership.fields import Email, PersonalNumber, Phone
 from services.membership.members.schemas import ShownMemberResponse
 from services.membership.personal_data.contacts import ContactResponse
 from services.membership.personal_data.spelling import typed_words
-from services.membership.prospects.schemas import ProspectResponse
 
 MAX_FOUND = 50
 
@@ -60,20 +59,4 @@ class SearchResponse:
     """
 
     members: list[FoundMember]
-    truncated: bool
-
-
-@dataclass(frozen=True, kw_only=True)
-class FoundProspect(ProspectResponse):
-    contact: ContactResponse
-
-
-@dataclass(frozen=True, kw_only=True)
-class ProspectSearchResponse:
-    """Up to 50 matching prospects.
-
-    If `truncated` is true, there are more matches, so narrow the search.
-    """
-
-    prospects: list[FoundProspect]
     truncated: bool

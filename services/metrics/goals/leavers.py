@@ -38,12 +38,3 @@ def check_read(caller: Caller, key: str, path: Collection[str]) -> None:
             "How many members left a unit is shown to callers who may read its members. "
             "Use a token with membership:read for this unit or one above it."
         )
-
-
-def check_compare(caller: Caller, key: str) -> None:
-    """Raise Forbidden unless the caller may read the goal's peer comparison."""
-    if not may_compare(caller, key):
-        raise Forbidden(
-            "The comparison tells how many members left units all over the party. "
-            "Use a token for the whole party."
-        )

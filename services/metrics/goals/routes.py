@@ -98,11 +98,6 @@ class GoalRoutes(WithLag):
         """The goals of a unit and of all units below it, as an Excel file."""
         return exports.as_workbook(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @route("GET", "/goals.jsonl", "metrics:read")
-    def export_goal_lines(self, query: schemas.GoalsQuery) -> Raw:
-        """The goals of a unit and of all units below it, as JSON Lines."""
-        return exports.as_json_lines(EXPORTED_COLUMNS, self._exported_goals(query))
-
     def _board(self, unit: str, period: Period) -> schemas.BoardResponse:
         def read_inputs() -> SlowInputs:
             with self.database.read_only() as session:

@@ -3,12 +3,9 @@
 from dataclasses import dataclass
 from statistics import median
 
-from infra import clock
 from infra.organisation.tree import Node
 from services.metrics.goals.reader import GoalReader
-from services.metrics.programme.goals import SUMS, Goal, Kind
-from services.metrics.trends.schemas import ComparisonResponse, LastYearResponse, SizeClassResponse
-from services.metrics.trends.series import check_counted, value_up_to
+from services.metrics.programme.goals import SUMS, Goal
 
 SIZE_CLASSES = 4
 
@@ -57,53 +54,3 @@ def split_by_size(units: PeerGroup) -> list[PeerGroup]:
 def median_rate(peers: PeerGroup) -> float | None:
     rates = [peer.rate for peer in peers.values() if peer.rate is not None]
     return round(median(rates), 4) if rates else None
-
-
-def compare_with_peers(reader: GoalReader, goal: Goal, unit: str) -> ComparisonResponse:
-    """Compare the unit with units of similar size, and with its own previous year.
-
-    Rank 1 is the best: the highest rate, or the lowest if the target is an upper limit.
-    """
-    node = reader.tree.check_known(unit)
-    check_counted(goal)
-    groups = peer_groups(reader, goal, node)
-    number, peers = next((n, group) for n, group in enumerate(groups, 1) if unit in group)
-    sizes = [peer.members for peer in peers.values()]
-    own = peers[unit]
-    is_sum = goal.kind in SUMS
-    year, as_of = reader.period.year, reader.period.as_of
-    last_year = None
-    if as_of.year == year:
-        day = clock.add_months(as_of, -12)
-        value = value_up_to(reader.session, goal, unit, day)
-        last_year = LastYearResponse(as_of=day, value=value)
-    return ComparisonResponse(
-        key=goal.key,
-        unit=unit,
-        name=node.name,
-        year=year,
-        as_of=as_of,
-        value=own.value,
-        members=own.members,
-        per_1000_members=own.rate if is_sum else None,
-        size_class=SizeClassResponse(
-            kind=node.kind,
-            number=number,
-            units=len(peers),
-            fewest_members=min(sizes),
-            most_members=max(sizes),
-        ),
-        compared_by="per_1000_members" if is_sum else "value",
-        median=median_rate(peers),
-        rank=_rank(goal, own, peers),
-        last_year=last_year,
-    )
-
-
-def _rank(goal: Goal, own: UnitNumbers, peers: PeerGroup) -> int | None:
-    if own.rate is None:
-        return None
-    rates = [peer.rate for peer in peers.values() if peer.rate is not None]
-    if goal.kind is Kind.CEILING:
-        return 1 + sum(rate < own.rate for rate in rates)
-    return 1 + sum(rate > own.rate for rate in rates)

@@ -8,12 +8,10 @@ from infra.http import Raw, exports, route
 from infra.service import Service
 from services.metrics.goals import leavers
 from services.metrics.goals.reader import GoalReader
-from services.metrics.goals.schemas import GoalsQuery
 from services.metrics.programme.goals import get_goal
 from services.metrics.programme.period import requested_period
 from services.metrics.trends import schemas
 from services.metrics.trends.panel_waves import panel_waves
-from services.metrics.trends.peer_groups import compare_with_peers
 from services.metrics.trends.series import goal_series, series_table
 from services.metrics.trends.units_behind import units_behind_target
 
@@ -39,15 +37,6 @@ class TrendRoutes(Service):
     def export_goal_series_workbook(self, key: str, query: schemas.SeriesQuery) -> Raw:
         """Export a time series of one goal for a unit as an Excel file."""
         return exports.table_as_workbook(series_table(self.get_goal_series(key, query)))
-
-    @route("GET", "/goals/<key>/comparison", "metrics:read")
-    def get_goal_comparison(self, key: str, query: GoalsQuery) -> schemas.ComparisonResponse:
-        """One goal of a unit, compared with similar-sized units and with the previous year."""
-        goal, period = get_goal(key), requested_period(query.year)
-        leavers.check_compare(self.caller, key)
-        with self.database.read_only() as session:
-            reader = GoalReader(session, self.units.tree(session), period)
-            return compare_with_peers(reader, goal, query.unit)
 
     @route("GET", "/goals/<key>/waves", "metrics:read")
     def get_goal_waves(self, key: str, query: schemas.WavesQuery) -> schemas.WavesResponse:

@@ -6,7 +6,7 @@ from functools import partial
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import ValidationError, fields
+from marshmallow import ValidationError
 
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.goals import schemas
@@ -94,43 +94,6 @@ class WeakUnitsResponse:
     year: int
     total: int
     units: list[WeakUnitResponse]
-
-
-@dataclass(frozen=True, kw_only=True)
-class SizeClassResponse:
-    """One of four groups that units of the same kind are divided into by member count.
-
-    Group number 1 contains the smallest units.
-    """
-
-    kind: str
-    number: int
-    units: int
-    fewest_members: Annotated[int, fields.Integer()]
-    most_members: Annotated[int, fields.Integer()]
-
-
-@dataclass(frozen=True, kw_only=True)
-class LastYearResponse:
-    as_of: date
-    value: schemas.Number
-
-
-@dataclass(frozen=True, kw_only=True)
-class ComparisonResponse:
-    key: str
-    unit: UnitCode
-    name: str
-    year: int
-    as_of: date
-    value: schemas.Number
-    members: Annotated[int, fields.Integer()]
-    per_1000_members: schemas.Number
-    size_class: SizeClassResponse
-    compared_by: Annotated[str, Word("per_1000_members", "value")]
-    median: schemas.Number
-    rank: int | None
-    last_year: LastYearResponse | None
 
 
 @dataclass(frozen=True, kw_only=True)

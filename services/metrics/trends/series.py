@@ -113,12 +113,6 @@ def values_by_day(
     return {day: int(value) for day, value in session.execute(query)}
 
 
-def value_up_to(session: Session, goal: Goal, unit: str, day: date) -> float | None:
-    """Return the goal's value as of `day`: the running total or the year-to-date value."""
-    year = Step("", date(day.year, 1, 1), day)
-    return StepReader(session, unit, [year], day).values(goal)[0].value
-
-
 def _matching(session: Session, unit: str, names: Collection[str]) -> list[str]:
     """Return the unit's stored measure names that match these names or prefixes.
 

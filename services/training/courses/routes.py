@@ -4,7 +4,6 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
-from infra.database.queries import get_row
 from infra.http import Created, route
 from infra.service import Service
 from infra.validation.schema import from_attributes
@@ -48,19 +47,6 @@ class CourseRoutes(Service):
         with self.read_only_in(query.unit) as (session, tree):
             page = queries.list_courses(session, tree, query)
             return Page(_responses(session, page.items), page.next)
-
-    @route("GET", "/courses/<uuid:course_id>", "training:read")
-    def get_course(self, course_id: UUID) -> schemas.CourseResponse:
-        """Read a course with its prerequisites."""
-        with self.database.read_only() as session:
-            course = get_row(session, Course, course_id)
-            tree = self.units.tree(session)
-            # The caller may also read courses of ancestor units, because they are open to the
-            # caller's unit.
-            if not tree.within(self.caller.unit, course.unit):
-                self.caller.must_reach(tree, course.unit)
-            (response,) = _responses(session, [course])
-        return response
 
 
 def _responses(session: Session, courses: Sequence[Course]) -> list[schemas.CourseResponse]:

@@ -30,12 +30,6 @@ class ObligationRoutes(Service):
         read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/obligations.jsonl", "training:read")
-    def export_obligation_lines(self, query: schemas.ObligationsExportQuery) -> Raw:
-        """Export the obligations of a unit and its descendants as JSON Lines."""
-        read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
-        return exports.as_json_lines(queries.EXPORT_COLUMNS, read)
-
     @route("GET", "/obligations/summary", "training:read")
     def get_obligation_summary(self, query: schemas.SummaryQuery) -> schemas.SummaryResponse:
         """Count the obligations of a unit and its descendants by status."""

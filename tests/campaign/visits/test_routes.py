@@ -286,7 +286,7 @@ def test_visit_topics_are_never_shown_in_responses_or_events(
         return read("/events?limit=5000")
 
     eventually(lambda: feed().count(areas["topics"]) >= 6, "the visits and the void are published")
-    shown = [read(f"/conversations{ending}") for ending in ("", ".csv", ".jsonl")]
+    shown = [read(f"/conversations{ending}") for ending in ("", ".csv")]
     _, months = call(campaign, "GET", f"/conversations/topics?unit=0180&from={ON}")
     shown += [feed(), str([logged, again, voided])]
     assert months["items"] == [{"month": "2026-03-01", "topic": "skola", "conversations": 1}]

@@ -1,16 +1,13 @@
 """Tests for listing the required officer roles that units have not filled."""
 
-from dataclasses import replace
 from datetime import date
-from typing import Any
 
 import pytest
 
 from infra.database import Database
 from infra.organisation.units import load_tree
-from services.membership.assignments.schemas import VacanciesQuery
 from services.membership.assignments.use_cases import end_assignment
-from services.membership.assignments.vacancies import list_vacancies
+from services.membership.assignments.vacancies import vacancies_of_units
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree
@@ -27,40 +24,25 @@ def small_with_club(empty: Database) -> Database:
     return empty
 
 
-def vacancies_of(database: Database, unit: str = "SE", **query: Any) -> list[tuple[str, str]]:
-    """Return all vacancies of a unit and its descendants, fetched in pages of two."""
-    vacancies: list[tuple[str, str]] = []
-    page_query = VacanciesQuery(**{"unit": unit, "role": None, "limit": 2, "cursor": None, **query})
+def vacancies_of(database: Database, unit: str = "SE") -> list[tuple[str, str]]:
+    """Return the vacancies of a unit and its descendants."""
     with database.read_only() as session:
-        while True:
-            page = list_vacancies(session, load_tree(session), page_query)
-            vacancies += [(row.unit, row.role) for row in page.items]
-            if page.next is None:
-                return vacancies
-            page_query = replace(page_query, cursor=page.next)
+        roles = vacancies_of_units(session, load_tree(session).subtree(unit))
+    return [(code, role) for code in roles for role in roles[code]]
 
 
 def test_required_roles_depend_on_unit_kind(small_with_club: Database) -> None:
     assert vacancies_of(small_with_club, "norr") == [
-        ("0001", "chair"),
         ("0001", "programme_officer"),
         ("0001", "union_leader"),
         ("0001", "welcome_officer"),
         ("0001-by", "welcome_officer"),
-        ("0002", "chair"),
         ("0002", "programme_officer"),
         ("0002", "union_leader"),
         ("0002", "welcome_officer"),
-        ("norr", "chair"),
         ("norr", "welcome_officer"),
     ]
-    assert len(vacancies_of(small_with_club)) == 18
-
-
-def test_vacancies_can_be_filtered_by_role(small_with_club: Database) -> None:
-    assert vacancies_of(small_with_club, role="union_leader") == [
-        (code, "union_leader") for code in ("0001", "0002", "0003")
-    ]
+    assert len(vacancies_of(small_with_club)) == 12
 
 
 def test_post_is_vacant_again_after_assignment_ends(
@@ -81,4 +63,4 @@ def test_closed_unit_has_no_vacancies(small_with_club: Database) -> None:
         closing = UnitPatch(on=date(2025, 3, 1), open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "0003", closing)
 
-    assert vacancies_of(small_with_club, "syd") == [("syd", "chair"), ("syd", "welcome_officer")]
+    assert vacancies_of(small_with_club, "syd") == [("syd", "welcome_officer")]

@@ -26,9 +26,13 @@ from tests.membership.factories.journeys import (
     obligation_met,
     obligation_opened,
 )
-from tests.membership.factories.members import create_members, published_events, seed_member
+from tests.membership.factories.members import (
+    create_members,
+    paid_request,
+    published_events,
+    seed_member,
+)
 from tests.membership.factories.prospects import ask_prospect, create_prospect, stored_prospect
-from tests.membership.member_calls.test_lapsing import paid_request
 from tests.membership.member_calls.test_use_cases import call_member
 
 TODAY = clock.today()
@@ -159,6 +163,20 @@ def test_newcomer_is_listed_until_all_training_is_offered(database: Database, va
         "newcomers": [unknown_to_training, late, half],
         "done": [called, offered],
     }
+
+
+def test_newcomer_without_offer_is_listed_for_one_year(database: Database, vault: Vault) -> None:
+    owed, veteran = (seed_member(database, vault, joined_on=TODAY - n * DAY) for n in (300, 400))
+    handle_obligations(database, obligation_opened(owed), obligation_opened(veteran))
+
+    assert lists(database) == {"newcomers": [owed]}
+
+
+def test_fees_are_listed_by_expiry_up_to_30_days_ahead(database: Database, vault: Vault) -> None:
+    requests = (paid_request(days) for days in (7, -90, 30, 31, None, 0))
+    soon, past, last, _, _, today = create_members(database, vault, *requests)
+
+    assert lists(database) == {"fees": [past, today, soon, last]}
 
 
 def test_newcomer_is_listed_until_a_call_reaches_them(any_database: Database, vault: Vault) -> None:

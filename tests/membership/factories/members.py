@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -10,6 +10,7 @@ from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 from stdnum import luhn
 
+from infra import clock
 from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import get_row
@@ -164,3 +165,9 @@ def small_edition() -> list[EditionUnit]:
         edition_unit("0001-by", "association", "0001"),
         edition_unit("ssu", "side_organisation", "SE"),
     ]
+
+
+def paid_request(days: int | None, **changes: Any) -> MemberRequest:
+    """Build a registration request for a member whose fee expires in this many days."""
+    until = None if days is None else clock.today() + timedelta(days=days)
+    return join_request(paid_until=until, **changes)

@@ -19,11 +19,9 @@ def test_training_offer_appears_in_journey(system: System) -> None:
     system.settle()
 
     journey = system.call("GET", "membership", f"/members/{member}/journey").json()
-    rows = system.call("GET", "membership", "/welcome?unit=2480&limit=500").json()["items"]
 
     assert (joined.status_code, offered.status_code) == (201, 201)
     assert journey["introduction"]["offered_on"] == today
     assert journey["introduction"]["due_on"] == clock.add_months(clock.today(), 1).isoformat()
     due = clock.add_months(clock.today(), 6).isoformat()
     assert journey["education"] == {"due_on": due, "offered_on": None, "completed_on": None}
-    assert [row["due_on"] for row in rows if row["member_id"] == member] == [due]

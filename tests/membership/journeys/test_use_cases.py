@@ -31,8 +31,7 @@ from tests.membership.factories.journeys import (
     obligation_opened,
     training_event,
 )
-from tests.membership.factories.members import Row, create_members, seed_member
-from tests.membership.member_calls.test_lapsing import paid_request
+from tests.membership.factories.members import Row, create_members, paid_request, seed_member
 
 OFFERED = date(2024, 5, 20)
 DONE = date(2024, 7, 1)

@@ -19,8 +19,7 @@ from services.membership.member_calls.use_cases import erase_calls, export_calls
 from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest
 from services.membership.personal_data.vault import Vault
-from tests.membership.factories.members import create_members
-from tests.membership.member_calls.test_lapsing import paid_request
+from tests.membership.factories.members import create_members, paid_request
 
 TODAY = clock.today()
 

@@ -42,8 +42,7 @@ def send_from(membership: Running, unit: str, path: str, body: Any = None) -> An
 @pytest.mark.parametrize(
     "path",
     [
-        "/welcome?limit=500",
-        "/lapsing?limit=500",
+        "/call-list?list=newcomers&limit=500",
         "/call-list?list=fees&limit=500",
         "/members/search",
     ],

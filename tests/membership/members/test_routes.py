@@ -325,38 +325,7 @@ def test_invalid_patch_returns_422_and_changes_nothing(
     assert get(membership, f"/members/{member['id']}") == member
 
 
-def test_members_with_expiring_fees_are_listed_without_personal_data(membership: Running) -> None:
-    until = [(TODAY + timedelta(days=days)).isoformat() for days in (20, 3, 90)]
-    late, soon, _ = (post_member(membership, unit="2403", paid_until=day) for day in until)
-
-    result = get(membership, "/lapsing?unit=2403")["items"]
-    longer = get(membership, "/lapsing?unit=2403&within=90")["items"]
-    page = get(membership, "/lapsing?unit=2403&limit=1")
-    rest = get(membership, f"/lapsing?unit=2403&cursor={page['next']}")["items"]
-
-    assert [row["id"] for row in result] == [soon["id"], late["id"]]
-    assert result[0] == {
-        "id": soon["id"],
-        "unit": "2403",
-        "joined_on": "2024-05-06",
-        "paid_until": until[1],
-        "call": None,
-    }
-    assert len(longer) == 3
-    assert page["items"] + rest == result
-
-
-@pytest.mark.parametrize(
-    ("name", "value"),
-    [("within", "367"), ("within", "-1"), ("within", "x"), ("unit", "nowhere"), ("x", "1")],
-)
-def test_invalid_lapsing_query_returns_422(membership: Running, name: str, value: str) -> None:
-    answer = membership.call("GET", "membership", f"/lapsing?{name}={value}")
-
-    assert (answer.status_code, set(answer.json()["errors"])) == (422, {name})
-
-
-@pytest.mark.parametrize("path", ["/lapsing", "/path"])
+@pytest.mark.parametrize("path", ["/members", "/path"])
 def test_district_token_is_limited_to_its_district(membership: Running, path: str) -> None:
     token = membership.token("membership:read", "skane")
 

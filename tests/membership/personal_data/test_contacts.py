@@ -51,9 +51,7 @@ def test_contact_details_are_omitted_for_member_who_moved_away(membership: Runni
     assert "contact" not in row
 
 
-@pytest.mark.parametrize(
-    "path", ["/welcome", "/lapsing", "/call-list?list=fees", "/assignments", "/prospects"]
-)
+@pytest.mark.parametrize("path", ["/call-list?list=fees", "/assignments", "/prospects"])
 def test_contact_details_are_listed_only_when_purpose_is_given(
     membership: Running, tyra: Row, path: str
 ) -> None:

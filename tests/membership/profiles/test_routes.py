@@ -81,7 +81,7 @@ def test_older_routes_show_no_more_than_the_profile(
     for path, secret in (
         ("/members", "exclusion"),
         (f"/members/{leaver['id']}", "exclusion"),
-        ("/lapsing", "wants_to_leave"),
+        ("/call-list?list=leaving", "wants_to_leave"),
         ("/call-list?list=fees", "do_not_call"),
     ):
         assert (secret in membership.call("GET", "membership", path, None, token).text) == sees
@@ -143,8 +143,8 @@ def test_search_finds_prospect_only_by_changed_details(membership: Running) -> N
     assert change(membership, prospect, **new).ok
     for details, expected in ((old, []), (new, [prospect["id"]])):
         for name, value in details.items():
-            hits = send(membership, "welcome_officer", "/prospects/search", {name: value}, "POST")
-            assert [each["id"] for each in hits.json()["prospects"]] == expected, name
+            hits = send(membership, "welcome_officer", "/call-list/search", {name: value}, "POST")
+            assert [each["id"] for each in hits.json()["items"]] == expected, name
 
 
 def test_giving_prospect_a_members_address_is_logged(membership: Running) -> None:

@@ -6,7 +6,6 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-import requests
 
 from infra import clock
 from tests import fork_server
@@ -89,16 +88,6 @@ def test_prospect_can_become_member_after_being_contacted(membership: Running) -
     assert (found["joined_on"], found["asks"]) == ("2024-05-01", 1)
 
 
-def test_declining_is_idempotent_only_for_same_date(membership: Running) -> None:
-    path = f"/prospects/{post_prospect(membership)['id']}/decline"
-
-    first = post(membership, path, {"declined_on": "2024-04-01"})
-    again = post(membership, path, {"declined_on": "2024-04-01"})
-
-    assert (first[0], first[1]["status"], again) == (200, "declined", first)
-    assert post(membership, path, {"declined_on": "2024-04-02"})[0] == 409
-
-
 def test_prospect_list_is_paged_oldest_consent_first(membership: Running) -> None:
     ids = [
         post_prospect(membership, unit="2584", consent_at=f"2024-03-0{day}T10:00:00Z")["id"]
@@ -165,7 +154,8 @@ def test_new_member_cannot_link_to_prospect_of_another_unit(membership: Running)
     errors = [answer[1]["errors"] for answer in answers]
     assert errors == [{"prospect_id": ["There is no such prospect."]}] * 2
     assert (status, [result["errors"] for result in batch["results"]]) == (200, errors)
-    assert get(membership, f"/prospects/{prospect['id']}") == prospect
+    waiting = get(membership, "/prospects?unit=0114&status=registered&limit=500")["items"]
+    assert prospect["id"] in [each["id"] for each in waiting]
 
 
 BAD_PROSPECTS: list[tuple[str, Any]] = [
@@ -252,7 +242,6 @@ def test_unknown_id_returns_404(membership: Running) -> None:
     asking = {"asked_on": "2024-04-01", "by": "v-1"}
 
     assert post(membership, f"/prospects/{NOBODY}/asks", asking)[0] == 404
-    assert post(membership, f"/prospects/{NOBODY}/decline", {"declined_on": "2024-04-01"})[0] == 404
 
 
 def test_personal_data_never_appears_in_responses_events_or_logs(membership: Running) -> None:
@@ -357,19 +346,3 @@ def test_expelled_member_is_not_listed_as_prospect(membership: Running, told: Ro
     for status in ("", "&status=registered"):
         listed = get(membership, f"/prospects?unit=2580&limit=500{status}")["items"]
         assert prospect["id"] not in [row["id"] for row in listed]
-
-
-def test_prospect_personal_data_requires_scope_and_purpose(membership: Running) -> None:
-    told = {"name": "Nyfiken Nilsson", "email": "nyfiken@example.se", "phone": None}
-    prospect = post_prospect(membership, **told)
-    url = f"{membership.url('membership')}/prospects/{prospect['id']}"
-
-    def ask(scopes: str, **headers: str) -> requests.Response:
-        token = {"Authorization": f"Bearer {membership.token(scopes)}"}
-        return requests.get(url, headers=token | headers, timeout=90)
-
-    why = {"X-Purpose": "Samtal om medlemskap"}
-    assert "personal" not in ask("membership:read").json()
-    assert ask("membership:read", **why).status_code == 403
-    shown = ask("membership:read membership:personal", **why).json()
-    assert {name: shown["personal"][name] for name in told} == told

@@ -103,7 +103,7 @@ def test_prospect_search_is_limited_to_the_callers_unit(membership: Running) -> 
 
     for details in ({"name": "Kar aberg"}, {"phone": "070-174 06 17"}):
         own, other = (
-            send_from(membership, "POST", "/prospects/search", unit, details).json()["prospects"]
+            send_from(membership, "POST", "/call-list/search", unit, details).json()["items"]
             for unit in ("1280", "0180")
         )
         assert ([each["contact"] for each in own], other) == ([person], [])

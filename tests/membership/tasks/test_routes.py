@@ -4,8 +4,6 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
-import pytest
-
 from infra import clock
 from tests.membership import requests
 from tests.membership.factories.members import Row
@@ -82,18 +80,6 @@ def test_assignments_end_when_member_leaves_or_transfers(membership: Running) ->
     assert listed == [again[1]]
 
 
-def test_assignment_removes_vacancy(membership: Running) -> None:
-    path = "/vacancies?unit=1263"
-    before = get(membership, path)["items"]
-    member = post_member_id(membership, unit="1263")
-    post(membership, "/assignments", assignment_body(member, unit="1263", role="welcome_officer"))
-
-    roles = ["chair", "programme_officer", "union_leader", "welcome_officer"]
-    assert before == [{"unit": "1263", "role": role} for role in roles]
-    assert [row["role"] for row in get(membership, path)["items"]] == roles[:3]
-    assert get(membership, "/welcome?unit=1263")["vacancies"] == []
-
-
 def test_members_are_suggested_for_task_until_it_is_assigned(membership: Running) -> None:
     member = post_member_id(membership, unit="1264", interests=["kultur"], competences=["ekonomi"])
     consent = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}
@@ -111,16 +97,6 @@ def test_members_are_suggested_for_task_until_it_is_assigned(membership: Running
         {"competence": "ekonomi", "members": 1, "member_ids": [member]}
     ]
     assert get(membership, "/open-tasks?unit=1264")["items"] == []
-
-
-def test_new_member_appears_on_welcome_list(membership: Running) -> None:
-    member = post_member_id(membership, unit="1265", joined_on=clock.today().isoformat())
-
-    (row,) = get(membership, "/welcome?unit=1265")["items"]
-    journey = get(membership, f"/members/{member}/journey")
-
-    assert (row["member_id"], row["unit"]) == (member, "1265")
-    assert (journey["joined_on"], journey["first_task_on"]) == (row["joined_on"], None)
 
 
 BAD_ASSIGNMENTS: list[tuple[Row, set[str]]] = [
@@ -192,13 +168,3 @@ def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     for path in ("assignments", "mentorships", "vacancies", "open-tasks", "nominations", "welcome"):
         assert status("GET", f"/{path}?unit=SE") == 403
         assert status("GET", f"/{path}?unit=1280") == 200
-
-
-@pytest.mark.parametrize(
-    "path",
-    [
-        "/welcome?unit=nowhere",
-    ],
-)
-def test_unknown_unit_in_query_is_rejected(membership: Running, path: str) -> None:
-    assert membership.call("GET", "membership", path).status_code == 422

@@ -9,10 +9,6 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from infra.validation.schema import load
-from services.membership.journeys.new_members import list_new_members
-from services.membership.journeys.schemas import WelcomeQuery
-from services.membership.member_calls.queries import list_lapsing
-from services.membership.member_calls.schemas import LapsingQuery
 from services.membership.members.queries import list_members
 from services.membership.members.schemas import MembersQuery
 from services.membership.personal_data.vault import Vault
@@ -22,14 +18,8 @@ from tests.membership.factories.members import seed_member
 from tests.membership.factories.prospects import create_prospect
 from tests.typed_requests import request_of
 
-LISTS = (
-    (list_members, MembersQuery),
-    (list_new_members, WelcomeQuery),
-    (list_lapsing, LapsingQuery),
-)
 
-
-def test_member_lists_can_be_filtered_by_interest_and_competence(
+def test_members_can_be_filtered_by_interest_and_competence(
     any_database: Database, vault: Vault
 ) -> None:
     recent = {"unit": "1281", "joined_on": clock.today(), "paid_until": clock.today()}
@@ -39,23 +29,16 @@ def test_member_lists_can_be_filtered_by_interest_and_competence(
     school = seed_member(any_database, vault, interests=["skola"], **recent)
     unknown = seed_member(any_database, vault, **recent)
 
-    def listed(**changes: Any) -> list[set[Any]]:
+    def listed(**changes: Any) -> set[Any]:
+        query = request_of(MembersQuery, {"unit": "1281", **changes})
         with any_database.read_only() as session:
-            tree = load_tree(session)
-            pages = (
-                read(session, tree, request_of(query, {"unit": "1281", **changes}))
-                for read, query in LISTS
-            )
-            return [
-                {getattr(each, "member_id", None) or each.id for each in page.items}
-                for page in pages
-            ]
+            return {each.id for each in list_members(session, load_tree(session), query).items}
 
-    assert listed(interest="vård") == [{care}] * 3
-    assert listed(interest="skola") == [{care, school}] * 3
-    assert listed(interest="skola", competence="ekonomi") == [{care}] * 3
-    assert listed(mapped=False) == [{unknown}] * 3
-    assert listed(mapped=True) == [{care, school}] * 3
+    assert listed(interest="vård") == {care}
+    assert listed(interest="skola") == {care, school}
+    assert listed(interest="skola", competence="ekonomi") == {care}
+    assert listed(mapped=False) == {unknown}
+    assert listed(mapped=True) == {care, school}
     with pytest.raises(Invalid) as refused:
         listed(competence="skola")
     assert set(refused.value.errors) == {"competence"}

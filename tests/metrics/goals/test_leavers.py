@@ -61,13 +61,6 @@ def test_comparing_leavers_between_units_needs_party_wide_token(system: System) 
         assert refused.status_code == 403
         assert "membership:read" in refused.json()["detail"]
         assert get(system, path.format("skane"), "metrics:read", "skane").status_code == 403
-    comparison = f"{LEFT}/comparison?unit=skane"
-    assert get(system, comparison, "metrics:read", "SE").status_code == 200
-    for scopes, token_unit in ((OFFICER, "skane"), ("metrics:read", "skane")):
-        refused = get(system, comparison, scopes, token_unit)
-        assert refused.status_code == 403
-        assert "whole party" in refused.json()["detail"]
-        assert "membership:read" not in refused.json()["detail"]
 
 
 def test_grafana_lists_only_goals_with_district_data() -> None:

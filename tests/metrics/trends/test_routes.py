@@ -18,8 +18,6 @@ EVERY_DAY = "/goals/conversations/series"
         (f"{EVERY_DAY}?from=2026-02-30", "from"),
         (f"{EVERY_DAY}.csv?step=hour", "step"),
         (f"{EVERY_DAY}?unit=nowhere", "unit"),
-        ("/goals/conversations/comparison?unit=nowhere", "unit"),
-        ("/goals/conversations/comparison?year=1899", "year"),
         ("/weak-units", "goal"),
         ("/weak-units?goal=happiness", "goal"),
         ("/weak-units?goal=conversations&level=street", "level"),
@@ -70,8 +68,3 @@ def test_branch_without_progress_is_listed_as_behind_target(running: Running) ->
     assert running.call("PUT", "metrics", path.replace("1280", "1281"), target).status_code == 200
     cut = running.call("GET", "metrics", url.replace("limit=500", "limit=1")).json()
     assert (len(cut["units"]), cut["total"]) == (1, 2)
-    comparison = running.call(
-        "GET", "metrics", "/goals/members_recruited/comparison?unit=1280"
-    ).json()
-    assert comparison["size_class"]["kind"] == "branch"
-    assert comparison["size_class"]["units"] in (72, 73)

@@ -12,10 +12,8 @@ from services.metrics.goals.reader import GoalReader
 from services.metrics.programme.goals import GOALS
 from services.metrics.programme.period import Period
 from services.metrics.targets.use_cases import set_target
-from services.metrics.trends.peer_groups import UnitNumbers, compare_with_peers, split_by_size
+from services.metrics.trends.peer_groups import UnitNumbers, split_by_size
 from services.metrics.trends.schemas import (
-    LastYearResponse,
-    SizeClassResponse,
     WeakUnitResponse,
     WeakUnitsQuery,
 )
@@ -101,43 +99,6 @@ def test_filtering_by_level_includes_units_in_whole_subtree(session: Session) ->
 def test_unknown_unit_is_refused(session: Session) -> None:
     with pytest.raises(Invalid):
         units_behind(session, "conversations", unit="nowhere")
-    with pytest.raises(Invalid):
-        compare_with_peers(goal_reader(session), GOALS["conversations"], "nowhere")
-
-
-def test_unit_is_compared_with_units_of_similar_size(session: Session) -> None:
-    increment(session, "1003", "conversations.door", TODAY, 30)
-    increment(session, "1004", "conversations.door", TODAY, 80)
-    increment(session, "1003", "conversations.door", date(2024, 7, 2), 7)
-    increment(session, "1003", "conversations.door", date(2024, 7, 3), 70)
-    result = compare_with_peers(goal_reader(session), GOALS["conversations"], "1003")
-    assert result.size_class == SizeClassResponse(
-        kind="branch", number=2, units=2, fewest_members=300, most_members=400
-    )
-    assert (result.value, result.members, result.per_1000_members) == (30, 300, 100)
-    assert (result.median, result.rank) == (150, 2)
-    assert result.last_year == LastYearResponse(as_of=date(2024, 7, 2), value=7)
-
-
-def test_unit_with_fewer_leavers_is_ranked_higher(session: Session) -> None:
-    increment(session, "1003", "left.unpaid", TODAY, 30)
-    ranks = [
-        compare_with_peers(goal_reader(session), GOALS["members_left"], code).rank
-        for code in ("1003", "1004")
-    ]
-    assert ranks == [2, 1]
-
-
-def test_leap_day_is_compared_with_previous_february_28(session: Session) -> None:
-    leap = date(2024, 2, 29)
-    result = compare_with_peers(goal_reader(session, 2024, leap), GOALS["members_total"], "1003")
-    assert result.last_year == LastYearResponse(as_of=date(2023, 2, 28), value=300)
-    assert (result.per_1000_members, result.compared_by) == (None, "value")
-
-
-def test_unit_without_members_has_no_rate_or_rank(session: Session) -> None:
-    result = compare_with_peers(goal_reader(session), GOALS["conversations"], "1099")
-    assert (result.per_1000_members, result.rank, result.members) == (None, None, 0)
 
 
 def test_units_are_split_evenly_into_size_classes() -> None:

@@ -214,8 +214,9 @@ def test_demo_refuses_installation_with_real_prospect(tmp_path: Path) -> None:
     with closing(fork_server.start(SERVICES, tmp_path)) as running:
         prospect = running.call("POST", "membership", "/prospects", body)
         assert prospect.ok, prospect.text
-        path = f"/prospects/{prospect.json()['id']}/decline"
-        declined = running.call("POST", "membership", path, {"declined_on": str(clock.today())})
+        path = f"/prospects/{prospect.json()['id']}/asks"
+        refusal = {"asked_on": str(clock.today()), "by": "v-1", "answer": "declined"}
+        declined = running.call("POST", "membership", path, refusal)
         assert declined.ok, declined.text
         result = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
     assert "has real prospects" in result.stderr
@@ -266,10 +267,9 @@ def test_demo_mailbox_has_mailing_and_welcome(played: Running) -> None:
 def test_trials_open_in_branch_whose_officers_hold_posts(played: Running) -> None:
     trials = played.call("GET", "access", "/trials").json()["items"]
     assert [each["unit"] for each in trials] == [*["1293"] * 8, "skane", "SE"]
-    vacancies = played.call("GET", "membership", "/vacancies?unit=1293").json()["items"]
-    vacant = {each["unit"] for each in vacancies}
-    assert "1293-sosdala" in vacant
-    assert "1293" not in vacant
+    for unit, vacant in (("1293", []), ("1293-sosdala", ["welcome_officer"])):
+        need = played.call("GET", "membership", f"/units/{unit}/support-need").json()
+        assert need["vacancies"] == vacant
     for trial in trials:
         body = {"role": trial["role"], "unit": trial["unit"]}
         assert played.call("POST", "access", "/trials/begin", body).ok

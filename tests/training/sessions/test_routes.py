@@ -66,12 +66,11 @@ def enrolment_body(*members: UUID) -> Row:
 def test_branch_cannot_access_course_of_another_branch(call: Any) -> None:
     first = post_course(call, unit="1280")
     last = post_course(call, first, kind="study_circle")
-    status, shown = call("GET", f"/courses/{last}", unit="1281")
-    own = call("GET", f"/courses/{first}", unit="1281")[0]
-    listed = call("GET", "/courses?unit=1281&kind=study_circle", unit="1281")[1]["items"]
+    listed = call("GET", "/courses?unit=1281&limit=500", unit="1281")[1]["items"]
+    courses = {each["id"]: each for each in listed}
     circle = call("PUT", f"/courses/{first}/required", {"required": [last]})
-    assert (status, shown["required"], shown["grade"], own) == (200, [first], None, 403)
-    assert shown in listed
+    assert (courses[last]["required"], courses[last]["grade"]) == ([first], None)
+    assert first not in courses
     assert (circle[0], list(circle[1]["errors"])) == (422, ["required"])
     assert call("PUT", f"/courses/{first}/required", {"required": []}, unit="1281")[0] == 403
 
@@ -190,7 +189,8 @@ def test_mean_grade_appears_after_five_reviews(call: Any, training: Running) -> 
     assert statuses == [200] * 6
     assert (few["grade"], few["reviews"], enough["grade"], enough["reviews"]) == (None, None, 4, 5)
     assert (grade(members[0], 1), grade(members[0], 6), grade(stranger, 4)) == (409, 422, 404)
-    assert call("GET", f"/courses/{enough['course_id']}")[1]["grade"] == 4
+    courses = call("GET", "/courses?limit=500")[1]["items"]
+    assert [each["grade"] for each in courses if each["id"] == enough["course_id"]] == [4]
 
 
 def test_open_session_accepts_enrolments_from_other_units(call: Any) -> None:

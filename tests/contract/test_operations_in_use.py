@@ -1,0 +1,107 @@
+"""Every operation is used by a page, a command or an example. The demo and tests do not count."""
+
+import re
+from collections.abc import Iterator
+
+import pytest
+
+from infra.api.declaration import PATH_VARIABLE
+from infra.config import SERVICES
+from infra.http.openapi import list_routes
+from samtal.run import service_class
+from tests.calling_guide import examples
+from tests.conftest import System
+from tests.process import PROJECT
+
+REASONS = {
+    "Probes and Prometheus poll it.": ["GET /health/live", "GET /health/ready", "GET /prometheus"],
+    "Callers read the reference there.": ["GET /docs", "GET /docs/{}"],
+    "A calendar program subscribes to it.": [
+        "GET /me/calendar.ics",
+        "campaign GET /units/{}/calendar.ics",
+    ],
+    "The browser loads the application from it.": ["access GET /web/{}"],
+    "The party's provider of accounts redirects to it.": ["access GET /sign-in/callback"],
+    "A mail program follows `List-Unsubscribe`.": [
+        "mail GET /unsubscribe",
+        "mail POST /unsubscribe",
+    ],
+    "`samtal import` reads its fields.": ["training POST /sessions/{}/completions"],
+    "A page or command builds the path.": [
+        "POST /dead-letters/discard",
+        "POST /dead-letters/retry",
+        "campaign POST /tallies/{}/void",
+        "campaign POST /visits/{}/void",
+        "membership POST /applications/{}/approve",
+        "membership POST /applications/{}/decline",
+        "membership POST /members/batch",
+    ],
+}
+"""Why an operation stays although no call is found. Without a service, it applies to all."""
+
+ANY = "*"
+METHODS = {"post": "POST", "put": "PUT", "patch": "PATCH", "remove": "DELETE"}
+METHODS |= dict.fromkeys(("get", "getAll", "getBlob", "download", "get_once", "pages"), "GET")
+SERVICE = "|".join(SERVICES)
+PATH = r"(?P<path>/[^\"`?\s]*)"
+CALLS = {
+    # A page may keep a path in a variable, which hides the method.
+    "web/**/*.js": rf"(?:(?P<verb>\w+)\(\s*)?[\"`]/(?P<service>{SERVICE}){PATH}",
+    "samtal/**/*.py": rf"\.(?P<verb>\w+)\(\s*(?:\"(?P<service>{SERVICE})\"|[\w.]+), f?\"{PATH}",
+    "docs/calling.md": rf"call\(\"(?P<verb>\w+)\", f?\"/(?P<service>{SERVICE}){PATH}",
+    "docs/exports.md": rf"(?P<verb>download) \"\$(?P<service>\w+)_URL{PATH}",
+    "docs/subscribing.md": r"(?P<verb>)(?P<service>)(?P<path>/events\.jsonl)",
+}
+"""For each group of files, what a call looks like."""
+
+VALUE = re.compile(r"\$?\{[^}]*\}|\$[A-Z]+|(?<=/goals/)\w+(?=/series)")
+"""A path value: a placeholder, a shell variable, or the goal in an example."""
+
+
+def find_calls() -> Iterator[tuple[str, str, str]]:
+    """Yield the service, method and path of each call. What cannot be told is `ANY`."""
+    for files, pattern in CALLS.items():
+        for file in PROJECT.glob(files):
+            if file.relative_to(PROJECT).parts[:2] in (("web", "lib"), ("samtal", "demo")):
+                continue
+            for call in re.finditer(pattern, file.read_text("utf-8")):
+                verb = call["verb"] or ""
+                method = verb if verb.isupper() else METHODS.get(verb, ANY)
+                yield (call["service"] or ANY).lower(), method, VALUE.sub("{}", call["path"])
+
+
+def find_uncalled() -> Iterator[str]:
+    calls = set(find_calls())
+    guide = (PROJECT / "docs" / "calling.md").read_text("utf-8")
+    for service in SERVICES:
+        for function, route in list_routes(service_class(service)):
+            path = PATH_VARIABLE.sub("{}", route.url)
+            ways = {(name, verb, path) for name in (service, ANY) for verb in (route.method, ANY)}
+            if not ways & calls and f"rpc.{service}.{function.__name__}(" not in guide:
+                yield f"{service} {route.method} {path}"
+
+
+def test_every_operation_is_called_or_has_a_reason() -> None:
+    explained = {name for names in REASONS.values() for name in names}
+    uncalled = {name: {name, name.partition(" ")[2]} for name in find_uncalled()}
+
+    unused = [name for name, spellings in uncalled.items() if not spellings & explained]
+    assert not unused, f"Use these in a page, a command or an example: {unused}"
+    needless = explained.difference(*uncalled.values())
+    assert not needless, f"Remove these from REASONS: {needless}"
+
+
+def test_examples_for_other_systems_print_documented_output(
+    embedded: System, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    unit = "1764"  # The examples change a member, so they get a branch that no other test uses.
+    member = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", "name": "Eva Exempel"}
+    assert embedded.call("POST", "membership", "/members", member).ok
+    scopes = "membership:prospect membership:read membership:write membership:personal"
+    monkeypatch.setenv("TOKEN", embedded.token(f"{scopes} campaign:write campaign:report", unit))
+    monkeypatch.setenv("GATEWAY_URL", embedded.url("access"))
+    script, output = (text.replace("1280", unit) for text in examples("python", "requests"))
+
+    exec(script, {})
+
+    assert re.fullmatch(output, capsys.readouterr().out.strip())

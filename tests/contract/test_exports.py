@@ -34,9 +34,9 @@ def exported(api: Api, service: str, address: str) -> str:
 
 
 def as_cell(value: object) -> str:
-    if isinstance(value, list):
-        return "|".join(value)
-    return "" if value is None else str(value)
+    """Return a value as text, without fractions of zero and the apostrophe before a formula."""
+    text = "|".join(value) if isinstance(value, list) else "" if value is None else str(value)
+    return text.replace(".000000Z", "Z").replace("'", "")
 
 
 @pytest.mark.parametrize("noun", NOUNS)
@@ -48,9 +48,8 @@ def test_export_rows_match_list_items(given: Given, api: Api, noun: str) -> None
     assert len(table) == len(listed) > 0
     for row in table:
         item = listed[row["id"]]
-        # A text that could be a formula gets an apostrophe.
-        assert {name: row[name].replace("'", "") for name in row.keys() & item.keys()} == {
-            name: as_cell(item[name]).replace("'", "") for name in row.keys() & item.keys()
+        assert {name: as_cell(row[name]) for name in row.keys() & item.keys()} == {
+            name: as_cell(item[name]) for name in row.keys() & item.keys()
         }
 
 

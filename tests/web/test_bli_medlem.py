@@ -14,7 +14,7 @@ from tests.conftest import System
 from tests.membership.oversight.test_routes import read
 from tests.process import eventually
 from tests.secret_mail import joining_code_sent_to, texts_sent_to
-from tests.web.conftest import check, just_ended, new_page, sign_in
+from tests.web.conftest import check, expect_on_board, just_ended, new_page, sign_in
 from tests.web.test_mot_oss import plan_meeting, prospects, send
 
 pytestmark = pytest.mark.long
@@ -40,9 +40,11 @@ def wait_for_mail(system: System, address: str, words: str) -> None:
     eventually(lambda: any(words in each for each in texts_sent_to(system, address)), words)
 
 
-def goal(system: System, unit: str, key: str = "members_recruited") -> Any:
+def goal(system: System, unit: str) -> Any:
     system.settle()
-    return ok(system.call("GET", "metrics", f"/goals/{key}?unit={unit}&year={today().year}"))
+    return ok(
+        system.call("GET", "metrics", f"/goals/members_recruited?unit={unit}&year={today().year}")
+    )
 
 
 def tick_as_present(browser: Browser, system: System, meeting: str, name: str) -> None:
@@ -55,6 +57,7 @@ def tick_as_present(browser: Browser, system: System, meeting: str, name: str) -
         expect(officer.get_by_role("button", name="Rätta närvaron")).to_be_visible()
 
 
+@pytest.mark.story(3)
 def test_curious_person_comes_to_a_meeting_and_joins(
     page: Page, browser: Browser, embedded: System
 ) -> None:
@@ -64,6 +67,7 @@ def test_curious_person_comes_to_a_meeting_and_joins(
     expect(page.locator("h1")).to_contain_text("Vi ses")
     assert len(prospects(embedded, EDA)) == 1
     embedded.settle()
+    # The clock cannot be moved to the day of the meeting, so the meeting moves.
     ok(embedded.call("PATCH", "campaign", f"/activities/{meeting}", just_ended()))
     tick_as_present(browser, embedded, meeting, "Bo Ström")
 
@@ -93,8 +97,10 @@ def test_curious_person_comes_to_a_meeting_and_joins(
         embedded.running["membership"], f"/members/{member['id']}/history", embedded.token()
     )
     assert "Språkkafé" in history.text
-    keys = ("members_recruited", "members_total", "local_activities")
-    assert [goal(embedded, EDA, key)["value"] for key in keys] == [1, 1, 1]
+    sign_in(page, embedded, unit="SE")
+    expect_on_board(
+        page, embedded, f"unit={EDA}", members_recruited=1, members_total=1, local_activities=1
+    )
 
 
 @pytest.fixture

@@ -49,6 +49,7 @@ def plan_in_browser(page: Page, title: str) -> str:
     return page.url.rpartition("/")[2]
 
 
+@pytest.mark.story(8)
 def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedded: System) -> None:
     unit, title, email = "2260", "Ny i Ånge", f"{uuid4().hex}@example.se"
     names = ("Alva Ahl", "Bo Berg", "Cilla Carp", "Dan Dahl")

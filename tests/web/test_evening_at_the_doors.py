@@ -13,7 +13,7 @@ from tests import fork_server, process
 from tests.campaign.election_districts.test_import import circle, square
 from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
-from tests.web.conftest import ALL_SENT, check, new_page, sign_in
+from tests.web.conftest import ALL_SENT, check, expect_on_board, new_page, sign_in
 from tests.web.test_doors import click, row_of, start_evening
 from tests.web.test_doors_import import district, show_districts
 
@@ -85,16 +85,9 @@ def hold_evening(browser: Browser, system: System) -> None:
         )
 
 
-def expect_on_board(page: Page, system: System, conversations: int) -> None:
-    system.settle()
-    page.goto("/goals")
-    card = page.locator(".goal-card").filter(has_text="Väljarsamtal")
-    expect(card.locator("b")).to_have_text(str(conversations))
-
-
 def follow_up(page: Page, system: System) -> None:
     sign_in(page, system, "chair", UNIT)
-    expect_on_board(page, system, 4)
+    expect_on_board(page, system, conversations=4)
     page.goto("/doors")
     follow(page, "Resultat")
     first, second = (row_of(page, "Telefon för telefon", f"Svängsta {n}") for n in (1, 2))
@@ -111,9 +104,10 @@ def follow_up(page: Page, system: System) -> None:
     page.goto("/doors")
     follow(page, "Svängsta 2")
     expect(page.get_by_text("4 att knacka")).to_be_visible()
-    expect_on_board(page, system, 3)
+    expect_on_board(page, system, conversations=3)
 
 
+@pytest.mark.story(7)
 def test_evening_at_the_doors(
     browser: Browser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

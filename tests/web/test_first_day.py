@@ -201,6 +201,7 @@ def read_log(page: Page) -> None:
     check(page)
 
 
+@pytest.mark.story(1)
 def test_checklist_leads_from_setup_to_branch_officers(
     empty: System, new_device: Callable[[], Page], tmp_path: Path
 ) -> None:

@@ -11,7 +11,7 @@ from infra.clock import now, rfc3339, today
 from tests.access.people import Member, ok, signed_in
 from tests.conftest import System
 from tests.secret_mail import address_code_sent_to, code_sent_to
-from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.conftest import check, expect_on_board, share_cookies, sign_in, wait_until_loaded
 from tests.web.test_calls import figures
 from tests.web.test_sign_in import ask_for_code, enter
 
@@ -102,6 +102,7 @@ def speak_up(page: Page) -> None:
     expect_notice(page, "Anmälan är skickad.")
 
 
+@pytest.mark.story(5)
 def test_member_goes_from_introduction_to_first_task(page: Page, embedded: System) -> None:
     joined_on = str(today() - timedelta(days=40))
     member = Member(embedded, BRANCH, name="Omar Provberg", joined_on=joined_on)
@@ -132,9 +133,10 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     assert [each["member_id"] for each in enrolled] == [member.member_id]
     signups = ok(embedded.call("GET", "campaign", f"{paths['meeting']}/signups"))["items"]
     assert [each["member_id"] for each in signups] == [member.member_id]
-    board = figures(embedded, BRANCH)
-    assert (board["policy_inputs_received"], board["days_to_first_task"]) == (1, 40)
     assert figures(embedded, "SE")["courses_completed"] == completed + 1
+    page.context.clear_cookies()
+    share_cookies(page, reader)
+    expect_on_board(page, embedded, policy_inputs_received=1, days_to_first_task=40)
 
 
 def test_member_changes_details_and_address_then_leaves(page: Page, embedded: System) -> None:

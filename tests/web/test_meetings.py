@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.people import ok
 from tests.conftest import System
-from tests.web.conftest import check, just_ended, sign_in, site_of
+from tests.web.conftest import check, expect_on_board, just_ended, sign_in, site_of
 
 pytestmark = pytest.mark.long
 
@@ -145,8 +145,8 @@ def move_one_date_and_change_the_series(page: Page, dates: list[Any], wednesday:
     expect(series.filter(has_text="Tisdag 18:00")).to_have_count(9)
 
 
+@pytest.mark.story(6)
 def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedded: System) -> None:
-    """Story 6."""
     unit = "2183"
     for name, interest in (("Amina", "skola"), ("Omar", "skola"), ("Maja", "trafik")):
         details = {"email": f"{uuid4()}@example.org", "interests": [interest]}
@@ -183,11 +183,9 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
     click(page, "En gäst till")
     save(page, "7 kom")
 
-    embedded.settle()
-    page.goto(f"/goals?year={first.year}")
-    expect(page.locator(".goal-card", has_text="Lokala aktiviteter").locator("b")).to_have_text("1")
-    board = ok(embedded.call("GET", "metrics", f"/goals?unit={unit}&year={first.year}"))
-    assert (board["counters"]["participants"], board["counters"]["guests"]) == (2, 5)
+    expect_on_board(
+        page, embedded, f"year={first.year}", local_activities=1, participants=2, guests=5
+    )
 
 
 def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: System) -> None:

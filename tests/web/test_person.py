@@ -86,10 +86,10 @@ def correct_numbers(page: Page) -> None:
     expect(details(page)).to_contain_text("19830417-5527")
 
 
+@pytest.mark.story(2)
 def test_register_keeper_corrects_moves_merges_ends_and_erases(
     browser: Browser, embedded: System
 ) -> None:
-    """Story 2."""
     long_ago = str(today() - timedelta(days=900))
     add_member(embedded, HOME, "Omar Provberg", phone="+46701740656")
     add_member(embedded, NEW_HOME, "Omar Prowberg", email="omar.provberg@example.org")

@@ -6,7 +6,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.access.people import ok
 from tests.conftest import System
-from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
+from tests.web.conftest import check, expect_on_board, new_page, sign_in
 
 pytestmark = pytest.mark.long
 
@@ -64,6 +64,7 @@ def report_and_correct(page: Page) -> None:
     check(page)
 
 
+@pytest.mark.story(9)
 def test_union_leader_works_with_a_workplace_and_contacts(
     browser: Browser, page: Page, embedded: System
 ) -> None:
@@ -88,7 +89,5 @@ def test_union_leader_works_with_a_workplace_and_contacts(
     page.reload()
     expect(page.get_by_text("Ingen har sagt ja än")).to_be_visible()
 
-    page.goto("/goals")
-    wait_until_loaded(page)
+    expect_on_board(page, embedded, conversations=before + 14)
     expect(page.locator("a[href='/plan']")).to_have_count(0)
-    assert conversations_on_board(embedded, BRANCH) == before + 14

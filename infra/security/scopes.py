@@ -27,6 +27,7 @@ SCOPES = (
     "training:mail",
     "metrics:read",
     "metrics:targets",
+    "metrics:mail",
     "access:invite",
     "access:settings",
     "access:mail",
@@ -58,7 +59,7 @@ INCLUDED_SCOPES = {
 
 CALLING_SCOPES = {
     "access": "membership:identify mail:secrets",
-    "mail": "membership:mail campaign:mail training:mail access:mail",
+    "mail": "membership:mail campaign:mail training:mail metrics:mail access:mail",
     "membership": "person:export",
 }
 """The scopes that a service's own token has for its calls, beside `events:read`."""

@@ -11,6 +11,7 @@ class MailBase(Service):
     call_access = RpcClient("access")
     call_campaign = RpcClient("campaign")
     call_membership = RpcClient("membership")
+    call_metrics = RpcClient("metrics")
     call_training = RpcClient("training")
 
     def lookups(self) -> Lookups:
@@ -18,6 +19,7 @@ class MailBase(Service):
             "access": self.call_access,
             "campaign": self.call_campaign,
             "membership": self.call_membership,
+            "metrics": self.call_metrics,
             "training": self.call_training,
         }
         return Lookups(clients, self.tokens.for_service(self.name))

@@ -13,6 +13,7 @@ from services.mail.sending.routes import StatusRoutes
 from services.mail.sign_in.routes import SignInRoutes
 from services.mail.templates.routes import TemplateRoutes
 from services.mail.unsubscribe.routes import UnsubscribeRoutes
+from services.mail.weeks.routes import WeekRoutes
 
 
 class MailService(
@@ -30,6 +31,7 @@ class MailService(
     TemplateRoutes,
     UnitHandlers,
     UnsubscribeRoutes,
+    WeekRoutes,
     ChoiceRoutes,
 ):
     name = "mail"

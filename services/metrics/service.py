@@ -10,6 +10,7 @@ from services.metrics.snapshots.routes import SnapshotRoutes
 from services.metrics.statuses.jobs import StatusJob
 from services.metrics.targets.routes import TargetRoutes
 from services.metrics.trends.routes import TrendRoutes
+from services.metrics.weeks.routes import WeekRoutes
 
 
 class MetricsService(
@@ -23,5 +24,6 @@ class MetricsService(
     StatusJob,
     TargetRoutes,
     TrendRoutes,
+    WeekRoutes,
 ):
     name = "metrics"

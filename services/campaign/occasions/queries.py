@@ -1,11 +1,13 @@
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import exists, select
+from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.correspondence.occasions import OccasionDetails, Participants
+from infra.correspondence.weeks import Calendar, Calendars
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity, Signup
@@ -54,3 +56,16 @@ def next_open_activity(session: Session, tree: Tree, unit: str) -> Activity | No
     district = [node.code for node in path if node.kind == "district"]
     nearest = session.scalar(upcoming.where(Activity.unit.in_(local)))
     return nearest or session.scalar(upcoming.where(Activity.unit.in_(district)))
+
+
+def calendars_of(session: Session, tree: Tree, unit: str) -> Calendars:
+    is_coming = (Activity.status == "planned") & (Activity.ends_at > clock.now())
+    query = select(
+        Activity.unit,
+        func.max(Activity.held_on).filter(~is_coming),
+        func.min(Activity.held_on).filter(is_coming),
+    ).where(is_within(Activity.unit, tree, unit), Activity.status != "cancelled")
+    rows = session.execute(query.group_by(Activity.unit))
+    return Calendars(
+        items=[Calendar(unit=code, last_on=last, next_on=coming) for code, last, coming in rows]
+    )

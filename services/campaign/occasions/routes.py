@@ -7,6 +7,7 @@ from infra.correspondence.occasions import (
     WelcomeOccasion,
     WelcomeRequest,
 )
+from infra.correspondence.weeks import Calendars, WeekRequest
 from infra.database.queries import get_row
 from infra.organisation.tree import ROOT
 from infra.rpc.internal import internal
@@ -40,3 +41,9 @@ class OccasionRoutes(Service):
         with self.read_only_in(ROOT) as (session, tree):
             upcoming = queries.next_open_activity(session, tree, body.unit)
             return WelcomeOccasion(occasion=queries.details_of(upcoming) if upcoming else None)
+
+    @internal("campaign:mail")
+    def internal_get_week(self, body: WeekRequest) -> Calendars:
+        """Get the days of the last and the next activity of a unit, and of each unit below."""
+        with self.read_only_in(body.unit) as (session, tree):
+            return queries.calendars_of(session, tree, body.unit)

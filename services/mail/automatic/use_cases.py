@@ -1,3 +1,4 @@
+from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from typing import Any, TypeVar
@@ -7,6 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.correspondence.recipients import AudienceRequest
+from infra.correspondence.weeks import Officer
 from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
@@ -24,6 +26,8 @@ from services.mail.messages.use_cases import (
 Data = TypeVar("Data")
 
 WELCOME_PERIOD = timedelta(days=30)
+WEEKS = UUID("7c0e5f1a-3b52-4d86-9a47-e1d20c6b8f35")
+"""The namespace of the ids of Monday's messages."""
 
 
 def new_events(session: Session, events: Sequence[Event[Data]]) -> list[Event[Data]]:
@@ -110,6 +114,22 @@ def remind(session: Session, source: str, occasion_ids: Sequence[UUID], day: dat
         for each in occasion_ids
     ]
     insert_ignore(session, Message, messages)
+
+
+def is_time_for_week(session: Session) -> bool:
+    """Whether it is Monday from the morning on, and this database knows what was sent since."""
+    today = clock.today()
+    return today.weekday() == 0 and history_end(session) < morning_of(today) <= clock.now()
+
+
+def write_to_officers(session: Session, officers: Sequence[Officer]) -> None:
+    """Write about the week to each branch's officers, once a day."""
+    member_ids: dict[str, set[UUID]] = defaultdict(set)
+    for officer in officers:
+        member_ids[officer.unit].add(officer.member_id)
+    for unit, ids in sorted(member_ids.items()):
+        message_id = automatic_id(WEEKS, f"{unit} {clock.today()}")
+        _write_to(session, new_message(id=message_id, kind="week", unit=unit), *ids)
 
 
 def _write_to(session: Session, message: Message, *person_ids: UUID) -> None:

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base, Instant
 from infra.organisation.merges import Merge
 
-MAIL_CHOICES = ("reminders", "invitations", "questions", "mailings")
+MAIL_CHOICES = ("reminders", "invitations", "questions", "mailings", "week")
 """The groups of messages that a person can turn off."""
 
 CHOICES = (*MAIL_CHOICES, "calls")

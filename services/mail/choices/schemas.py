@@ -11,15 +11,17 @@ class ChoicesPatch:
     invitations: bool = UNSET
     questions: bool = UNSET
     mailings: bool = UNSET
+    week: bool = UNSET
     calls: bool = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
 class Choices:
-    """What a person wants."""
+    """What a person wants. `week` is Monday's mail, which only a branch's officers get."""
 
     reminders: bool
     invitations: bool
     questions: bool
     mailings: bool
+    week: bool
     calls: bool

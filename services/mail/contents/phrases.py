@@ -14,6 +14,7 @@ from infra.organisation.tree import Node
 class Phrases:
     """One language. The names of weekdays and months are separated by spaces."""
 
+    language: Language
     weekdays: str
     months: str
     posts: Mapping[str, str]
@@ -74,6 +75,7 @@ class Phrases:
 
 PHRASES: Mapping[Language, Phrases] = {
     "sv": Phrases(
+        language="sv",
         weekdays="måndag tisdag onsdag torsdag fredag lördag söndag",
         months="januari februari mars april maj juni juli augusti september oktober november "
         "december",
@@ -102,6 +104,7 @@ PHRASES: Mapping[Language, Phrases] = {
         choose_mail="Välj vilka mejl du får",
     ),
     "en": Phrases(
+        language="en",
         weekdays="Monday Tuesday Wednesday Thursday Friday Saturday Sunday",
         months="January February March April May June July August September October November "
         "December",

@@ -11,17 +11,21 @@ from infra import clock
 from infra.correspondence.languages import DEFAULT_LANGUAGE
 from infra.correspondence.occasions import OccasionDetails
 from infra.correspondence.recipients import Recipient
-from infra.errors import NotFound
+from infra.errors import NotFound, Unavailable
 from infra.formats import ical
 from infra.organisation.tree import Tree
 from services.mail.contents.models import Content
 from services.mail.contents.phrases import PHRASES, Phrases
+from services.mail.contents.things import format_things
 from services.mail.lookups.queries import Lookups
 from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message
+from services.mail.weeks.queries import read_week
+from services.mail.weeks.rules import own_first
 
 Contents = dict[UUID, Content]
 
+WEEK_MAX_WAIT = timedelta(days=2)
 FOR_SEATED = ("confirmation", "seat", "reminder", "moved", "cancelled")
 FOR_WAITING = ("waiting_list", "moved", "cancelled")
 
@@ -50,6 +54,8 @@ class ContentReader:
         if message.kind == "welcome":
             welcome = cache(self._welcome)
             return {each.person_id: welcome(each.unit) for each in recipients}
+        if message.kind == "week" and message.unit:
+            return self._week(message, message.unit, ids)
         if KINDS[message.kind].is_security:
             return {each.person_id: self._security(message, each) for each in recipients}
         if message.source is None or message.about_id is None:
@@ -85,6 +91,24 @@ class ContentReader:
             return Content(values)
         values["introduction_link"] = self._with_site(introduction).link or ""
         return Content(values, offered_id=introduction.id)
+
+    def _week(self, message: Message, unit: str, ids: list[UUID]) -> Contents:
+        """Write to those who still hold a post, unless there is nothing to do."""
+        if message.due_at + WEEK_MAX_WAIT < clock.now():
+            return {}
+        week = read_week(self.lookups, self.tree, unit, reader_unit=unit)
+        if week.missing:
+            raise Unavailable(f"{week.missing[0]} does not answer. Try again in a few seconds.")
+        officers = self.lookups.officers(unit)
+        link = f"{self.site}/?unit={quote(unit)}"
+        contents: Contents = {}
+        for member_id in ids:
+            posts = {each.post for each in officers if each.member_id == member_id}
+            if posts and week.things:
+                things = format_things(own_first(week.things, posts), self.phrases, self.site, unit)
+                values = {"unit": self._name(unit), "things": things, "overview_link": link}
+                contents[member_id] = Content(values)
+        return contents
 
     def _question(self, message: Message, source: str, about_id: UUID, ids: list[UUID]) -> Contents:
         question = self.lookups.question(source, about_id)

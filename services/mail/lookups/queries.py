@@ -7,7 +7,7 @@ from uuid import UUID
 
 from nameko.exceptions import RemoteError
 
-from infra.correspondence import occasions
+from infra.correspondence import occasions, weeks
 from infra.correspondence.party import Party, PartyRequest
 from infra.correspondence.recipients import (
     AddressCode,
@@ -107,6 +107,14 @@ class Lookups:
         request = occasions.WelcomeRequest(unit=unit)
         response = self._call(source, "get_welcome_occasion", request, occasions.WelcomeOccasion)
         return response.occasion
+
+    def week(self, source: str, request: weeks.WeekRequest, result: type[Result]) -> Result:
+        """Return one service's facts about a unit's week."""
+        return self._call(source, "get_week", request, result)
+
+    def officers(self, unit: str) -> list[weeks.Officer]:
+        request = weeks.OfficersRequest(unit=unit)
+        return self._call("membership", "list_officers", request, weeks.Officers).items
 
     def _call(
         self,

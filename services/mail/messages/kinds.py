@@ -38,6 +38,7 @@ KINDS = {
     "cancelled": Kind(URGENT),
     "welcome": Kind(TIMELY),
     "reminder": Kind(TIMELY, "reminders"),
+    "week": Kind(BULK, "week"),
     "meeting": Kind(BULK, "invitations"),
     "course": Kind(BULK, "invitations"),
     "consultation": Kind(BULK, "questions"),

@@ -11,6 +11,8 @@ _SWEDISH = {
     "introduction_link": "https://party.example/introduktion",
     "signup_link": "https://party.example/me/calendar",
     "answer_link": "https://party.example/svara",
+    "things": "1. Ring 3 nya medlemmar\nDen första har väntat sedan 7 januari.",
+    "overview_link": "https://party.example/?unit=1280",
     "closes": "söndag 31 januari 2027 kl. 18.00",
 }
 
@@ -21,6 +23,7 @@ _ENGLISH = _SWEDISH | {
     "details": "When: Tuesday 12 January 2027 at 18:00–20:00\nWhere: Folkets hus",
     "subject": "The autumn's programme",
     "text": "This is where the sender's own words go.",
+    "things": "1. Call 3 new members\nThe first has waited since 7 January.",
     "closes": "Sunday 31 January 2027 at 18:00",
 }
 
@@ -38,6 +41,7 @@ VARIABLES = {
     "moved": _OCCASION,
     "cancelled": _OCCASION,
     "reminder": _OCCASION,
+    "week": (*_COMMON, "things", "overview_link"),
     "meeting": (*_OCCASION, "text", "signup_link"),
     "course": (*_OCCASION, "text", "signup_link"),
     "consultation": _QUESTION,

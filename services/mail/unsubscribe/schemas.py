@@ -25,4 +25,4 @@ class ChoicesRequest(ChoicesPatch, KeyRequest):
 class ChoicesResponse(Choices):
     """What the recipient wants. `group` turns off the key's message, unless it is always sent."""
 
-    group: Literal["reminders", "invitations", "questions", "mailings"] | None
+    group: Literal["reminders", "invitations", "questions", "mailings", "week"] | None

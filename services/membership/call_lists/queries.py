@@ -97,15 +97,20 @@ def awaits_welcome() -> ColumnElement[bool]:
     )
 
 
+def may_be_called() -> ColumnElement[bool]:
+    """SQL condition: the member takes calls, and no earlier call has put off the next one."""
+    again = MemberCall.call_again_on
+    pauses = union_all(_calls(again.is_(None)), _calls(again > clock.today())).subquery()
+    return and_(Member.id.not_in(select(pauses.c.id)), ~refuses_calls(Member.id))
+
+
 def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
     """Select a list's sort key, which ends with the person's id."""
     members = and_(
         is_within(Member.unit, tree, unit), Member.status == "member", Member.is_visible()
     )
     prospects = and_(is_within(Prospect.unit, tree, unit), is_to_contact())
-    again = MemberCall.call_again_on
-    pauses = union_all(_calls(again.is_(None)), _calls(again > clock.today())).subquery()
-    is_due = and_(Member.id.not_in(select(pauses.c.id)), ~refuses_calls(Member.id))
+    again, is_due = MemberCall.call_again_on, may_be_called()
     match name:
         case "prospects":
             is_open = Prospect.status.in_(OPEN_STATUSES)

@@ -11,11 +11,13 @@ from infra.correspondence.sign_in import (
     Identities,
     IdentitiesRequest,
 )
+from infra.correspondence.weeks import Officers, OfficersRequest, PeopleOfUnits, WeekRequest
 from infra.organisation.tree import ROOT
 from infra.rpc.internal import internal
 from services.membership.correspondence.audience import count_audience, list_audience
 from services.membership.correspondence.identities import find_owners, get_identities
 from services.membership.correspondence.recipients import get_recipients
+from services.membership.correspondence.weeks import count_people, list_officers
 from services.membership.dependencies import MembershipRoutesBase
 
 
@@ -39,6 +41,18 @@ class CorrespondenceRoutes(MembershipRoutesBase):
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
             return get_recipients(session, vault, body, self.caller.subject)
+
+    @internal("membership:mail")
+    def internal_get_week(self, body: WeekRequest) -> PeopleOfUnits:
+        """Count the people who wait for a call or a course, or want a task, and the vacancies."""
+        with self.read_only_in(body.unit) as (session, tree):
+            return count_people(session, tree, body)
+
+    @internal("membership:mail")
+    def internal_list_officers(self, body: OfficersRequest) -> Officers:
+        """List the ids of the branches' officers, with their posts."""
+        with self.read_only_in(body.unit) as (session, tree):
+            return list_officers(session, tree, body.unit)
 
     @internal("membership:identify")
     def internal_find_address_owners(self, body: AddressRequest) -> AddressOwners:

@@ -7,6 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.correspondence.occasions import OccasionDetails, Participants
+from infra.correspondence.weeks import Seats
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within, rows_by_id
 from infra.organisation.tree import ROOT, Tree
@@ -52,6 +53,19 @@ def list_upcoming(
     key = (CourseSession.starts_on, CourseSession.id)
     sessions = page(session, statement, key, query, ascending=True)
     return Page(describe_upcoming(session, tree, query.unit, sessions.items), sessions.next)
+
+
+def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
+    """Return the nearest session of member education with room, and among equals the first."""
+    is_offered = is_open_around(tree, unit) | is_within(CourseSession.unit, tree, unit)
+    statement = select_upcoming().where(is_offered, Course.kind == "member_education")
+    sessions = session.scalars(statement.order_by(CourseSession.starts_on, CourseSession.id)).all()
+    upcoming = describe_upcoming(session, tree, unit, sessions)
+    for each in sorted(upcoming, key=lambda each: (each.km is None, each.km)):
+        if each.starts_on and each.free_seats != 0:
+            place = None if each.mode == "remote" else each.place or each.unit_name
+            return Seats(place=place, starts_on=each.starts_on, free=each.free_seats)
+    return None
 
 
 def select_upcoming() -> Select[CourseSession]:

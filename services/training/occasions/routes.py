@@ -7,6 +7,7 @@ from infra.correspondence.occasions import (
     WelcomeOccasion,
     WelcomeRequest,
 )
+from infra.correspondence.weeks import NearestSeats, WeekRequest
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.http import route
@@ -52,3 +53,9 @@ class OccasionRoutes(Service):
             return WelcomeOccasion(
                 occasion=queries.details_of(session, tree, introduction) if introduction else None
             )
+
+    @internal("training:mail")
+    def internal_get_week(self, body: WeekRequest) -> NearestSeats:
+        """Get the nearest session of member education that has room for a unit's members."""
+        with self.read_only_in(body.unit) as (session, tree):
+            return NearestSeats(seats=queries.nearest_seats(session, tree, body.unit))

@@ -1,0 +1,1 @@
+"""What mail asks about the main goals of a unit."""

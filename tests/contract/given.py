@@ -1394,12 +1394,14 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "access POST /trials/begin": lambda _: {"role": "volunteer", "unit": "1293"},
     "access POST /sessions/{session_id}/revoke": lambda _: {},
     "mail PATCH /me/choices": lambda _: dict.fromkeys(
-        ("reminders", "invitations", "questions", "mailings", "calls"), True
+        ("reminders", "invitations", "questions", "mailings", "week", "calls"), True
     ),
     "mail POST /choices/lookup": lambda given: {"key": given.unsubscribe_key},
     "mail PATCH /choices": lambda given: {
         "key": given.unsubscribe_key,
-        **dict.fromkeys(("reminders", "invitations", "questions", "mailings", "calls"), False),
+        **dict.fromkeys(
+            ("reminders", "invitations", "questions", "mailings", "week", "calls"), False
+        ),
     },
     "membership POST /joining": _joining,
     "membership POST /joining/confirm": Given.joining_code,

@@ -9,7 +9,7 @@ import { t } from "../texts/text.js";
 /** @typedef {keyof Mail["Choices"]} Name */
 /** @typedef {(changes: Mail["ChoicesPatch"]) => Promise<unknown>} Save */
 
-const GROUPS = /** @type {const} */ (["mailings", "invitations", "reminders", "questions"]);
+const GROUPS = /** @type {const} */ (["mailings", "invitations", "reminders", "questions", "week"]);
 
 /** @type {(save: Save, name: Name, isWanted: boolean) => Promise<void>} */
 export const choose = (save, name, isWanted) =>
@@ -19,8 +19,9 @@ export const choose = (save, name, isWanted) =>
     return { done, undo: () => save({ [name]: !isWanted }) };
   });
 
-/** @type {(save: Save, choices: Mail["Choices"]) => unknown} */
-export function choiceCards(save, choices) {
+/** Only officers get Monday's mail. @type {(save: Save, choices: Mail["Choices"], isOfficer: boolean) => unknown} */
+export function choiceCards(save, choices, isOfficer) {
+  const groups = GROUPS.filter((name) => isOfficer || name !== "week");
   /** @param {Name} name */
   const entry = (name) => ({
     id: name,
@@ -30,6 +31,6 @@ export function choiceCards(save, choices) {
     onChange: () => choose(save, name, !choices[name]),
   });
   return html`
-    ${card({ title: t("choices.mail") }, html`${switches(GROUPS.map(entry))}<p>${t("choices.always")}</p>`)}
+    ${card({ title: t("choices.mail") }, html`${switches(groups.map(entry))}<p>${t("choices.always")}</p>`)}
     ${card({ title: t("choices.phone") }, switches([entry("calls")]))}`;
 }

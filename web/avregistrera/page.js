@@ -26,7 +26,7 @@ async function read(key) {
 function content(key, { group, ...wanted }) {
   /** @type {import("./choices.js").Save} */
   const save = (changes) => patch("/mail/choices", { body: { key, ...changes }, token: null });
-  return html`${group ? thisKind(save, group, wanted[group]) : nothing}${choiceCards(save, wanted)}`;
+  return html`${group ? thisKind(save, group, wanted[group]) : nothing}${choiceCards(save, wanted, group === "week")}`;
 }
 
 /** @type {(save: import("./choices.js").Save, group: keyof Mail["Choices"], isWanted: boolean) => unknown} */

@@ -29,9 +29,9 @@ import { sessionChoice } from "./words.js";
 export function offerButtons(offer) {
   const count = offer.chosen.length;
   const buttons = html`<b>${t("courses.chosen", { count })}</b>
-    ${button(t("courses.way.invite"), () => open("invite", offer), { icon: "mail" })}
-    ${offer.stage === "owed" ? button(t("courses.way.talked"), () => open("talked", offer)) : nothing}
-    ${button(t("courses.way.enrol"), () => open("enrol", offer))}`;
+    ${button(t("courses.way.invite"), () => openOffer("invite", offer), { icon: "mail" })}
+    ${offer.stage === "owed" ? button(t("courses.way.talked"), () => openOffer("talked", offer)) : nothing}
+    ${button(t("courses.way.enrol"), () => openOffer("enrol", offer))}`;
   const hint = html`<p class="soft">${t("courses.choose_members")}</p>
     ${button(t("courses.choose_all"), offer.chooseAll)}`;
   return html`<div class="toolbar list-actions ${count ? "chosen" : ""}">${count ? buttons : hint}</div>`;
@@ -39,9 +39,9 @@ export function offerButtons(offer) {
 
 /**
  * @param {"invite" | "talked" | "enrol"} way
- * @param {Offer} offer
+ * @param {Pick<Offer, "unit" | "chosen" | "sessions"> & Partial<Offer>} offer
  */
-function open(way, { unit, chosen, sessions: read, onDone }) {
+export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
   const sessions = loadOnce(read);
   // The ids are made once, so that a second attempt saves nothing twice.
   const [id, offers] = [newId(), chosen.map((member_id) => ({ id: newId(), member_id }))];
@@ -62,7 +62,7 @@ function open(way, { unit, chosen, sessions: read, onDone }) {
       <p class="soft">${t(`courses.about.${way}`)}</p>`,
     save: async (values) => {
       const outcome = await ways[way](values.text("session_id"), values.optional("text"));
-      onDone();
+      onDone?.();
       return outcome;
     },
     explain: explainEnrolment,

@@ -26,7 +26,7 @@ function postsCard({ posts }) {
 
 /** @type {Screen} */
 export default function ownDetails({ session }) {
-  const first = [detailsCard(session), () => postsCard(session), choicesCard()];
+  const first = [detailsCard(session), () => postsCard(session), choicesCard(session.posts.length > 0)];
   const second = [unionCard(), passkeysCard(session), sessionsCard(), harassmentCard(), membershipCard(session)];
   const readers = readersCard();
   return () => page({ title: t("me.details") }, html`${lockedPosts(session)}${columns(first, second)}${readers()}`);

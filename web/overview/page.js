@@ -15,6 +15,7 @@ import { t } from "../texts/text.js";
 import { firstDay } from "./first_day.js";
 import { yearCards } from "./path.js";
 import { searchButton } from "./search.js";
+import { weekCard } from "./week.js";
 
 await loadStyles(new URL("overview.css", import.meta.url));
 
@@ -57,6 +58,7 @@ function coming({ session, unit }) {
 /** @type {Screen} */
 export default function overview(context) {
   const board = load(() => get("/metrics/goals", { query: { unit: context.unit.code } }));
+  const week = weekCard(context);
   const meetings = coming(context);
   const year = yearCards(context);
   const checklist = firstDay(context, board);
@@ -64,7 +66,7 @@ export default function overview(context) {
     page(
       { title: t("overview.title"), subtitle: capitalise(formatLongDay(today())), actions: searchButton(context) },
       html`${checklist()}${part(board, (shown) => html`${lagNotice(shown)}${mainGoals(shown)}`)}
-        <div class="split overview">${meetings()}</div>
+        <div class="split overview">${week()}${meetings()}</div>
         <div class="split overview">${year()}</div>`,
     );
 }

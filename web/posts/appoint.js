@@ -42,11 +42,11 @@ async function readPlaces(top, home) {
 }
 
 /**
- * @param {Membership["FoundMember"]} member
+ * @param {{id: string, unit: string, contact: {name?: string | null}}} member
  * @param {Place} top
  * @param {Post | undefined} role
  */
-function openAppointment(member, top, role) {
+export function openAppointment(member, top, role) {
   const [id, name] = [newId(), member.contact.name ?? t("posts.hidden_name")];
   const address = readAddress(member.id);
   const places = loadOnce(() => readPlaces(top, member.unit));

@@ -9,6 +9,7 @@ import { Table } from "../parts/table.js";
 import { formatDay, formatNumber, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { associationButtons } from "./associations.js";
+import { undoneCell } from "./undone.js";
 
 /** @typedef {Membership["NeedResponse"]} Need */
 
@@ -49,9 +50,10 @@ export const followUpTag = (day, text = formatDay(day)) =>
 /**
  * @param {string} emptyText
  * @param {{code: string, kind: string}} parent The units below a branch are associations, which can be changed here.
+ * @param {import("./undone.js").Undone} undone
  * @returns {Table<Need>}
  */
-export const needTable = (emptyText, parent) =>
+export const needTable = (emptyText, parent, undone) =>
   new Table({
     label: t("units.title"),
     key: (need) => need.unit,
@@ -63,6 +65,7 @@ export const needTable = (emptyText, parent) =>
         sortBy: (need) => need.name,
       },
       { label: t("units.state"), cell: reasons, sortBy: (need) => -need.need },
+      { label: t("units.undone"), cell: (need) => undoneCell(undone, need.unit) },
       {
         label: t("units.members"),
         cell: (need) => formatNumber(need.members),

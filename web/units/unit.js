@@ -15,6 +15,7 @@ import { addAgreement, agreementList } from "./agreements.js";
 import { createButton } from "./associations.js";
 import { breakDownButton } from "./break_down.js";
 import { formatChange, lastActive, loadNeeds, needTable, reasons, unitAddress } from "./needs.js";
+import { loadUndone, undoneCard, undoneNotice } from "./undone.js";
 
 const POSTS = /** @type {const} */ (["welcome_officer", "programme_officer", "union_leader"]);
 const PURPOSE = "Stöd till enheten";
@@ -67,17 +68,18 @@ const wayBack = ({ ancestors: [parent, ...higher], parent_name }, chosen) =>
 /** Loads the units below, and returns the function that draws them. A branch can get its first here. @param {string} code */
 function belowCard(code) {
   const below = loadNeeds(code);
+  const undone = loadUndone(code);
   const breakDown = breakDownButton(code, "secondary");
   /** @type {ReturnType<typeof needTable> | undefined} */
   let table;
   return (/** @type {Access["PlacedUnit"]} */ shown) => {
     const isBranch = shown.kind === "branch";
     if (!isBranch && below.value?.length === 0) return nothing;
-    table ??= needTable(t("associations.none"), shown);
+    table ??= needTable(t("associations.none"), shown, undone);
     const actions = html`${below.value?.length ? breakDown() : nothing}${isBranch ? createButton(code, "secondary") : nothing}`;
     return card(
       { title: t("units.below"), actions },
-      part(below, (all) => table?.view(all)),
+      part(below, (all) => html`${undoneNotice(undone)}${table?.view(all)}`),
     );
   };
 }
@@ -92,6 +94,7 @@ function details(code, session) {
   const need = load(() => get("/membership/units/{code}/support-need", { path: { code } }));
   const officers = load(() => getOfficers(code));
   const agreements = agreementList(code, session);
+  const undone = undoneCard(code);
   const unitsBelow = belowCard(code);
   return (/** @type {Access["PlacedUnit"]} */ shown) => html`
     ${part(board, mainGoals)}
@@ -102,6 +105,7 @@ function details(code, session) {
         part(officers, (all) => posts(all, need.value?.vacancies ?? [])),
       )}
     </div>
+    ${undone()}
     ${card({ title: t("units.list.agreements") }, agreements())}
     ${unitsBelow(shown)}`;
 }

@@ -3,7 +3,12 @@ from contextlib import suppress
 from infra.errors import Unavailable
 from infra.organisation.tree import ROOT
 from infra.service.job import job
-from services.mail.automatic.use_cases import day_to_remind_of, is_time_for_week, remind, write_to_officers
+from services.mail.automatic.use_cases import (
+    day_to_remind_of,
+    is_time_for_week,
+    remind,
+    write_to_officers,
+)
 from services.mail.dependencies import MailBase
 
 

@@ -57,7 +57,9 @@ def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
         .where(Assignment.role.in_(POSTS), Assignment.ended_on.is_(None), ~Assignment.voided)
     )
     rows = session.execute(query)
-    return Officers(items=[Officer(unit=code, member_id=id, post=role) for code, id, role in rows])
+    return Officers(
+        items=[Officer(unit=code, member_id=holder, post=role) for code, holder, role in rows]
+    )
 
 
 def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, Any]]:

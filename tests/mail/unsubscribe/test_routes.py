@@ -8,7 +8,7 @@ from tests.conftest import System
 from tests.mail.stored import key_in
 
 ONE_CLICK = {"List-Unsubscribe": "One-Click"}
-ALL_ON = dict.fromkeys(("reminders", "invitations", "questions", "mailings", "calls"), True)
+ALL_ON = dict.fromkeys(("reminders", "invitations", "questions", "mailings", "week", "calls"), True)
 
 
 def send(system: System, method: str, path: str, **options: Any) -> requests.Response:

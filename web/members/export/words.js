@@ -338,6 +338,7 @@ const WORDS = {
   consultation: ["Inbjudan till rådslag", "Invitation to a consultation"],
   panel: ["Inbjudan till medlemspanelen", "Invitation to the member panel"],
   mailing: ["Utskick", "Mailing"],
+  week: ["Tre saker den här veckan", "Three things this week"],
   reminders: ["Påminnelser", "Reminders"],
   invitations: ["Inbjudningar", "Invitations"],
   questions: ["Frågor", "Questions"],

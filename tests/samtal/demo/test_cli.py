@@ -264,6 +264,13 @@ def test_demo_mailbox_has_mailing_and_welcome(played: Running) -> None:
         assert requests.get(url, headers=headers, timeout=TIMEOUT_SECONDS).status_code == status
 
 
+def test_demo_has_closed_consultation_with_result(played: Running) -> None:
+    (closed,) = played.call("GET", "campaign", "/consultations?status=closed").json()["items"]
+    results = played.call("GET", "campaign", f"/consultations/{closed['id']}/results").json()
+    assert results["is_final"]
+    assert sum(results["counts"]) == results["answers"] > 0
+
+
 def test_trials_open_in_branch_whose_officers_hold_posts(played: Running) -> None:
     trials = played.call("GET", "access", "/trials").json()["items"]
     assert [each["unit"] for each in trials] == [*["1293"] * 8, "skane", "SE"]

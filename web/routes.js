@@ -284,6 +284,19 @@ export const ROUTES = [
     screen: () => import("./units/unit.js"),
   },
   {
+    path: "/report",
+    title: "report.title",
+    scope: "metrics:targets",
+    menu: { icon: "file-text", group: "organisation" },
+    screen: () => import("./report/page.js"),
+  },
+  {
+    path: "/report/{id}",
+    title: "report.title",
+    scope: "metrics:read",
+    screen: () => import("./report/frozen.js"),
+  },
+  {
     path: "/posts",
     title: "posts.title",
     scope: "membership:welcome",

@@ -9,7 +9,7 @@ from contextlib import ExitStack
 from itertools import product
 from typing import Any
 from urllib.parse import urlencode
-from uuid import uuid4
+from uuid import NAMESPACE_OID, uuid4, uuid5
 
 import pytest
 
@@ -36,6 +36,10 @@ def worlds(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[System]]:
         yield systems
 
 
+def snapshot_id(unit: str) -> str:
+    return str(uuid5(NAMESPACE_OID, unit))
+
+
 def populate(system: System, reason: str) -> None:
     member = {"joined_on": f"{YEAR}-02-03", "source": "digital", "name": "Ali Öz"}
     leaver = uuid4()
@@ -46,7 +50,7 @@ def populate(system: System, reason: str) -> None:
     assert system.call("POST", "membership", f"/members/{leaver}/leave", leave).ok
     system.settle()
     for unit in ("SE", DISTRICT, BRANCH, OTHER_BRANCH):
-        snapshot = {"name": "kongress", "year": YEAR, "unit": unit}
+        snapshot = {"id": snapshot_id(unit), "year": YEAR, "unit": unit}
         assert system.call("POST", "metrics", "/snapshots", snapshot).ok
 
 
@@ -58,7 +62,8 @@ def list_paths(system: System) -> list[str]:
     for route, key, unit in product(routes, keys, units):
         operation = routes[route].get("get", {})
         if "metrics:read" in json.dumps(operation):
-            values = {"key": key, "goal": key, "unit": unit, "year": YEAR, "name": "kongress"}
+            values = {"key": key, "goal": key, "unit": unit, "year": YEAR}
+            values["snapshot_id"] = snapshot_id(unit)
             values |= {"as_of": DAY, "from": f"{YEAR}-04-01", "to": DAY}
             names = [each["name"] for each in operation["parameters"] if each["in"] == "query"]
             query = urlencode({name: values[name] for name in names if name in values})
@@ -73,7 +78,11 @@ def read(system: System, path: str, scopes: str, unit: str) -> Any:
         return response.status_code, response.json()["detail"]
     if response.headers["Content-Type"] != "application/json":
         return response.text
-    return {name: value for name, value in response.json().items() if name not in CHANGING_FIELDS}
+    return response.json(object_hook=without_changing_fields)
+
+
+def without_changing_fields(fields: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in fields.items() if name not in CHANGING_FIELDS}
 
 
 def find_differences(worlds: list[System], scopes: str, unit: str) -> set[str]:
@@ -98,8 +107,10 @@ def test_outsiders_cannot_tell_why_a_member_left(
 
 def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
     assert find_differences(worlds, "metrics:read", "SE") == {
-        *("/goals", "/goals.csv", "/snapshots/kongress", "/weak-units"),
         *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/series")),
+        *("/goals", "/goals.csv", "/report", "/weak-units"),
+        *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/series")),
+        *(f"/snapshots/{snapshot_id(unit)}" for unit in ("SE", DISTRICT, BRANCH)),
         *("/goals.xlsx", "/goals/members_left/series.csv", "/goals/members_left/series.xlsx"),
     }
 

@@ -491,8 +491,8 @@ class Given:
         return str(self._done("POST", "mail", "/invitations", _invitation(self))["id"])
 
     def snapshot(self) -> str:
-        """Create a snapshot and return its name."""
-        return str(self._done("POST", "metrics", "/snapshots", _snapshot(self))["name"])
+        """Create a snapshot and return its id."""
+        return str(self._done("POST", "metrics", "/snapshots", _snapshot(self))["id"])
 
     def _done(self, method: str, service: str, path: str, body: Body) -> Body:
         response = self.api.system.call(method, service, path, body)
@@ -908,8 +908,7 @@ def _completions(given: Given) -> Body:
 
 
 def _snapshot(given: Given) -> Body:
-    when = {"year": LONG_AGO.year, "as_of": str(LONG_AGO)}
-    return {"name": f"kongress-{uuid4().hex}", "unit": given.home, **when}
+    return {"id": str(uuid4()), "unit": given.home, "year": LONG_AGO.year}
 
 
 def _letters_only() -> str:
@@ -1554,7 +1553,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     "access GET /web/{name}": {"name": lambda _: "start/page.js"},
     "access POST /sessions/{session_id}/revoke": {"session_id": Given.device},
     "access POST /me/sessions/{session_id}/end": {"session_id": Given.other_session},
-    "metrics GET /snapshots/{name}": {"name": Given.snapshot},
+    "metrics GET /snapshots/{snapshot_id}": {"snapshot_id": Given.snapshot},
     "metrics GET /goals/{key}/waves": {"key": lambda _: "voice_matters"},
     "campaign POST /conferences/{activity_id}/attendance": {
         "activity_id": lambda given: given.conference_id

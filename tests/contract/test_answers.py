@@ -77,7 +77,7 @@ OTHERS: dict[str, dict[str, Any]] = {
     },
     "mail POST /mailings": {"subject": "Ett annat"},
     "mail POST /invitations": {"text": "Något annat."},
-    "metrics POST /snapshots": {"as_of": "2025-01-02"},
+    "metrics POST /snapshots": {"year": 2021},
     "membership POST /assignments": {"area": "Ett annat"},
     "membership POST /assignments/{assignment_id}/end": {"ended_on": str(RECENT)},
     "membership POST /mentorships": {"started_on": str(TODAY)},
@@ -445,7 +445,7 @@ def test_repeating_idempotent_request_changes_nothing(
 def test_server_generates_id_when_request_omits_it(given: Given, api: Api, name: str) -> None:
     op = api.operation(name)
     body = {k: v for k, v in given.body(op).items() if k != "id"}
-    if {"code", "word"} & set(body) or op.path == "/snapshots":
+    if {"code", "word"} & set(body):
         # These resources are identified by a code or name that the caller chooses.
         assert "id" not in op.resolved(op.body or {})["properties"]
     else:

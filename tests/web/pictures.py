@@ -140,6 +140,7 @@ def take_all(browser: Browser) -> None:
         take(page, "consultation-result", str(closed.first.get_attribute("href")))
         take(page, "panel", "/consultations/panel")
         take(page, "panel-wave", first_row(page, "/consultations/panel"))
+        take(page, "report", "/report")
         take(page, "harassment", "/harassment")
         take(page, "settings", "/settings")
         take(page, "import", "/members/import")

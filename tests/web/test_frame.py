@@ -60,6 +60,8 @@ def addresses(embedded: System) -> list[str]:
     values["consultations"] = question
     wave = {"id": question, "name": MARKUP, "opens_on": str(today()), "closes_on": str(today())}
     ok(embedded.call("POST", "membership", "/panel/waves", wave))
+    report = {"unit": BRANCH, "year": today().year}
+    values["report"] = ok(embedded.call("POST", "metrics", "/snapshots", report))["id"]
     days = {"members": {"joined_on": str(today())}, "prospects": {"consent_at": rfc3339(now())}}
     for name, day in days.items():
         person = {"unit": BRANCH, "name": MARKUP, "source": "digital", **day}

@@ -127,6 +127,15 @@ class UnitHistory:
         if stock and self._fixed_path(unit) is None:
             yield from self._moves(unit, day, amount, set(path))
 
+    def moves(self, first: date, last: date) -> list[tuple[date, str]]:
+        """Return the day and the unit of each change of parent in the period, in order."""
+        return sorted(
+            (place.valid_from, unit)
+            for unit, places in self._places.items()
+            for place in places[1:]
+            if first <= place.valid_from <= last
+        )
+
     def below(self, unit: str) -> set[str]:
         return _reachable(unit, self._children)
 

@@ -4,7 +4,7 @@ A yearly commitment counts until the end of its year. Other commitments never ex
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import MAXYEAR, date
 
 from sqlalchemy import String, select
@@ -87,19 +87,26 @@ def fulfilled_commitments(session: Session, units: UnitStates) -> list[Increment
 
 def open_commitments(session: Session, unit: str, unit_kind: str, day: date) -> list[str]:
     """Return the keys of the unit's commitments that are unfulfilled on `day`."""
-    counts: dict[str, dict[date, int]] = defaultdict(dict)
-    rows = select(CountedCommitment).where(CountedCommitment.unit == unit)
-    for row in session.scalars(rows):
-        counts[row.key][row.fulfilled_on] = row.count
+    fulfilled = fulfilled_on_day(session, [unit], day)
     return [
         key
         for key in CATALOGUE
-        if level_of(key, unit_kind) is not None and not _is_fulfilled(key, counts[key], day)
+        if level_of(key, unit_kind) is not None and (unit, key) not in fulfilled
     ]
 
 
+def fulfilled_on_day(session: Session, units: Collection[str], day: date) -> set[tuple[str, str]]:
+    """Return the unit and the key of each commitment that is fulfilled on `day`."""
+    counts: dict[tuple[str, str], dict[date, int]] = defaultdict(dict)
+    rows = select(CountedCommitment.__table__).where(CountedCommitment.unit.in_(units))
+    for unit, key, changed_on, count in session.execute(rows):
+        if key in CATALOGUE:
+            counts[unit, key][changed_on] = count
+    return {pair for pair, by_day in counts.items() if _is_fulfilled(pair[1], by_day, day)}
+
+
 def _is_fulfilled(key: str, counts: Mapping[date, int], day: date) -> bool:
-    intervals = _intervals(key, counts) if counts else ()
+    intervals = _intervals(key, counts)
     return any(first <= day and (end is None or day < end) for first, end in intervals)
 
 

@@ -1,1 +1,1 @@
-"""Snapshots that preserve goal results, for example for a party congress."""
+"""The follow-up report of a unit and year, and snapshots that freeze it."""

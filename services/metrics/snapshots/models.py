@@ -1,6 +1,7 @@
-"""The snapshot model: an immutable copy of many units' goals on one day."""
+"""The snapshot model: an immutable copy of a follow-up report."""
 
 from datetime import date, datetime
+from uuid import UUID
 
 from sqlalchemy import String, Text
 from sqlalchemy.orm import Mapped, mapped_column
@@ -11,10 +12,10 @@ from infra.database import Base, Instant
 class Snapshot(Base):
     __tablename__ = "snapshot"
 
-    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
-    name: Mapped[str] = mapped_column(String(64), primary_key=True)
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64), index=True)
     year: Mapped[int]
-    as_of: Mapped[date | None]
+    as_of: Mapped[date]
     taken_by: Mapped[str] = mapped_column(String(200))
     taken_at: Mapped[datetime] = mapped_column(Instant)
     checksum: Mapped[str] = mapped_column(String(64))

@@ -1,19 +1,40 @@
-"""Routes for goal snapshots."""
+"""Routes for the follow-up report and its snapshots."""
+
+from dataclasses import replace
+from uuid import UUID
+
+from sqlalchemy.orm import Session
 
 from infra.database import repeatable_read
+from infra.database.paging import Page
+from infra.errors import invalid
 from infra.http import Created, route
-from infra.service import Service
-from services.metrics.goals.reader import GoalReader
+from services.metrics.dependencies import WithLag
+from services.metrics.goals import leavers
+from services.metrics.goals.schemas import GoalsQuery
 from services.metrics.programme.period import requested_period
-from services.metrics.snapshots import use_cases
-from services.metrics.snapshots.schemas import SnapshotQuery, SnapshotRequest, SnapshotResponse
+from services.metrics.snapshots import schemas, use_cases
+from services.metrics.snapshots.models import Snapshot
+from services.metrics.snapshots.report import write_report
 
 
-class SnapshotRoutes(Service):
+class SnapshotRoutes(WithLag):
+    @route("GET", "/report", "metrics:read")
+    def get_report(self, query: GoalsQuery) -> schemas.Report:
+        """The follow-up report of a unit and year, as a snapshot would freeze it now."""
+        with self.database.read_only() as session:
+            repeatable_read(session)
+            report = self._report(session, query.unit, query.year)
+            path = self.units.tree(session).path(query.unit)
+        goals = [goal for goal in report.goals if leavers.may_read(self.caller, goal.key, path)]
+        return replace(report, goals=goals)
+
     @route("POST", "/snapshots", "metrics:targets")
-    def take_snapshot(self, body: SnapshotRequest) -> Created[SnapshotResponse]:
-        """Take a snapshot of the goals of a unit and its districts and branches."""
-        period = requested_period(body.year, body.as_of)
+    def take_snapshot(self, body: schemas.SnapshotRequest) -> Created[schemas.SnapshotResponse]:
+        """Freeze the follow-up report of a unit and year. A snapshot never changes."""
+        period = requested_period(body.year)
+        if period.year > period.day.year:
+            raise invalid("year", "The year has not begun. Use this year or an earlier one.")
         with self.database.read_only() as session:
             repeatable_read(session)
             tree = self.units.tree(session)
@@ -21,14 +42,26 @@ class SnapshotRoutes(Service):
             stored = use_cases.find_snapshot(session, body)
             if stored is not None:
                 return Created(use_cases.redact_snapshot(stored, self.caller, tree), new=False)
-            content = use_cases.freeze_goals(GoalReader(session, tree, period), body.unit)
+            report = self._report(session, body.unit, body.year)
         with self.database.transaction() as session:
-            stored, new = use_cases.store_snapshot(session, body, content, self.caller.logged_as)
+            stored, new = use_cases.store_snapshot(session, body, report, self.caller.logged_as)
             return Created(use_cases.redact_snapshot(stored, self.caller, tree), new)
 
-    @route("GET", "/snapshots/<name>", "metrics:read")
-    def get_snapshot(self, name: str, query: SnapshotQuery) -> SnapshotResponse:
-        """A unit's snapshot by name. Goals that the caller may not read are omitted."""
+    @route("GET", "/snapshots", "metrics:read", response=Page[schemas.SnapshotSummary])
+    def list_snapshots(self, query: schemas.SnapshotsQuery) -> Page[Snapshot]:
+        """List a unit's own snapshots, newest first."""
         with self.database.read_only() as session:
-            stored = use_cases.get_snapshot(session, query.unit, name)
+            self.units.tree(session).check_known(query.unit)
+            return use_cases.list_snapshots(session, query)
+
+    @route("GET", "/snapshots/<uuid:snapshot_id>", "metrics:read")
+    def get_snapshot(self, snapshot_id: UUID) -> schemas.SnapshotResponse:
+        """A frozen report. Goals that the caller may not read are omitted."""
+        with self.database.read_only() as session:
+            stored = use_cases.get_snapshot(session, snapshot_id)
             return use_cases.redact_snapshot(stored, self.caller, self.units.tree(session))
+
+    def _report(self, session: Session, unit: str, year: int | None) -> schemas.Report:
+        lag, period = self.lag_watch.lag, requested_period(year)
+        lagging = not lag.current and bool(lag.behind_seconds)
+        return write_report(session, self.units.tree(session), unit, period, lagging=lagging)

@@ -1,73 +1,156 @@
-"""Requests and responses about snapshots."""
+"""Requests and responses about the follow-up report and its snapshots."""
 
-import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Annotated, Any
+from uuid import UUID
 
 import orjson
-from marshmallow import ValidationError, fields
+from marshmallow import fields
 
-from infra.validation.fields import Count, Day, UnitCode
+from infra.ids import new_id
+from infra.validation.fields import Count, NewId, UnitCode, Word
+from infra.validation.query_strings import Paging
 from infra.validation.schema import schema_of
-from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, GoalResponse, UnitResponse
+from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, CountsByName, Number, UnitResponse
+from services.metrics.programme.goals import GOALS, Kind
+from services.metrics.programme.pace import STATUSES
+from services.metrics.trends.schemas import WaveResponse
 
-NAME = re.compile(r"^[a-z0-9][a-z0-9-]{0,63}\Z")
-
-
-class SnapshotName(fields.String):
-    def __init__(self, **kwargs: Any) -> None:
-        shape = {"pattern": NAME.pattern.replace(r"\Z", "$"), "minLength": 1, "maxLength": 64}
-        super().__init__(metadata={**shape, "example": "kongress-2025"}, **kwargs)
-
-    def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
-        text = super()._deserialize(value, attr, data, **kwargs)
-        if not NAME.match(text):
-            raise ValidationError("Use 1 to 64 lower-case letters a to z, digits and hyphens.")
-        return text
+NOT_REPORTED = "not_reported"
 
 
 @dataclass(frozen=True, kw_only=True)
 class SnapshotRequest:
-    name: Annotated[str, SnapshotName()]
+    id: NewId = field(default_factory=new_id)
     unit: UnitCode = "SE"
     year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
-    as_of: Annotated[date | None, Day(date(FIRST_YEAR, 1, 1))] = None
 
 
 @dataclass(frozen=True, kw_only=True)
-class SnapshotQuery:
+class SnapshotsQuery(Paging):
     unit: UnitCode = "SE"
 
 
 @dataclass(frozen=True, kw_only=True)
-class FrozenUnitResponse(UnitResponse):
-    goals: list[GoalResponse]
+class ReportGoal:
+    """A goal's result. `wave` is the latest wave of the panel, for a goal that it measures."""
+
+    key: Annotated[str, Word(*GOALS)]
+    kind: Annotated[str, Word(*(kind.value for kind in Kind))]
+    value: Number
+    target: Number
+    local_target: Number
+    baseline: Number
+    status: Annotated[str, Word(*STATUSES, NOT_REPORTED)]
+    split: CountsByName
+    wave: WaveResponse | None
 
 
 @dataclass(frozen=True, kw_only=True)
-class FrozenResponse:
+class KeyFigures:
+    """The figures that the report follows over time and by unit. Null means not reported."""
+
+    members_total: Number
+    members_recruited: Number
+    conversations: Number
+    local_activities: Number
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportPeriod(KeyFigures):
+    """A month or a year, up to and including `last_day`."""
+
+    last_day: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportUnit(KeyFigures):
     unit: UnitCode
+    name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportCoverage:
+    """How many branches the unit has, and how many of them reported something of each kind."""
+
+    branches: int
+    anything: int
+    conversations: int
+    local_activities: int
+    courses_completed: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class CommitmentLevel:
+    """How many units of one level have a commitment, and how many have fulfilled it."""
+
+    level: Annotated[str, Word("party", "district", "branch")]
+    units: int
+    fulfilled: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportCommitment:
+    key: str
+    undertaking: str
+    undertaking_sv: str
+    levels: list[CommitmentLevel]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportMove(UnitResponse):
+    """A unit that got another parent during the year. The parents are given by name."""
+
+    moved_on: date
+    old_parent: str
+    new_parent: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class Report(UnitResponse):
+    """The follow-up of a unit and year. A figure that nobody reported is null, not zero.
+
+    `has_data` is false if nothing was recorded in the year. `lagging` is true if events were still
+    waiting to be counted. Units belong where they were on the day `as_of`.
+    """
+
     year: int
     as_of: date
-    units: list[FrozenUnitResponse]
+    has_data: bool
+    lagging: bool
+    coverage: ReportCoverage
+    moves: list[ReportMove]
+    goals: list[ReportGoal]
+    figures: dict[str, Number]
+    years: list[ReportPeriod]
+    months: list[ReportPeriod]
+    units: list[ReportUnit]
+    commitments: list[ReportCommitment]
 
 
 class StoredContent(fields.Nested):
     """Outputs the stored JSON byte for byte, so that it still matches the checksum."""
 
     def __init__(self) -> None:
-        super().__init__(schema_of(FrozenResponse))
+        super().__init__(schema_of(Report))
 
     def serialize(self, attr: str, obj: Any, accessor: Any = None, **kwargs: Any) -> Any:
         return orjson.Fragment(getattr(obj, attr))
 
 
 @dataclass(frozen=True, kw_only=True)
-class SnapshotResponse:
-    """A snapshot. `checksum` is the SHA-256 of `content` as compact JSON with sorted keys."""
-
-    name: Annotated[str, SnapshotName()]
+class SnapshotSummary:
+    id: UUID
+    unit: UnitCode
+    year: int
+    as_of: date
     taken_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class SnapshotResponse(SnapshotSummary):
+    """A frozen report. `checksum` is the SHA-256 of `content` as compact JSON with sorted keys."""
+
     checksum: str
     content: Annotated[str, StoredContent()]

@@ -1,44 +1,43 @@
-"""Takes and reads snapshots."""
+"""Stores and reads snapshots."""
 
+from dataclasses import asdict
 from hashlib import sha256
+from uuid import UUID
 
 import orjson
-from sqlalchemy.orm import Session
+from sqlalchemy import select
+from sqlalchemy.orm import Session, defer
 
 from infra import clock
-from infra.chunks import in_chunks
 from infra.database import insert_ignore
+from infra.database.paging import Page, page
 from infra.errors import Conflict, NotFound
-from infra.organisation.tree import ROOT, Tree
+from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.metrics.goals import leavers
-from services.metrics.goals.reader import GoalReader
-from services.metrics.goals.schemas import GoalResponse
 from services.metrics.snapshots import schemas
 from services.metrics.snapshots.models import Snapshot
 
-FROZEN_KINDS = ("party", "district", "branch")
-
-UNITS_PER_PART = 40
-
 
 def find_snapshot(session: Session, request: schemas.SnapshotRequest) -> Snapshot | None:
-    """Return the unit's snapshot with the requested name, or None.
-
-    Raises Conflict if that snapshot has a different year or date.
-    """
-    snapshot = session.get(Snapshot, (request.unit, request.name))
-    if snapshot is not None and (snapshot.year, snapshot.as_of) != (request.year, request.as_of):
-        raise Conflict("Another snapshot of the unit has this name. Choose another name.")
+    """Return the snapshot with the requested id. Raises Conflict for another unit or year."""
+    snapshot = session.get(Snapshot, request.id)
+    if snapshot is not None and (snapshot.unit, snapshot.year) != (request.unit, request.year):
+        raise Conflict("A snapshot of another unit or year has this `id`. Use a new one.")
     return snapshot
 
 
-def get_snapshot(session: Session, unit: str, name: str) -> Snapshot:
-    snapshot = session.get(Snapshot, (unit, name)) if schemas.NAME.match(name) else None
+def get_snapshot(session: Session, snapshot_id: UUID) -> Snapshot:
+    snapshot = session.get(Snapshot, snapshot_id)
     if snapshot is None:
-        raise NotFound("The unit has no such snapshot. Check the name and `unit`.")
+        raise NotFound("There is no such snapshot. `GET /snapshots` lists those of a unit.")
     return snapshot
+
+
+def list_snapshots(session: Session, query: schemas.SnapshotsQuery) -> Page[Snapshot]:
+    of_unit = select(Snapshot).where(Snapshot.unit == query.unit).options(defer(Snapshot.content))
+    return page(session, of_unit, (Snapshot.taken_at, Snapshot.id), query)
 
 
 def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.SnapshotResponse:
@@ -46,12 +45,11 @@ def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.S
 
     With the checksum of the full snapshot, the caller could find the removed values by brute force.
     """
-    if leavers.may_read(caller, leavers.GOAL_KEY, [ROOT]):
+    path = tree.path(snapshot.unit)
+    if leavers.may_read(caller, leavers.GOAL_KEY, path):
         return from_attributes(schemas.SnapshotResponse, snapshot)
     content = orjson.loads(snapshot.content)
-    for unit in content["units"]:
-        path = tree.path(unit["unit"])
-        unit["goals"] = [g for g in unit["goals"] if leavers.may_read(caller, g["key"], path)]
+    content["goals"] = [g for g in content["goals"] if leavers.may_read(caller, g["key"], path)]
     body = orjson.dumps(content, option=orjson.OPT_SORT_KEYS)
     return from_attributes(
         schemas.SnapshotResponse, snapshot, checksum=sha256(body).hexdigest(), content=body.decode()
@@ -59,41 +57,19 @@ def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.S
 
 
 def store_snapshot(
-    session: Session, request: schemas.SnapshotRequest, content: schemas.FrozenResponse, by: str
+    session: Session, request: schemas.SnapshotRequest, report: schemas.Report, by: str
 ) -> tuple[Snapshot, bool]:
-    units = [orjson.Fragment(_sorted_json(unit)) for unit in content.units]
-    body = orjson.dumps({**vars(content), "units": units}, option=orjson.OPT_SORT_KEYS)
+    """Return the stored snapshot, and whether it is new."""
+    body = orjson.dumps(asdict(report), option=orjson.OPT_SORT_KEYS)
     snapshot = Snapshot(
-        name=request.name,
+        id=request.id,
         unit=request.unit,
         year=request.year,
-        as_of=request.as_of,
+        as_of=report.as_of,
         taken_by=by,
         taken_at=clock.now(),
         checksum=sha256(body).hexdigest(),
         content=body.decode(),
     )
-    new = insert_ignore(session, Snapshot, [snapshot], "name")
+    new = insert_ignore(session, Snapshot, [snapshot], "id")
     return find_snapshot(session, request) or snapshot, bool(new)
-
-
-def _sorted_json(unit: schemas.FrozenUnitResponse) -> bytes:
-    # Round-trip through JSON, because orjson sorts only dict keys and `asdict` is slow.
-    return orjson.dumps(orjson.loads(orjson.dumps(unit)), option=orjson.OPT_SORT_KEYS)
-
-
-def freeze_goals(reader: GoalReader, unit: str) -> schemas.FrozenResponse:
-    nodes = [reader.tree.check_known(code) for code in sorted(reader.tree.subtree(unit))]
-    names = {n.code: n.name for n in nodes if n.kind in FROZEN_KINDS or n.code == unit}
-    goals: dict[str, list[GoalResponse]] = {}
-    for codes in in_chunks(names, UNITS_PER_PART):
-        goals.update(reader.goals(codes))
-    return schemas.FrozenResponse(
-        unit=unit,
-        year=reader.period.year,
-        as_of=reader.period.as_of,
-        units=[
-            schemas.FrozenUnitResponse(unit=code, name=name, goals=goals[code])
-            for code, name in names.items()
-        ],
-    )

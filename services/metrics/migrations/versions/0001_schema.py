@@ -132,10 +132,10 @@ def upgrade() -> None:
     )
     op.create_table(
         "snapshot",
-        sa.Column("unit", sa.String(64), primary_key=True),
-        sa.Column("name", sa.String(64), primary_key=True),
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("unit", sa.String(64), nullable=False, index=True),
         sa.Column("year", sa.Integer, nullable=False),
-        sa.Column("as_of", sa.Date),
+        sa.Column("as_of", sa.Date, nullable=False),
         sa.Column("taken_by", sa.String(200), nullable=False),
         sa.Column("taken_at", INSTANT, nullable=False),
         sa.Column("checksum", sa.String(64), nullable=False),

@@ -8,7 +8,7 @@ from infra import clock
 from infra.organisation.tree import ROOT
 from samtal.board import board
 from samtal.client import Client
-from samtal.demo import compare, organisation, state
+from samtal.demo import compare, organisation, reports, state
 from samtal.demo.compare import Difference
 from samtal.demo.plan import Plan
 from samtal.demo.player import Player
@@ -35,6 +35,7 @@ def play(
         if every_unit or run.played_until != today:
             expected = Player(client, bars, run.played_until).play(plan).expected
             differences = compare.wait_until_counted(client, expected, bars)
+            reports.freeze_last_year(client, plan)
             if every_unit:
                 differences = compare.find_differences(client, expected, plan, bars)
     run.finished(today).save(home)

@@ -48,6 +48,9 @@ def populate(system: System, reason: str) -> None:
         assert system.call("POST", "membership", "/members", body).ok
     leave = {"left_on": DAY, "reason": reason}
     assert system.call("POST", "membership", f"/members/{leaver}/leave", leave).ok
+    # A past year with nothing but the register has no report.
+    report = {"id": str(uuid4()), "unit": BRANCH, "arena": "door", "held_on": DAY, "count": 1}
+    assert system.call("POST", "campaign", "/conversations", report).ok
     system.settle()
     for unit in ("SE", DISTRICT, BRANCH, OTHER_BRANCH):
         snapshot = {"id": snapshot_id(unit), "year": YEAR, "unit": unit}

@@ -14,6 +14,12 @@ import { figureTable, goalTable, keyFigureTable, notReported, partOf, result, sp
 
 await loadStyles(new URL("report.css", import.meta.url));
 
+// Paper is white, also for a reader whose screen is dark.
+const { dataset } = document.documentElement;
+const { colorScheme } = dataset;
+addEventListener("beforeprint", () => Object.assign(dataset, { colorScheme: "light" }));
+addEventListener("afterprint", () => Object.assign(dataset, { colorScheme }));
+
 /** The goals and figures of each chapter. */
 const CHAPTERS = {
   members: `members_recruited members_total members_left members_welcomed young_recruited union_active_recruited
@@ -148,7 +154,9 @@ const body = (report) => html`
 export function reportDocument(report, frozen) {
   const [unit, year] = [report.name, report.year];
   const state = frozen ? t("report.frozen_at", { time: formatInstant(frozen.taken_at) }) : t("report.draft_about");
-  const source = frozen && html`<footer>${t("report.source")} ${location.origin}/report/${frozen.id}<br>
+  const source =
+    frozen &&
+    html`<footer>${t("report.source")} ${location.origin}/report/${frozen.id}<br>
     ${t("report.checksum")} ${frozen.checksum}</footer>`;
   return html`<article class="card report">
     <header>

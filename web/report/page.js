@@ -2,11 +2,11 @@
 
 /** @import { Screen } from "../frame/types.js" */
 import { get, getAll, post } from "../api/client.js";
-import { addressOf } from "../frame/address.js";
-import { yearMenu } from "../goals/year_menu.js";
+import { newId } from "../api/requests.js";
+import { addressOf, addressWith } from "../frame/address.js";
 import { confirm } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
-import { button, card, deadEnd, empty, page } from "../parts/layout.js";
+import { button, card, deadEnd, empty, page, yearMenu } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
 import { Table } from "../parts/table.js";
@@ -25,14 +25,16 @@ async function freeze({ unit, name, year }, id) {
   const consequence = t("report.freeze_about", { unit: name, year });
   const action = t("report.freeze");
   if (!(await confirm({ title: t("report.freeze_question"), consequence, action, isDestructive: false }))) return;
-  await act(async () => location.assign(addressOfFrozen(await post("/metrics/snapshots", { body: { id, unit, year } }))));
+  await act(async () =>
+    location.assign(addressOfFrozen(await post("/metrics/snapshots", { body: { id, unit, year } }))),
+  );
 }
 
 /** @type {Screen} */
 export default function reportScreen({ unit, query }) {
   const year = Number.parseInt(query.get("year") || String(thisYear()), 10);
   if (!(year >= 2000 && year <= 2100)) return () => deadEnd(t("goals.no_year"));
-  const id = crypto.randomUUID();
+  const id = newId();
   const draft = load(() => get("/metrics/report", { query: { unit: unit.code, year } }));
   const frozen = load(() => getAll("/metrics/snapshots", { query: { unit: unit.code } }));
   /** @type {Table<Metrics["SnapshotSummary"]>} */
@@ -54,9 +56,10 @@ export default function reportScreen({ unit, query }) {
     const action = report?.has_data
       ? button(t("report.freeze"), () => freeze(report, id), { variant: "primary" })
       : nothing;
+    const years = yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })));
     const list = part(frozen, (rows) => table.view(rows));
     return page(
-      { title: t("report.title"), subtitle: unit.name, actions: html`${yearMenu(year)}${action}` },
+      { title: t("report.title"), subtitle: unit.name, actions: html`${years}${action}` },
       html`${card({ title: t("report.frozen_list") }, list)}${part(draft, (shown) => reportDocument(shown))}`,
     );
   };

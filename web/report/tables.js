@@ -115,7 +115,9 @@ export const figureTable = ({ figures }, keys) =>
 export function keyFigureTable(label, rows, { hasBars = false } = {}) {
   const columns = KEY_FIGURES.map((key) => ({ key, highest: Math.max(1, ...rows.map(([, row]) => row[key] ?? 0)) }));
   const cell = (/** @type {number | null} */ value, /** @type {number} */ highest) =>
-    hasBars && value !== null ? html`<span class="with-bar">${bar(value / highest)}${count(value)}</span>` : count(value);
+    hasBars && value !== null
+      ? html`<span class="with-bar">${count(value)}${bar(value / highest)}</span>`
+      : count(value);
   return table(
     [label, ...KEY_FIGURES.map(nameOf)],
     rows.map(([name, row]) => [name, ...columns.map(({ key, highest }) => cell(row[key], highest))]),

@@ -1851,11 +1851,15 @@ export default {
   "duplicates.stale": "Somebody changed the details while you compared, so nothing was merged. Read them again.",
   "duplicates.status": "Membership",
   "report.title": "Follow-up report",
-  "report.about_commitments": "How many units have fulfilled each commitment. An empty cell means that it does not apply at that level. Associations count as local units.",
-  "report.about_missing": "The figures show what was reported in Samtal. “Not reported” means that there is no record, not that nothing happened.",
-  "report.about_panel": "From the wave that closed on {day}. Under each share are the number of answers and the margin of error (95 % confidence interval).",
+  "report.about_commitments":
+    "How many units have fulfilled each commitment. An empty cell means that it does not apply at that level. Associations count as local units.",
+  "report.about_missing":
+    "The figures show what was reported in Samtal. “Not reported” means that there is no record, not that nothing happened. “This year” and “now” mean the report's year and last day.",
+  "report.about_panel":
+    "From the wave that closed on {day}. Under each share are the number of answers and the margin of error (95 % confidence interval).",
   "report.about_trends": "Members are counted at the end of each period, the rest during it.",
-  "report.about_units": "In alphabetical order. The sum can differ from the total, which also includes what was done jointly.",
+  "report.about_units":
+    "In alphabetical order. The sum can differ from the total, which also includes what was done jointly.",
   "report.all": "All reports",
   "report.answers": "{count} answers",
   "report.baseline": "Baseline",
@@ -1867,12 +1871,14 @@ export default {
   "report.commitment": "Commitment",
   "report.commitments": "Commitments",
   "report.coverage": "{part} of {whole} branches reported something during the year.",
-  "report.coverage_kinds": "Conversations were reported by {conversations}, activities by {activities} and courses by {courses}.",
+  "report.coverage_kinds":
+    "Conversations were reported by {conversations}, activities by {activities} and courses by {courses}.",
   "report.draft": "Draft",
   "report.draft_about": "The figures can change until the report is frozen.",
   "report.due": "applies to {count}",
   "report.freeze": "Freeze the report",
-  "report.freeze_about": "The figures for {unit} in {year} are saved as they are now, at an address of their own. The frozen report cannot be changed or deleted, but you can freeze a new one later.",
+  "report.freeze_about":
+    "The figures for {unit} in {year} are saved as they are now, at an address of their own. The frozen report cannot be changed or deleted, but you can freeze a new one later.",
   "report.freeze_question": "Freeze the report?",
   "report.frozen": "Frozen",
   "report.frozen_at": "Frozen on {time}. The figures do not change.",
@@ -1880,25 +1886,30 @@ export default {
   "report.frozen_title": "Frozen report",
   "report.fulfilled": "Fulfilled",
   "report.heading": "Follow-up report {year}",
-  "report.imported": "Of those recruited, {count} came from an imported register. It lacks those who had left before the import, so recruits and leavers may be too few.",
+  "report.imported":
+    "Of those recruited, {count} came from an imported register. It lacks those who had left before the import, so recruits and leavers may be too few.",
   "report.lagging": "Some events were not counted yet, so the figures may be too low.",
   "report.level.branch": "Local units",
   "report.level.district": "Districts",
   "report.level.party": "The party",
   "report.measure": "Measure and definition",
   "report.month": "Month",
-  "report.moved": "{name} moved from {from} to {to} on {day}. Its members moved with it. What happened before the move counts for {from}, but the unit's own figures cover the whole year.",
-  "report.no_data": "There is no data about {unit} for {year}, so there is no report. An imported register is not enough for earlier years, since it lacks those who had left. Choose a year in which you used Samtal.",
-  "report.no_panel": "The panel's answers are shown only for districts and the whole party, so that no person can be recognised.",
+  "report.moved":
+    "{name} moved from {from} to {to} on {day}. Its members moved with it. What happened before the move counts for {from}, but the unit's own figures cover the whole year.",
+  "report.no_data":
+    "There is no data about {unit} for {year}, so there is no report. An imported register is not enough for earlier years, since it lacks those who had left. Choose a year in which you used Samtal.",
+  "report.no_panel":
+    "The panel's answers are shown only for districts and the whole party, so that no person can be recognised.",
   "report.no_wave": "Not reported: no wave with answers had closed.",
   "report.nobody_due": "Applies to nobody",
-  "report.none_frozen": "No report is frozen yet. Read the draft below, and freeze it when you want to print or share it.",
+  "report.none_frozen":
+    "No report is frozen yet. Read the draft below, and freeze it when you want to print or share it.",
   "report.not_reported": "Not reported",
   "report.notes": "About the figures",
   "report.print": "Print",
   "report.print_about": "Print on A4, or save as a PDF in the print dialog.",
   "report.source": "This report is at",
-  "report.too_few": "Too few to show",
+  "report.too_few": "Too few, or not ready",
   "report.unfinished": "The year was not over. The results run until {day}, but the targets are for the whole year.",
   "report.units": "Unit by unit",
   "report.until": "Up to",

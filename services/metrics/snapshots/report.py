@@ -59,7 +59,7 @@ def _has_data(reader: GoalReader, unit: str) -> bool:
         return False
     flows = values_in_year(reader.session, [ROOT], year, stocks=())[ROOT]
     was_used = year == this_year or any(
-        count and name != "recruited.import" and not name.endswith(".due")
+        count and not name.startswith(("recruited.", "left.")) and not name.endswith(".due")
         for name, count in flows.items()
     )
     return was_used and any(reader.measures([unit])[unit].values())

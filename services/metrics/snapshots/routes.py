@@ -14,7 +14,6 @@ from services.metrics.goals import leavers
 from services.metrics.goals.schemas import GoalsQuery
 from services.metrics.programme.period import requested_period
 from services.metrics.snapshots import schemas, use_cases
-from services.metrics.snapshots.models import Snapshot
 from services.metrics.snapshots.report import write_report
 
 
@@ -47,8 +46,8 @@ class SnapshotRoutes(WithLag):
             stored, new = use_cases.store_snapshot(session, body, report, self.caller.logged_as)
             return Created(use_cases.redact_snapshot(stored, self.caller, tree), new)
 
-    @route("GET", "/snapshots", "metrics:read", response=Page[schemas.SnapshotSummary])
-    def list_snapshots(self, query: schemas.SnapshotsQuery) -> Page[Snapshot]:
+    @route("GET", "/snapshots", "metrics:read")
+    def list_snapshots(self, query: schemas.SnapshotsQuery) -> Page[schemas.SnapshotSummary]:
         """List a unit's own snapshots, newest first."""
         with self.database.read_only() as session:
             self.units.tree(session).check_known(query.unit)

@@ -35,9 +35,12 @@ def get_snapshot(session: Session, snapshot_id: UUID) -> Snapshot:
     return snapshot
 
 
-def list_snapshots(session: Session, query: schemas.SnapshotsQuery) -> Page[Snapshot]:
+def list_snapshots(
+    session: Session, query: schemas.SnapshotsQuery
+) -> Page[schemas.SnapshotSummary]:
     of_unit = select(Snapshot).where(Snapshot.unit == query.unit).options(defer(Snapshot.content))
-    return page(session, of_unit, (Snapshot.taken_at, Snapshot.id), query)
+    rows = page(session, of_unit, (Snapshot.taken_at, Snapshot.id), query)
+    return Page([from_attributes(schemas.SnapshotSummary, row) for row in rows.items], rows.next)
 
 
 def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.SnapshotResponse:

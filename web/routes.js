@@ -19,6 +19,12 @@ export const ROUTES = [
     screen: () => import("./goals/page.js"),
   },
   {
+    path: "/goals/targets",
+    title: "targets.title",
+    scope: "metrics:read",
+    screen: () => import("./goals/targets/page.js"),
+  },
+  {
     path: "/calls",
     title: "calls.title",
     scope: "membership:welcome",

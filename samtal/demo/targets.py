@@ -13,6 +13,7 @@ The demo uses this number as the first year's activity target.
 """
 
 TRIED_ACTIVITIES_BEFORE = 30
+TRIED_LOCAL_ACTIVITIES = 50
 TRIED_ELECTION_TARGET = 7_000
 """The tried branch's conversation target in election years, when the party has none."""
 
@@ -42,7 +43,9 @@ def set_for_party(client: Client, plan: Plan) -> list[Request]:
             body = {"target": round(TRIED_ELECTION_TARGET * plan.tried_size)}
             path = f"/targets/conversations/{year}/{plan.tried.code}"
             requests.append(Request("metrics", path, body, "PUT"))
-    return requests
+    local = {"target": round(TRIED_LOCAL_ACTIVITIES * plan.tried_size), "local": True}
+    path = f"/targets/local_activities/{plan.today.year}/{plan.tried.code}"
+    return [*requests, Request("metrics", path, local, "PUT")]
 
 
 def _break_down(plan: Plan, key: str, year: int, unit: str) -> Request:

@@ -925,6 +925,11 @@ def _break_down(given: Given) -> Body:
     return {"by": "even", "preview": False}
 
 
+def _parts(given: Given) -> Body:
+    given.aim()
+    return {"parts": [], "force": False}
+
+
 def _interest(given: Given) -> Body:
     return {
         "id": str(uuid4()),
@@ -1347,6 +1352,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "force": False,
     },
     "metrics POST /targets/{key}/{year}/{unit}/break-down": _break_down,
+    "metrics PUT /targets/{key}/{year}/{unit}/break-down": _parts,
     "metrics PUT /baselines/{key}": lambda given: {
         "value": 5,
         "source": "Verksamhetsberättelsen",

@@ -132,6 +132,8 @@ def take_all(browser: Browser) -> None:
         take(page, "mailing", first_row(page, "/mailings"))
         take(page, "area", first_row(page, "/doors"))
     with visit(browser, "chair", "SE") as page:
+        take(page, "targets", "/goals/targets")
+        take(page, "breakdown", "/goals/targets?goal=members_recruited")
         take(page, "goal", "/goals?goal=members_recruited")
         take(page, "units", "/units?unit=skane")
         take(page, "unit", f"/units/{BRANCH}")

@@ -150,12 +150,16 @@ def import_register(page: Page, home: Path) -> None:
 
 
 def set_targets(page: Page) -> None:
-    click(page, "Sätt mål")
-    for goal, target in {"Värvade medlemmar": "120", "Medlemmar": "900"}.items():
-        page.get_by_role("dialog").get_by_label(goal, exact=True).fill(target)
+    follow(page, "Sätt mål")
+    expect(page.get_by_text("saknar medlemmar i 287 av 290 arbetarekommuner")).to_be_visible()
+    click(page, f"Sätt mål för {today().year}")
+    for goal, target in {"members_recruited": "120", "members_total": "900"}.items():
+        page.get_by_role("dialog").locator(f"[name={goal}]").fill(target)
     take_picture(page, "targets")
     click(page, "Spara")
-    expect(page.locator(".notice")).to_contain_text("Årets mål är sparade.")
+    expect(page.locator(".notice")).to_contain_text("Målen är sparade.")
+    follow(page, "Översikt")
+    page.wait_for_load_state("networkidle")
     expect(page.locator(".first-day")).to_have_count(0)
 
 

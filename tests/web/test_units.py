@@ -1,4 +1,4 @@
-"""A district's chair supports its branches, and divides its targets among them."""
+"""A district's chair supports its branches, and a branch's chair keeps its associations."""
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -48,32 +48,6 @@ def test_agreement_is_recorded_ended_found_again_and_undone(page: Page, embedded
     page.goto("/units?list=agreements")
     row.get_by_role("button", name="Öppna igen").click()
     expect(row).to_contain_text("Följ upp")
-
-
-def test_breakdown_needs_members_and_names_its_consequence(page: Page, embedded: System) -> None:
-    year = today().year
-    target = {"target": 40, "force": True}
-    assert embedded.call("PUT", "metrics", f"/targets/conversations/{year}/blekinge", target).ok
-
-    def target_of_karlskrona() -> object:
-        return embedded.call("GET", "metrics", "/goals/conversations?unit=1080").json()["target"]
-
-    # The district's own chair would be a member in it.
-    sign_in(page, embedded, unit="SE")
-    page.goto("/units?unit=blekinge")
-    page.get_by_role("button", name="Bryt ner målen").click()
-    page.get_by_role("radio", name="40 i år").check()
-    page.get_by_role("button", name="Fortsätt").click()
-    expect(page.get_by_role("alert")).to_contain_text("Importera medlemmarna först")
-
-    join(embedded, "1080")
-    embedded.settle()
-    page.get_by_role("button", name="Fortsätt").click()
-    expect(page.get_by_role("dialog")).to_contain_text("4 enheter får målet 0")
-    assert target_of_karlskrona() is None
-    page.get_by_role("button", name="Bryt ner", exact=True).click()
-    expect(page.get_by_text("målet är fördelat")).to_be_visible()
-    assert target_of_karlskrona() == 40
 
 
 def test_branch_chair_creates_renames_and_closes_association(page: Page, embedded: System) -> None:

@@ -115,6 +115,7 @@ export const goalCard = (board, goal) => html`
   <section class="card goal goal-card" data-goal=${goal.key}>
     <div class="heading"><h2><a href=${goalAddress(board, goal.key)}>${nameOf(goal.key)}</a></h2>${statusTag(goal)}</div>
     ${figure(goal, { isLarge: true })}${goalBar(goal)}
+    ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>` : nothing}
     <small class="soft">${footnote(goal)}</small>
   </section>`;
 

@@ -16,6 +16,7 @@ import { t } from "../texts/text.js";
 import { goalDetail } from "./detail.js";
 import { goalAddress, goalRows, MAIN_GOALS, mainGoals, meaningOf, nameOf } from "./goal_card.js";
 import { lagNotice, loadBoard, updateControl } from "./live_board.js";
+import { targetsAddress } from "./targets/links.js";
 
 const GROUPS = /** @type {const} */ (["members", "learning", "officers", "local", "panel"]);
 
@@ -71,6 +72,7 @@ function actions(query) {
     return { done: t("goals.downloaded") };
   };
   return html`${yearMenu(query.year, (year) => location.assign(addressWith({ year })))}
+    ${button(t("targets.open"), targetsAddress({ ...query, year: thisYear() }), { icon: "target" })}
     ${button(t("goals.download"), () => act(save), { variant: "primary", icon: "download" })}`;
 }
 

@@ -11,7 +11,6 @@ import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { bar, button, card, rows, tag } from "../parts/layout.js";
 import { load } from "../parts/loading.js";
-import { editTargets, readTargets } from "../settings/targets.js";
 import { thisYear } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 
@@ -19,15 +18,19 @@ await loadStyles(new URL("first_day.css", import.meta.url));
 
 /** @typedef {{key: "name" | "register" | "chairs" | "targets", isDone: boolean, action: Parameters<typeof button>[1]}} Step */
 
+/** @param {number} year */
+const readTargets = async (year) => (await get("/metrics/targets", { query: { unit: PARTY, year } })).items;
+
 async function readProgress() {
-  const [chairs, targets, earlier] = await Promise.all([
+  const [chairs, ...years] = await Promise.all([
     get("/membership/assignments", { query: { unit: PARTY, children: true, role: "chair", limit: 1 } }),
     readTargets(thisYear()),
+    readTargets(thisYear() + 1),
     // Otherwise the list would return on New Year's Day.
     readTargets(thisYear() - 1),
   ]);
-  const hasTargets = [...targets, ...earlier].some((each) => each.target_from === "set");
-  return { hasChair: chairs.items.length > 0, hasTargets, targets };
+  const hasTargets = years.flat().some((each) => each.target_from === "set");
+  return { hasChair: chairs.items.length > 0, hasTargets };
 }
 
 /**
@@ -35,14 +38,14 @@ async function readProgress() {
  * @param {Board} board
  * @returns {Step[]}
  */
-function stepsOf({ hasChair, hasTargets, targets }, board) {
+function stepsOf({ hasChair, hasTargets }, board) {
   const members = board.goals.find((goal) => goal.key === "members_total")?.value ?? 0;
   return [
     { key: "name", isDone: organisation.name !== null, action: "/settings" },
     // `samtal setup` has registered the chair.
     { key: "register", isDone: members > 1, action: "/members/import" },
     { key: "chairs", isDone: hasChair, action: "/posts" },
-    { key: "targets", isDone: hasTargets, action: () => editTargets(targets) },
+    { key: "targets", isDone: hasTargets, action: "/goals/targets" },
   ];
 }
 

@@ -1,6 +1,7 @@
 /** A unit's commitments in one year: those that are left, then those that are done. */
 
 import { get, post } from "../api/client.js";
+import { targetsAddress } from "../goals/targets/links.js";
 import { html } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { bar, button, empty, rows } from "../parts/layout.js";
@@ -11,6 +12,9 @@ import { language } from "../texts/language.js";
 import { t } from "../texts/text.js";
 
 /** @typedef {Membership["CommitmentResponse"]} Commitment */
+
+/** The commitments that are carried out on the page of targets. */
+const ABOUT_TARGETS = ["campaign.local_goals", "campaign.break_down"];
 
 /**
  * Records a commitment as done today, or takes back the record.
@@ -33,7 +37,9 @@ function toggle(unit, { key, fulfilled_on }) {
  * @param {Commitment} commitment
  */
 function row(unit, year, commitment) {
-  const title = capitalise(language === "sv" ? commitment.undertaking_sv : commitment.undertaking);
+  const about = capitalise(language === "sv" ? commitment.undertaking_sv : commitment.undertaking);
+  const isLinked = ABOUT_TARGETS.includes(commitment.key) && year >= thisYear();
+  const title = isLinked ? html`<a href=${targetsAddress({ unit, year })}>${about}</a>` : about;
   const fact = language === "sv" ? commitment.fulfilled_by_sv : commitment.fulfilled_by;
   const change = () => toggle(unit, commitment);
   if (commitment.fulfilled_on) {
@@ -41,13 +47,13 @@ function row(unit, year, commitment) {
       lead: icon("check"),
       title,
       about: formatDay(commitment.fulfilled_on),
-      end: !fact && button(t("plan.reopen"), change, { variant: "tertiary", about: title }),
+      end: !fact && button(t("plan.reopen"), change, { variant: "tertiary", about }),
     };
   }
   return {
     title,
     about: fact && t("plan.by_itself", { fact }),
-    end: !fact && year === thisYear() && button(t("plan.fulfil"), change, { about: title }),
+    end: !fact && year === thisYear() && button(t("plan.fulfil"), change, { about }),
   };
 }
 

@@ -11,12 +11,10 @@ import { Form } from "../parts/form.js";
 import { html, keyed, nothing } from "../parts/html.js";
 import { button, card, page, tabs } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
-import { thisYear } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { introductionCard } from "./introduction.js";
 import { joiningCard } from "./joining.js";
 import { recipientsCard } from "./recipients.js";
-import { editTargets, readTargets } from "./targets.js";
 import { templatesCard } from "./templates.js";
 import { wordCards } from "./words.js";
 
@@ -157,13 +155,9 @@ export default function settings({ query }) {
     address: addressWith({ tab: name }),
     isCurrent: name === current,
   }));
-  const targets = load(() => readTargets(thisYear()));
-  return () => {
-    const { value } = targets;
-    const actions = value && button(t("targets.open"), () => editTargets(value), { icon: "target" });
-    return page(
-      { title: t("settings.title"), subtitle: t("settings.about"), actions },
+  return () =>
+    page(
+      { title: t("settings.title"), subtitle: t("settings.about") },
       html`${tabs(t("settings.title"), entries)}${content()}`,
     );
-  };
 }

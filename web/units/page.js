@@ -2,13 +2,13 @@
 
 /** @import { Screen } from "../frame/types.js" */
 import { addressWith } from "../frame/address.js";
+import { breakDownButton } from "../goals/targets/links.js";
 import { html, nothing } from "../parts/html.js";
 import { card, page, tabs } from "../parts/layout.js";
 import { part } from "../parts/loading.js";
 import { t } from "../texts/text.js";
 import { agreementList } from "./agreements.js";
 import { createButton } from "./associations.js";
-import { breakDownButton } from "./break_down.js";
 import { loadNeeds, needTable } from "./needs.js";
 import { loadUndone, undoneNotice } from "./undone.js";
 
@@ -38,7 +38,7 @@ export default function units({ session, unit, query }) {
     const isUnknown = list === "undone" && !shown?.length && undone.value?.missing.length;
     return html`${undoneNotice(undone)}${shown && !isUnknown ? table.view(shown) : nothing}`;
   }
-  const breakDown = breakDownButton(unit.code, isBranch ? "secondary" : "primary");
+  const breakDown = () => breakDownButton(unit.code, isBranch ? "secondary" : "primary");
   const content = list === "agreements" ? agreementList(unit.code, session) : () => part(needs, unitTable);
 
   const entries = () =>

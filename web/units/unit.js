@@ -6,6 +6,7 @@ import { ApiError } from "../api/requests.js";
 import { addressOf } from "../frame/address.js";
 import { getUnit } from "../frame/session.js";
 import { mainGoals } from "../goals/goal_card.js";
+import { breakDownButton } from "../goals/targets/links.js";
 import { html, nothing } from "../parts/html.js";
 import { button, card, deadEnd, empty, facts, page, phoneLink, rows, tag } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
@@ -13,11 +14,10 @@ import { formatNumber } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { addAgreement, agreementList } from "./agreements.js";
 import { createButton } from "./associations.js";
-import { breakDownButton } from "./break_down.js";
 import { formatChange, lastActive, loadNeeds, needTable, reasons, unitAddress } from "./needs.js";
 import { loadUndone, undoneCard, undoneNotice } from "./undone.js";
 
-const POSTS = /** @type {const} */ (["welcome_officer", "programme_officer", "union_leader"]);
+const POSTS = /** @type {const} */ (["chair", "welcome_officer", "programme_officer", "union_leader"]);
 const PURPOSE = "Stöd till enheten";
 
 /** Returns the holders of the unit's own posts, with their contact details. @param {string} unit */
@@ -69,7 +69,7 @@ const wayBack = ({ ancestors: [parent, ...higher], parent_name }, chosen) =>
 function belowCard(code) {
   const below = loadNeeds(code);
   const undone = loadUndone(code);
-  const breakDown = breakDownButton(code, "secondary");
+  const breakDown = () => breakDownButton(code, "secondary");
   /** @type {ReturnType<typeof needTable> | undefined} */
   let table;
   return (/** @type {Access["PlacedUnit"]} */ shown) => {

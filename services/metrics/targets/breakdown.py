@@ -1,15 +1,15 @@
 """Assigns targets to units, either individually or by dividing the parent's target."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.apportion import apportion
 from services.metrics.goals.reader import GoalReader
-from services.metrics.programme.goals import GOALS, Goal, goals_of
-from services.metrics.programme.period import Period
-from services.metrics.targets import schemas, use_cases
+from services.metrics.programme.goals import Goal
+from services.metrics.programme.pace import as_number
+from services.metrics.targets import queries, schemas, use_cases
 from services.metrics.targets.events import TargetBrokenDown
 
 
@@ -39,68 +39,106 @@ def withdraw_target(
     return schemas.TargetResponse(key=goal.key, year=year, unit=unit, target=target, local=local)
 
 
+def get_breakdown(reader: GoalReader, goal: Goal, unit: str) -> schemas.BreakDownResponse:
+    """Return a unit's target and the parts that its child units have now."""
+    if not goal.divisible:
+        raise Conflict("This goal's target cannot be divided: it holds for each unit by itself.")
+    below = reader.tree.children(unit)
+    targets, members = reader.targets([unit, *below], goal), queries.count_members(reader, below)
+    children = [
+        schemas.PartResponse(
+            unit=node.code,
+            name=node.name,
+            open=node.open,
+            members=members[node.code],
+            population=node.population,
+            target=targets.assigned(goal, node.code),
+            local_target=targets.local(goal, node.code),
+        )
+        for node in map(reader.tree.check_known, below)
+        if node.open or targets.assigned(goal, node.code) is not None
+    ]
+    return schemas.BreakDownResponse(
+        key=goal.key,
+        year=reader.period.year,
+        unit=unit,
+        target=targets.target(goal, unit),
+        remainder=targets.remainder(goal, unit, below),
+        children=children,
+    )
+
+
 def break_target_down(
     reader: GoalReader, goal: Goal, unit: str, request: schemas.BreakDownRequest, *, by: str
 ) -> schemas.BreakDownResponse:
     """Divide a unit's target among its open child units, replacing their targets."""
     use_cases.lock_targets(reader.session)
-    nodes = {code: reader.tree.check_known(code) for code in reader.tree.children(unit)}
-    targets = reader.targets([unit, *nodes], goal)
-    target = targets.target(goal, unit)
-    if not goal.divisible:
-        raise Conflict("This goal's target cannot be divided: it holds for each unit by itself.")
-    if target is None:
-        raise Conflict("The unit has no target in that year. Set one first.")
-    weights = _weights(reader, [code for code, node in nodes.items() if node.open], request.by)
-    parts = apportion(int(target), weights)
-    year = reader.period.year
+    current = get_breakdown(reader, goal, unit)
+    parts = _check_parts(reader, goal, unit, request.fixed, "fixed")
+    rest = _check_sum(current, parts, "fixed")
+    if not any(child.open for child in current.children):
+        raise Conflict("The unit has no open units one level down.")
+    others = [child for child in current.children if child.open and child.unit not in parts]
+    if others:
+        parts |= apportion(rest, _weights(others, request.by))
     if not request.preview:
-        session, values = reader.session, {code: parts.get(code) for code in nodes}
-        use_cases.set_targets(session, goal, year, values, local=False, how="broken_down", by=by)
-        if any(value != targets.assigned(goal, code) for code, value in values.items()):
-            outbox.append(session, TargetBrokenDown(goal=goal.key, unit=unit, year=year))
-    children = [
-        schemas.PartResponse(
-            unit=code,
-            name=nodes[code].name,
-            weight=weight,
-            target=parts[code],
-            previous=targets.assigned(goal, code),
-            local_target=targets.local(goal, code),
-        )
-        for code, weight in weights.items()
-    ]
-    return schemas.BreakDownResponse(
-        key=goal.key,
-        year=year,
-        unit=unit,
-        target=int(target),
-        by=request.by,
-        preview=request.preview,
-        children=children,
-    )
+        _store(reader, goal, current, parts, by)
+    children = [replace(child, target=parts.get(child.unit)) for child in current.children]
+    return replace(current, children=children, remainder=0 if others else rest)
 
 
-def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
-    below = reader.tree.children(unit)
-    targets = reader.targets([unit, *below])
-    listed = []
-    for goal in goals_of(reader.tree.check_known(unit).kind):
-        target = targets.target(goal, unit)
-        remainder = targets.remainder(goal, unit, below) if goal.divisible else None
-        item = schemas.ListedTarget(
-            key=goal.key,
-            target=target,
-            target_from=targets.origin(goal, unit),
-            local_target=targets.local(goal, unit),
-            baseline=targets.baseline(goal, unit),
-            baseline_source=targets.source(goal, unit),
-            divisible=goal.divisible,
-            broken_down=None if target is None or remainder is None else target - remainder,
-            remainder=remainder,
-        )
-        listed.append(item)
-    return listed
+def set_parts(
+    reader: GoalReader, goal: Goal, unit: str, request: schemas.PartsRequest, *, by: str
+) -> schemas.BreakDownResponse:
+    """Replace the targets of all child units with the given ones."""
+    use_cases.lock_targets(reader.session)
+    current = get_breakdown(reader, goal, unit)
+    parts = _check_parts(reader, goal, unit, request.parts, "parts")
+    if parts and not request.force:
+        _check_sum(current, parts, "parts")
+    _store(reader, goal, current, parts, by)
+    reader.session.flush()
+    return get_breakdown(reader, goal, unit)
+
+
+def _check_parts(
+    reader: GoalReader, goal: Goal, unit: str, parts: Sequence[schemas.PartRequest], field: str
+) -> dict[str, float]:
+    """Return the targets by unit. Raises Invalid for `field`."""
+    values = {part.unit: as_number(part.target) for part in parts}
+    if len(values) < len(parts):
+        raise invalid(field, "A unit occurs twice. Give each unit one target.")
+    if not values.keys() <= set(reader.tree.children(unit)):
+        raise invalid(field, "Use only units that are one level below this unit.")
+    for value in values.values():
+        use_cases.check_value(goal, value, field)
+    return values
+
+
+def _check_sum(current: schemas.BreakDownResponse, parts: Mapping[str, float], field: str) -> int:
+    """Return what the parts leave of the target. Raises Conflict if they add up to more."""
+    if current.target is None:
+        raise Conflict("The unit has no target in that year. Set one first.")
+    rest = int(current.target - sum(parts.values()))
+    if rest < 0:
+        message = f"They add up to {-rest} more than the target. Lower them, or raise the target."
+        raise Conflict("The parts exceed the unit's target.", {field: [message]})
+    return rest
+
+
+def _store(
+    reader: GoalReader,
+    goal: Goal,
+    current: schemas.BreakDownResponse,
+    parts: Mapping[str, float],
+    by: str,
+) -> None:
+    session, year = reader.session, reader.period.year
+    before = {child.unit: child.target for child in current.children if child.target is not None}
+    values = {code: parts.get(code) for code in reader.tree.children(current.unit)}
+    use_cases.set_targets(session, goal, year, values, local=False, how="broken_down", by=by)
+    if parts and parts != before:
+        outbox.append(session, TargetBrokenDown(goal=goal.key, unit=current.unit, year=year))
 
 
 def _check_remainder(reader: GoalReader, goal: Goal, unit: str, value: float) -> None:
@@ -120,20 +158,14 @@ def _check_remainder(reader: GoalReader, goal: Goal, unit: str, value: float) ->
         raise conflict
 
 
-def _weights(reader: GoalReader, units: list[str], by: str) -> Mapping[str, int]:
-    if not units:
-        raise Conflict("The unit has no open units one level down.")
+def _weights(units: Sequence[schemas.PartResponse], by: str) -> Mapping[str, int]:
     if by == "even":
-        return dict.fromkeys(units, 1)
+        return {each.unit: 1 for each in units}
     if by == "population":
-        population = {code: reader.tree.check_known(code).population or 0 for code in units}
-        if not all(population.values()):
+        if not all(each.population for each in units):
             raise invalid("by", "Some of the units have no population. Use `even` or `members`.")
-        return population
-    today = reader.period.day
-    now = replace(reader, period=Period(today.year, today))
-    measures = now.measures(units, GOALS["members_total"])
-    members = {code: max(0, measures[code].get("members", 0)) for code in units}
-    if not any(members.values()):
-        raise invalid("by", "None of the units has members. Use `even` or `population`.")
-    return members
+        return {each.unit: each.population or 0 for each in units}
+    if not any(each.members for each in units):
+        message = "None of the units has members. Import them first, or use `even` or `population`."
+        raise invalid("by", message)
+    return {each.unit: each.members for each in units}

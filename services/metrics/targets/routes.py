@@ -9,13 +9,11 @@ from infra.errors import Forbidden, invalid
 from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.service import Service
-from infra.validation.query_strings import Paging
-from infra.validation.schema import from_attributes
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, GoalsQuery
 from services.metrics.programme.goals import get_goal
 from services.metrics.programme.period import Period, requested_period
-from services.metrics.targets import breakdown, schemas, use_cases
+from services.metrics.targets import breakdown, queries, schemas, use_cases
 
 TARGET_URL = "/targets/<key>/<int:year>/<unit>"
 
@@ -34,8 +32,15 @@ class TargetRoutes(Service):
         with self.database.read_only() as session:
             reader = GoalReader(session, self.units.tree(session), period)
             reader.tree.check_known(query.unit)
-            targets = breakdown.list_targets(reader, query.unit)
-        return schemas.TargetsResponse(unit=query.unit, year=period.year, items=targets, next=None)
+            children = map(reader.tree.check_known, reader.tree.children(query.unit))
+            return schemas.TargetsResponse(
+                unit=query.unit,
+                year=period.year,
+                register=queries.describe_register(reader, query.unit),
+                child_units=sum(child.open for child in children),
+                items=queries.list_targets(reader, query.unit),
+                next=None,
+            )
 
     @route("PUT", TARGET_URL, "metrics:targets")
     def set_target(
@@ -45,7 +50,7 @@ class TargetRoutes(Service):
 
         With `local`, set the target that the unit chooses for itself instead.
         """
-        goal, by = get_goal(key), self.caller.logged_as
+        goal, by = get_goal(key), self._author()
         with self.database.transaction() as session:
             reader = self._reader(session, year, unit, from_above=not body.local)
             reader.tree.check_active_on(unit, date(year, 1, 1))
@@ -65,32 +70,43 @@ class TargetRoutes(Service):
         self, key: str, year: int, unit: str, query: schemas.WithdrawalQuery
     ) -> schemas.TargetResponse:
         """Withdraw a target. The programme's default target, if any, then applies."""
-        goal, local, by = get_goal(key), query.local, self.caller.logged_as
+        goal, local, by = get_goal(key), query.local, self._author()
         with self.database.transaction() as session:
             reader = self._reader(session, year, unit, from_above=not local)
             return breakdown.withdraw_target(reader, goal, unit, local=local, by=by)
+
+    @route("GET", f"{TARGET_URL}/break-down", "metrics:read")
+    def get_target_parts(self, key: str, year: int, unit: str) -> schemas.BreakDownResponse:
+        """The parts of a unit's target that its child units have, and the remainder."""
+        goal = get_goal(key)
+        with self.database.read_only() as session:
+            return breakdown.get_breakdown(self._reader(session, year, unit), goal, unit)
 
     @route("POST", f"{TARGET_URL}/break-down", "metrics:targets")
     def break_target_down(
         self, key: str, year: int, unit: str, body: schemas.BreakDownRequest
     ) -> schemas.BreakDownResponse:
         """Divide a unit's target among its child units, replacing their targets."""
-        goal, by = get_goal(key), self.caller.logged_as
+        goal, by = get_goal(key), self._author()
         with self.database.transaction() as session:
             reader = self._reader(session, year, unit)
             return breakdown.break_target_down(reader, goal, unit, body, by=by)
 
-    @route("GET", f"{TARGET_URL}/history", "metrics:read")
-    def get_target_history(
-        self, key: str, year: int, unit: str, query: Paging
-    ) -> schemas.HistoryResponse:
-        """The change history of a unit's baseline and of its targets for one year."""
-        goal = get_goal(key)
+    @route("PUT", f"{TARGET_URL}/break-down", "metrics:targets")
+    def set_target_parts(
+        self, key: str, year: int, unit: str, body: schemas.PartsRequest
+    ) -> schemas.BreakDownResponse:
+        """Replace the targets of all child units at once, such as with an edited preview."""
+        goal, by = get_goal(key), self._author()
+        with self.database.transaction() as session:
+            return breakdown.set_parts(self._reader(session, year, unit), goal, unit, body, by=by)
+
+    @route("GET", "/target-changes", "metrics:read")
+    def list_target_changes(self, query: schemas.ChangesQuery) -> schemas.HistoryResponse:
+        """The changes of a unit's baselines and of its targets for one year, newest first."""
+        year = requested_period(query.year).year
         with self.database.read_only() as session:
-            self._reader(session, year, unit)
-            page = use_cases.list_changes(session, goal.key, year, unit, query)
-        changes = [from_attributes(schemas.ChangeResponse, change) for change in page.items]
-        return schemas.HistoryResponse(items=changes, next=page.next)
+            return queries.list_changes(self._reader(session, year, query.unit), query)
 
     @route("PUT", "/baselines/<key>", "metrics:targets")
     def set_baseline(self, key: str, body: schemas.BaselineRequest) -> schemas.BaselineResponse:
@@ -98,7 +114,24 @@ class TargetRoutes(Service):
         goal = get_goal(key)
         with self.database.transaction() as session:
             self._reader(session, clock.today().year, body.unit, from_above=True)
-            return use_cases.set_baseline(session, goal, body, by=self.caller.logged_as)
+            return use_cases.set_baseline(session, goal, body, by=self._author())
+
+    @route("DELETE", "/baselines/<key>", "metrics:targets")
+    def withdraw_baseline(self, key: str, query: schemas.BaselineQuery) -> schemas.BaselineResponse:
+        """Withdraw a baseline. The programme's or the first panel wave's, if any, then applies."""
+        goal, unit = get_goal(key), query.unit
+        with self.database.transaction() as session:
+            reader = self._reader(session, clock.today().year, unit, from_above=True)
+            use_cases.withdraw_baseline(session, goal, unit, by=self._author())
+            session.flush()
+            targets = reader.targets([unit], goal)
+        value, source = targets.baseline(goal, unit), targets.source(goal, unit)
+        return schemas.BaselineResponse(key=goal.key, unit=unit, value=value, source=source)
+
+    def _author(self) -> str:
+        """Return who makes a change. A person is their post, so the history names no member."""
+        caller = self.caller
+        return f"chair:{caller.unit}:{caller.logged_as}" if caller.person else caller.logged_as
 
     def _reader(
         self, session: Session, year: int, unit: str, *, from_above: bool = False

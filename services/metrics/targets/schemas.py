@@ -1,19 +1,23 @@
 """Requests and responses about targets."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 
 from marshmallow import ValidationError, fields
+from marshmallow.validate import Length
 
 from infra.validation.fields import QueryFlag, UnitCode, Word
+from infra.validation.query_strings import Paging
 from services.metrics.goals.effective_targets import ORIGINS
-from services.metrics.goals.schemas import Figure, Number, UnitResponse
+from services.metrics.goals.schemas import GoalsQuery, Number, UnitResponse
+from services.metrics.programme.goals import GOALS, Kind
 
 BREAKDOWN_KEYS = ("members", "population", "even")
 CHANGED_THINGS = ("target", "local_target", "baseline")
 CHANGE_REASONS = ("set", "broken_down", "withdrawn")
 MAX_AMOUNT = 2**53
+MAX_PARTS = 500
 
 
 def _check_amount(value: object) -> None:
@@ -46,9 +50,42 @@ class WithdrawalQuery:
 
 
 @dataclass(frozen=True, kw_only=True)
+class PartRequest:
+    unit: UnitCode
+    target: Amount
+
+
+@dataclass(frozen=True, kw_only=True)
 class BreakDownRequest:
+    """How to divide a target. The units in `fixed` get their targets, and the others the rest."""
+
     by: Annotated[str, Word(*BREAKDOWN_KEYS)]
+    fixed: Annotated[list[PartRequest], Length(max=MAX_PARTS)] = field(default_factory=list)
     preview: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class PartsRequest:
+    """The targets of all child units. A unit that is left out gets none.
+
+    `force` allows targets that add up to more than the unit's own.
+    """
+
+    parts: Annotated[list[PartRequest], Length(max=MAX_PARTS)]
+    force: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChangesQuery(GoalsQuery, Paging):
+    """With `children`, the changes of the units one level down are listed too."""
+
+    goal: Annotated[str | None, Word(*GOALS)] = None
+    children: QueryFlag = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class BaselineQuery:
+    unit: UnitCode = "SE"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -69,25 +106,33 @@ class TargetResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class PartResponse(UnitResponse):
-    weight: int
-    target: Annotated[float, Figure()]
-    previous: Number
+    """A child unit's share of a target. A closed unit is listed only while it has one."""
+
+    open: bool
+    members: int
+    population: int | None
+    target: Number
     local_target: Number
 
 
 @dataclass(frozen=True, kw_only=True)
 class BreakDownResponse:
+    """A unit's target and its parts. `remainder` is negative if they add up to more."""
+
     key: str
     year: int
     unit: UnitCode
-    target: Annotated[float, Figure()]
-    by: Annotated[str, Word(*BREAKDOWN_KEYS)]
-    preview: bool
+    target: Number
+    remainder: Number
     children: list[PartResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ChangeResponse:
+class ChangeResponse(UnitResponse):
+    """A change. `changed_by` is `chair:<unit of the post>:<session>`, or another system's name."""
+
+    number: int
+    goal: str
     what: Annotated[str, Word(*CHANGED_THINGS)]
     how: Annotated[str, Word(*CHANGE_REASONS)]
     previous: Number
@@ -108,6 +153,7 @@ class ListedTarget:
     """A goal's targets and baseline. `broken_down` is the part assigned to child units."""
 
     key: str
+    kind: Annotated[str, Word(*(kind.value for kind in Kind))]
     target: Number
     target_from: Annotated[str | None, Word(*ORIGINS)]
     local_target: Number
@@ -119,9 +165,20 @@ class ListedTarget:
 
 
 @dataclass(frozen=True, kw_only=True)
+class RegisterResponse:
+    """How complete the register is today, in the unit and below. Closed units do not count."""
+
+    members: int
+    branches: int
+    branches_without_members: int
+
+
+@dataclass(frozen=True, kw_only=True)
 class TargetsResponse:
     unit: UnitCode
     year: int
+    register: RegisterResponse
+    child_units: int
     items: list[ListedTarget]
     next: str | None
 
@@ -130,5 +187,5 @@ class TargetsResponse:
 class BaselineResponse:
     key: str
     unit: UnitCode
-    value: Annotated[float, Figure()]
-    source: str
+    value: Number
+    source: str | None

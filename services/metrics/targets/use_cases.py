@@ -2,14 +2,12 @@
 
 from collections.abc import Mapping
 
-from sqlalchemy import or_, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import advisory_lock
-from infra.database.paging import Page, page
 from infra.errors import invalid
-from infra.validation.query_strings import Paging
 from services.metrics.goals.models import Baseline, Target, TargetChange
 from services.metrics.programme.goals import SHARES, Goal
 from services.metrics.programme.pace import as_number
@@ -101,16 +99,22 @@ def set_baseline(
     return BaselineResponse(key=goal.key, unit=request.unit, value=value, source=request.source)
 
 
-def list_changes(
-    session: Session, goal: str, year: int, unit: str, query: Paging
-) -> Page[TargetChange]:
-    """Return a page of the unit's target and baseline changes, newest first."""
-    changes = select(TargetChange).where(
-        TargetChange.goal == goal,
-        TargetChange.unit == unit,
-        or_(TargetChange.year == year, TargetChange.year.is_(None)),
+def withdraw_baseline(session: Session, goal: Goal, unit: str, *, by: str) -> None:
+    lock_targets(session)
+    baseline = session.get(Baseline, (goal.key, unit))
+    if baseline is None:
+        return
+    session.delete(baseline)
+    change = TargetChange(
+        goal=goal.key,
+        unit=unit,
+        what="baseline",
+        how="withdrawn",
+        previous=baseline.value,
+        changed_by=by,
+        changed_at=clock.now(),
     )
-    return page(session, changes, [TargetChange.number], query)
+    session.add(change)
 
 
 def check_value(goal: Goal, value: float, field: str) -> None:

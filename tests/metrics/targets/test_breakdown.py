@@ -11,18 +11,24 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.events.outbox import OutboxRow
 from infra.organisation.tree import Node, Tree
-from infra.validation.query_strings import Paging
 from services.metrics.goals.reader import GoalReader
 from services.metrics.programme.goals import GOALS, Goal
 from services.metrics.programme.period import Period
 from services.metrics.targets.breakdown import (
     break_target_down,
     give_target,
-    list_targets,
+    set_parts,
     withdraw_target,
 )
-from services.metrics.targets.schemas import BaselineRequest, BreakDownRequest
-from services.metrics.targets.use_cases import list_changes, set_baseline, set_target
+from services.metrics.targets.queries import describe_register, list_changes, list_targets
+from services.metrics.targets.schemas import (
+    BaselineRequest,
+    BreakDownRequest,
+    ChangesQuery,
+    PartRequest,
+    PartsRequest,
+)
+from services.metrics.targets.use_cases import set_baseline, set_target, withdraw_baseline
 from tests.concurrency import during
 from tests.metrics.factories import increment
 
@@ -66,7 +72,7 @@ def break_down(
     request = BreakDownRequest(by=key, preview=preview)
     with database.transaction() as session:
         result = break_target_down(reader(session), goal, unit, request, by="bo")
-    return {child.unit: child.target for child in result.children}
+    return {child.unit: child.target for child in result.children if child.target is not None}
 
 
 def remainder(database: Database, unit: str) -> float | None:
@@ -83,9 +89,9 @@ def add_members(database: Database, unit: str, members: int) -> None:
 def history(
     database: Database, unit: str
 ) -> list[tuple[str, str, float | None, float | None, str]]:
-    query = Paging(limit=100, cursor=None)
+    query = ChangesQuery(unit=unit, goal="members_recruited", limit=100, cursor=None)
     with database.read_only() as session:
-        result = list_changes(session, "members_recruited", YEAR, unit, query).items
+        result = list_changes(reader(session), query).items
     return [(c.what, c.how, c.previous, c.value, c.changed_by) for c in result]
 
 
@@ -123,6 +129,66 @@ def test_remainder_is_negative_after_parent_target_is_lowered(
     break_down(any_database, "SE", "population")
     assign_target(any_database, "SE", 9_000)
     assert remainder(any_database, "SE") == -1_000
+
+
+def parts_of(*pairs: tuple[str, float]) -> list[PartRequest]:
+    return [PartRequest(unit=unit, target=target) for unit, target in pairs]
+
+
+def save_parts(database: Database, *pairs: tuple[str, float], force: bool = False) -> float | None:
+    request = PartsRequest(parts=parts_of(*pairs), force=force)
+    with database.transaction() as session:
+        return set_parts(reader(session), RECRUITED, "SE", request, by="bo").remainder
+
+
+def test_fixed_part_is_kept_and_rest_is_divided(session: Session) -> None:
+    request = BreakDownRequest(by="population", fixed=parts_of(("north", 2_000)))
+    result = break_target_down(reader(session), RECRUITED, "SE", request, by="bo")
+    targets = {child.unit: child.target for child in result.children}
+    assert (targets, result.remainder) == ({"north": 2_000, "south": 6_000, "west": 2_000}, 0)
+
+
+def test_parts_replace_all_child_targets(any_database: Database) -> None:
+    break_down(any_database, "SE", "even")
+    assert save_parts(any_database, ("north", 7_000), ("south", 2_000)) == 1_000
+    assert save_parts(any_database, ("north", 10_001), force=True) == -1
+    assert save_parts(any_database) == 10_000
+
+
+@pytest.mark.parametrize(
+    ("part", "error"),
+    [
+        (("south", 4_001), Conflict),
+        (("south", 0.5), Invalid),
+        (("north", 1), Invalid),
+        (("1001", 1), Invalid),
+    ],
+)
+def test_refused_parts_store_nothing(
+    database: Database, part: tuple[str, float], error: type[Conflict | Invalid]
+) -> None:
+    with pytest.raises(error) as refused:
+        save_parts(database, ("north", 6_000), part)
+    assert list(refused.value.errors) == ["parts"]
+    assert remainder(database, "SE") == 10_000
+
+
+def test_register_counts_branches_without_members(session: Session) -> None:
+    assert describe_register(reader(session), "SE").branches_without_members == 1
+    increment(session, "1001", "members", TODAY, 3)
+    register = describe_register(reader(session), "1001")
+    assert (register.members, register.branches, register.branches_without_members) == (3, 1, 0)
+
+
+def test_withdrawing_baseline_restores_programme_figure(database: Database) -> None:
+    with database.transaction() as session:
+        set_baseline(session, RECRUITED, BaselineRequest(value=90, source="årsmötet"), by="dan")
+    for _ in range(2):
+        with database.transaction() as session:
+            withdraw_baseline(session, RECRUITED, "SE", by="eva")
+    with database.read_only() as session:
+        assert list_targets(reader(session), "SE")[0].baseline == 9_237
+    assert history(database, "SE")[:-1] == [("baseline", "withdrawn", 90, None, "eva")]
 
 
 def test_unchanged_breakdown_publishes_no_event(database: Database) -> None:

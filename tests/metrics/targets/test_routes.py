@@ -66,10 +66,11 @@ def test_party_target_is_divided_among_districts(
 
 def test_target_history_is_visible_only_to_unit_and_ancestors(running: Running) -> None:
     path = "/targets/conversations/2029/1281"
+    history = "/target-changes?unit=1281&year=2029&goal=conversations"
     for target in (10, 20):
         body = {"target": target}
         assert running.call("PUT", "metrics", path, body).status_code == 200
-    last, first = running.call("GET", "metrics", f"{path}/history").json()["items"]
+    last, first = running.call("GET", "metrics", history).json()["items"]
     assert (first["previous"], first["value"], last["previous"], last["value"]) == (
         None,
         10,
@@ -80,7 +81,7 @@ def test_target_history_is_visible_only_to_unit_and_ancestors(running: Running) 
     assert last["changed_by"]
     for token_unit, status in (("1281", 200), ("skane", 200), ("1280", 403)):
         token = running.token(SCOPES, token_unit)
-        assert running.call("GET", "metrics", f"{path}/history", token=token).status_code == status
+        assert running.call("GET", "metrics", history, token=token).status_code == status
 
 
 @pytest.mark.parametrize(

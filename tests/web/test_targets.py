@@ -1,0 +1,128 @@
+"""Setting targets and breaking them down."""
+
+import re
+from collections.abc import Iterator
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from infra.clock import today
+from tests.access.people import ok
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.web.test_doors import click, row_of
+
+pytestmark = pytest.mark.long
+
+YEAR = today().year
+DISTRICT = "blekinge"
+
+
+@pytest.fixture
+def district_target(embedded: System) -> Iterator[None]:
+    """The district has 100 members to recruit. Afterwards, no unit in it has a target."""
+    path = f"/targets/members_recruited/{YEAR}/{DISTRICT}"
+    ok(embedded.call("PUT", "metrics", path, {"target": 100, "force": True}))
+    yield
+    ok(embedded.call("PUT", "metrics", f"{path}/break-down", {"parts": []}))
+    ok(embedded.call("DELETE", "metrics", path))
+
+
+def follow(page: Page, name: str) -> None:
+    page.get_by_role("main").get_by_role("link", name=name, exact=True).first.click()
+
+
+def part_of(page: Page, unit: str) -> Locator:
+    return page.get_by_role("textbox", name=f"Mål: {unit}")
+
+
+def support_branch(page: Page) -> None:
+    page.goto("/units?list=support")
+    expect(page.get_by_role("row", name="Ronneby")).to_contain_text("vakanta uppdrag")
+    follow(page, "Ronneby")
+    chair = page.get_by_role("listitem").filter(has_text="Rut Ronnebysson")
+    expect(chair).to_contain_text("Ordförande")
+    expect(chair.get_by_role("link")).to_have_attribute("href", "tel:+46701740671")
+    click(page, "Ny överenskommelse")
+    page.get_by_role("textbox", name="Vad kom ni överens om?").fill("Värva fyrtio i år")
+    click(page, "Spara")
+    expect(page.get_by_role("row", name="Värva fyrtio i år")).to_contain_text("Följ upp")
+
+
+@pytest.mark.usefixtures("district_target")
+def test_district_chair_supports_branch_and_breaks_target_down(
+    page: Page, embedded: System
+) -> None:
+    """Story 10."""
+    person = {"name": "Rut Ronnebysson", "phone": "+46701740671", "source": "digital"}
+    person |= {"unit": "1081", "joined_on": str(today())}
+    member = ok(embedded.call("POST", "membership", "/members", person))
+    post = {"unit": "1081", "role": "chair", "started_on": str(today()), "member_id": member["id"]}
+    ok(embedded.call("POST", "membership", "/assignments", post))
+    sign_in(page, embedded, unit=DISTRICT)
+    support_branch(page)
+
+    follow(page, "Enheter")
+    follow(page, "Bryt ner målen")
+    follow(page, "Bryt ner: Värvade medlemmar")
+    click(page, "Fördela lika")
+    expect(part_of(page, "Ronneby")).to_have_value("20")
+    part_of(page, "Ronneby").fill("40")
+    expect(page.get_by_text("20 för mycket")).to_be_visible()
+    click(page, "Spara")
+    expect(page.get_by_role("alert")).to_contain_text("Delarna är större än målet")
+    check(page)
+    click(page, "Fördela om de övriga")
+    expect(part_of(page, "Karlskrona")).to_have_value("15")
+    click(page, "Spara")
+    expect(row_of(page, "Ändringar", "Ronneby").first).to_contain_text("Ordförande i Blekinge")
+
+    click(page, "Fördela efter invånare")
+    expect(part_of(page, "Ronneby")).not_to_have_value("40")
+    click(page, "Spara")
+    expect(row_of(page, "Ändringar", "Ronneby").first).to_contain_text("från 40 till")
+    click(page, "Ångra")
+    expect(part_of(page, "Ronneby")).to_have_value("40")
+
+    for unit, target in {"1081": 40, "1080": 15}.items():
+        page.goto(f"/goals?unit={unit}")
+        expect(page.locator("[data-goal=members_recruited]")).to_contain_text(f"mål {target}")
+
+
+def test_targets_and_baseline_are_set_from_above_and_undone(page: Page, embedded: System) -> None:
+    association = {"code": "2583-norr", "name": "Norr", "kind": "association", "parent": "2583"}
+    ok(embedded.call("POST", "membership", "/units", association))
+    sign_in(page, embedded, unit="SE")
+    embedded.settle()
+    page.goto(f"/goals/targets?unit=2583&year={YEAR + 1}")
+    click(page, "Ändra: Utträden")
+    page.get_by_role("spinbutton", name="Utgångsläge").fill("50")
+    click(page, "Spara")
+    expect(page.get_by_role("alert")).to_contain_text("Skriv var siffran kommer från")
+    page.get_by_role("textbox", name="Utgångslägets källa").fill("Årsmötet")
+    click(page, "Spara")
+    leavers = row_of(page, "Årets mål", "Utträden")
+    expect(leavers).to_contain_text(re.compile(r"50\s*Årsmötet\s*40\s*Från utgångsläget"))
+    page.get_by_text("Programmets övriga mål").click()
+    check(page)
+
+    other = page.context.new_page()
+    other.goto(f"/goals/targets?unit=2583&year={YEAR + 1}&goal=members_left")
+    click(other, "Fördela efter medlemmar")
+    expect(other.get_by_role("alert")).to_contain_text("Importera medlemmarna först")
+    expect(part_of(other, "Norr")).to_have_value("")
+    other.close()
+    click(page, "Ångra")
+    expect(leavers).to_contain_text("Inget mål")
+
+
+def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit="2583")
+    page.goto("/plan")
+    page.get_by_role("link", name="Sätta lokala mål").click()
+    click(page, f"Sätt egna mål för {YEAR}")
+    page.get_by_role("spinbutton", name="Väljarsamtal").fill("750")
+    click(page, "Spara")
+    expect(row_of(page, "Ändringar", "Väljarsamtal")).to_contain_text("Eget mål: 750")
+    follow(page, "Mål")
+    expect(page.locator("[data-goal=conversations]")).to_contain_text("Eget mål: 750")

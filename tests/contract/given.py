@@ -486,6 +486,12 @@ class Given:
         """Set a conversation target for the branch, so that tests can split the target."""
         self._done("PUT", "metrics", f"/targets/conversations/2031/{self.branch}", {"target": 1000})
 
+    def target_change(self) -> None:
+        """Leave a change in the party's history, and the targets as they were."""
+        path = f"/targets/members_welcomed/{today().year}/SE"
+        self._done("PUT", "metrics", path, {"target": 1, "local": True})
+        assert self.api.system.call("DELETE", "metrics", f"{path}?local=true").ok
+
     def invitation(self) -> str:
         """Invite `self.member_id` to a meeting, and return the message's id."""
         return str(self._done("POST", "mail", "/invitations", _invitation(self))["id"])
@@ -925,11 +931,6 @@ def _break_down(given: Given) -> Body:
     return {"by": "even", "preview": False}
 
 
-def _parts(given: Given) -> Body:
-    given.aim()
-    return {"parts": [], "force": False}
-
-
 def _interest(given: Given) -> Body:
     return {
         "id": str(uuid4()),
@@ -1352,7 +1353,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "force": False,
     },
     "metrics POST /targets/{key}/{year}/{unit}/break-down": _break_down,
-    "metrics PUT /targets/{key}/{year}/{unit}/break-down": _parts,
+    "metrics PUT /targets/{key}/{year}/{unit}/break-down": lambda _: {"parts": [], "force": False},
     "metrics PUT /baselines/{key}": lambda given: {
         "value": 5,
         "source": "Verksamhetsberättelsen",
@@ -1582,6 +1583,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     },
     "training PATCH /sessions/{session_id}": {"session_id": Given.session},
     "training POST /sessions/{session_id}/cancel": {"session_id": Given.session},
+    "metrics DELETE /baselines/{key}/{unit}": {"key": lambda _: "members_total"},
     "metrics POST /targets/{key}/{year}/{unit}/break-down": {"unit": lambda given: given.branch},
     "campaign GET /conferences/{year}": {"year": lambda _: RECENT.year},
     "campaign POST /activities/{activity_id}/attendance/void": {"activity_id": Given.held_activity},

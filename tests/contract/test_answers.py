@@ -203,7 +203,7 @@ REPEATABLE = {
     "metrics POST /targets/{key}/{year}/{unit}/break-down",
     "metrics PUT /targets/{key}/{year}/{unit}/break-down",
     "metrics PUT /baselines/{key}",
-    "metrics DELETE /baselines/{key}",
+    "metrics DELETE /baselines/{key}/{unit}",
     "access PUT /organisation",
     "mail POST /messages/{message_id}/stop",
     "mail PUT /templates/{kind}",
@@ -371,6 +371,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.application()
     given.new_import()
     given.invitation()
+    given.target_change()
     given.upcoming_session()
     for op in lists:
         query = {"limit": "500"} if "limit" in op.query else {}

@@ -49,11 +49,11 @@ def support_branch(page: Page) -> None:
     expect(page.get_by_role("row", name="Värva fyrtio i år")).to_contain_text("Följ upp")
 
 
+@pytest.mark.story(10)
 @pytest.mark.usefixtures("district_target")
 def test_district_chair_supports_branch_and_breaks_target_down(
     page: Page, embedded: System
 ) -> None:
-    """Story 10."""
     person = {"name": "Rut Ronnebysson", "phone": "+46701740671", "source": "digital"}
     person |= {"unit": "1081", "joined_on": str(today())}
     member = ok(embedded.call("POST", "membership", "/members", person))
@@ -72,7 +72,7 @@ def test_district_chair_supports_branch_and_breaks_target_down(
     click(page, "Spara")
     expect(page.get_by_role("alert")).to_contain_text("Delarna är större än målet")
     check(page)
-    click(page, "Fördela om de övriga")
+    click(page, "Justera övriga")
     expect(part_of(page, "Karlskrona")).to_have_value("15")
     click(page, "Spara")
     expect(row_of(page, "Ändringar", "Ronneby").first).to_contain_text("Ordförande i Blekinge")

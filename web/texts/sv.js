@@ -2435,7 +2435,7 @@ export default {
   "targets.closed": "Nedlagd",
   "targets.default": "Lämna tomt för att följa programmet. 0 betyder inget mål.",
   "targets.discard": "Börja om",
-  "targets.divide_rest": "Fördela om de övriga",
+  "targets.divide_rest": "Justera övriga",
   "targets.divided": "Allt är fördelat",
   "targets.edit": "Ändra",
   "targets.election": "Programmet har inget mål för valår, men ni kan sätta ett.",

@@ -116,10 +116,10 @@ class TargetRoutes(Service):
             self._reader(session, clock.today().year, body.unit, from_above=True)
             return use_cases.set_baseline(session, goal, body, by=self._author())
 
-    @route("DELETE", "/baselines/<key>", "metrics:targets")
-    def withdraw_baseline(self, key: str, query: schemas.BaselineQuery) -> schemas.BaselineResponse:
+    @route("DELETE", "/baselines/<key>/<unit>", "metrics:targets")
+    def withdraw_baseline(self, key: str, unit: str) -> schemas.BaselineResponse:
         """Withdraw a baseline. The programme's or the first panel wave's, if any, then applies."""
-        goal, unit = get_goal(key), query.unit
+        goal = get_goal(key)
         with self.database.transaction() as session:
             reader = self._reader(session, clock.today().year, unit, from_above=True)
             use_cases.withdraw_baseline(session, goal, unit, by=self._author())

@@ -84,11 +84,6 @@ class ChangesQuery(GoalsQuery, Paging):
 
 
 @dataclass(frozen=True, kw_only=True)
-class BaselineQuery:
-    unit: UnitCode = "SE"
-
-
-@dataclass(frozen=True, kw_only=True)
 class BaselineRequest:
     value: Amount
     source: str

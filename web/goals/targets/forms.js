@@ -88,7 +88,7 @@ function changeBaseline({ unit }, goal, values) {
   const path = { key: goal.key };
   const store = (/** @type {number | null} */ value, /** @type {string} */ source) =>
     value === null
-      ? remove("/metrics/baselines/{key}", { path, query: { unit } })
+      ? remove("/metrics/baselines/{key}/{unit}", { path: { ...path, unit } })
       : put("/metrics/baselines/{key}", { path, body: { value, source, unit } });
   const [before, earlierSource] = [hasOwnBaseline(goal) ? goal.baseline : null, goal.baseline_source ?? ""];
   const [value, source] = [fromField(values, "baseline", goal, before), values.text("source")];

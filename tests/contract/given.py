@@ -488,7 +488,7 @@ class Given:
 
     def target_change(self) -> None:
         """Leave a change in the party's history, and the targets as they were."""
-        path = f"/targets/members_welcomed/{today().year}/SE"
+        path = f"/targets/members_welcomed/{TODAY.year}/SE"
         self._done("PUT", "metrics", path, {"target": 1, "local": True})
         assert self.api.system.call("DELETE", "metrics", f"{path}?local=true").ok
 

@@ -7,10 +7,10 @@ from typing import Annotated
 from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
-from infra.validation.fields import QueryFlag, UnitCode, Word
-from infra.validation.query_strings import Paging
+from infra.validation.fields import QueryCount, QueryFlag, UnitCode, Word
+from infra.validation.query_strings import UnitPageQuery
 from services.metrics.goals.effective_targets import ORIGINS
-from services.metrics.goals.schemas import GoalsQuery, Number, UnitResponse
+from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, Number, UnitResponse
 from services.metrics.programme.goals import GOALS, Kind
 
 BREAKDOWN_KEYS = ("members", "population", "even")
@@ -76,9 +76,10 @@ class PartsRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ChangesQuery(GoalsQuery, Paging):
+class ChangesQuery(UnitPageQuery):
     """With `children`, the changes of the units one level down are listed too."""
 
+    year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
     goal: Annotated[str | None, Word(*GOALS)] = None
     children: QueryFlag = False
 

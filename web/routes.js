@@ -277,6 +277,26 @@ export const ROUTES = [
     screen: () => import("./plan/page.js"),
   },
   {
+    path: "/plan/wheel",
+    title: "plan.title",
+    scope: "membership:organise",
+    isPartyWide: true,
+    screen: () => import("./plan/editor.js"),
+  },
+  {
+    path: "/plan/conference",
+    title: "plan.title",
+    scope: "membership:organise",
+    screen: () => import("./plan/conference.js"),
+  },
+  {
+    path: "/guides",
+    title: "guides.title",
+    scope: "membership:names",
+    menu: { icon: "hand-helping", group: "activity" },
+    screen: () => import("./guides/page.js"),
+  },
+  {
     path: "/units",
     title: "units.title",
     scope: "metrics:targets",

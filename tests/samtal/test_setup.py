@@ -1,6 +1,7 @@
 """Tests `samtal setup`."""
 
 import subprocess
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -9,6 +10,7 @@ import pytest
 from click.testing import CliRunner
 
 from infra import clock
+from infra.config import SERVICES
 from samtal.setup import command
 from tests import fork_server
 from tests.access.authenticator import Authenticator
@@ -16,6 +18,14 @@ from tests.access.conftest import Device
 from tests.access.people import Member, ok
 from tests.conftest import System
 from tests.process import eventually
+
+
+@pytest.fixture(scope="module")
+def embedded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
+    """Not the shared installation, since the command publishes a wheel for every branch."""
+    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("setup"))
+    yield System(dict.fromkeys(SERVICES, running), "embedded")
+    running.close()
 
 
 def samtal(system: System, *arguments: str, ok: bool = True) -> subprocess.CompletedProcess[str]:
@@ -93,6 +103,8 @@ def test_second_run_asks_then_ends_passkeys_and_sessions(embedded: System) -> No
     assert chair.use_passkey().status_code == 404
     ok(chair.accept(key))
     assert posts_of(embedded, chair) == ["chair"]
+    (wheel,) = ok(embedded.call("GET", "campaign", "/wheels?unit=1280"))["items"]
+    assert wheel["published_at"]
 
 
 @pytest.mark.parametrize("reason", ["another name", "2 members", "has left"])

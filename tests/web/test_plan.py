@@ -1,13 +1,14 @@
-"""A branch plans from the yearly wheel, and ticks off its commitments."""
+"""A branch plans from the yearly wheel and ticks off its commitments, and officers read guides."""
 
 from typing import Any
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check, new_page, sign_in
+from tests.web.test_doors import click
 
 pytestmark = pytest.mark.long
 
@@ -15,7 +16,7 @@ DISTRICT, BRANCH = "jamtland", "2313"
 TITLE = "Fika för nya medlemmar"
 
 
-def publish_wheel(system: System) -> None:
+def publish_wheel(system: System, district: str = DISTRICT) -> None:
     """Publish a wheel that has the same activity all this year and all of the next."""
 
     def post(path: str, body: dict[str, Any]) -> str:
@@ -23,15 +24,57 @@ def publish_wheel(system: System) -> None:
         assert response.ok, response.text
         return str(response.json()["id"])
 
-    year, named = today().year, {"unit": DISTRICT, "title": TITLE}
+    year, named = today().year, {"unit": district, "title": TITLE}
     template = post("/templates", {**named, "kind": "social", "material": "Kaffe"})
     term = {"starts_on": f"{year}-01-01", "ends_on": f"{year + 1}-12-31"}
     wheel = post("/wheels", {**named, **term})
     for each in (year, year + 1):
         days = {"from": f"{each}-01-01", "to": f"{each}-12-31"}
-        entry = {"template_id": template, "title": TITLE, "units": [DISTRICT], **days}
+        entry = {"template_id": template, "title": TITLE, "units": [district], **days}
         post(f"/wheels/{wheel}/entries", entry)
     post(f"/wheels/{wheel}/publish", {})
+
+
+def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
+    publish_wheel(embedded, "blekinge")
+    sign_in(page, embedded, "programme_officer", "1060")
+    page.goto("/plan")
+    expect(page.get_by_role("link", name="Vårt år")).to_be_visible()
+    expect(page.get_by_role("link", name="Ändra årshjulet")).to_have_count(0)
+    click(page, TITLE)
+    expect(page.get_by_role("dialog")).to_contain_text("Kaffe")
+    check(page)
+    click(page, "Anpassa")
+    page.get_by_role("textbox", name="Namn").fill("Söndagsfika")
+    click(page, "Spara")
+    click(page, "Söndagsfika")
+    click(page, "Stryk hos oss")
+    expect(page.get_by_text("Strukna hos er (1)")).to_be_visible()
+    click(page, "Ta tillbaka: Söndagsfika")
+    expect(page.get_by_role("button", name="Planera: Söndagsfika")).to_be_visible()
+
+
+def test_head_office_changes_a_guide_that_a_registrar_reads(
+    page: Page, browser: Browser, embedded: System
+) -> None:
+    sign_in(page, embedded, "programme_officer", "SE")
+    page.goto("/guides?guide=registrar")
+    click(page, "Ändra guiden")
+    page.get_by_label("Text på svenska").fill("- Rätta adresser varje vecka")
+    check(page)
+    click(page, "Spara")
+    expect(page.get_by_text("Guiden är sparad.")).to_be_visible()
+
+    with new_page(browser, embedded) as reader:
+        sign_in(reader, embedded, "registrar", BRANCH)
+        reader.goto("/guides")
+        reader.get_by_role("listitem").filter(has_text="Ditt uppdrag").get_by_role("link").click()
+        expect(reader.locator(".article li")).to_have_text(["Rätta adresser varje vecka"])
+        expect(reader.get_by_role("button", name="Ändra guiden")).to_have_count(0)
+
+    click(page, "Ångra")
+    expect(page.get_by_text("Ångrat.")).to_be_visible()
+    expect(page.locator(".article")).not_to_contain_text("Rätta adresser varje vecka")
 
 
 def test_branch_plans_from_wheel_and_undoes_a_commitment(page: Page, embedded: System) -> None:

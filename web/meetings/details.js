@@ -17,7 +17,7 @@ export const reasonOf = (word) => REASONS.find((reason) => reason === word) ?? "
 /** @param {{kind: string | null}} meeting */
 export const kindOf = (meeting) => kinds.value?.find(({ word }) => word === meeting.kind)?.label;
 
-/** @param {Meeting} meeting */
+/** @param {Pick<Meeting, "mode" | "place">} meeting */
 export const placeOf = (meeting) => (meeting.mode === "remote" ? t("meetings.mode.remote") : meeting.place);
 
 /** @param {Meeting} meeting */

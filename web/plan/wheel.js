@@ -1,68 +1,55 @@
 /** The wheel's activities in one year, each with its months and what the unit has made of it. */
 
 /** @import { Unit } from "../frame/types.js" */
-import { get, getAll } from "../api/client.js";
+/** @import { Entry, Wheel } from "./entries.js" */
+import { get } from "../api/client.js";
 import { addressOf } from "../frame/address.js";
 import { planMeeting } from "../meetings/meeting_form.js";
 import { html, nothing } from "../parts/html.js";
 import { button, empty, rows, tag } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
-import { compareTexts, formatDate, formatDay, today } from "../texts/formats.js";
+import { today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+import { openEntry, setDropped } from "./adaptations.js";
+import { byStart, getPublished, months, touchesYear } from "./entries.js";
 
-/** @typedef {Campaign["EntryPlanned"]} Entry */
+/** @typedef {Entry & {wheel: Wheel}} Listed */
 
 /**
  * Returns the unit's entries that touch the year, the earliest first.
  * @param {Unit} unit
  * @param {number} year
+ * @returns {Promise<Listed[]>}
  */
 async function getEntries(unit, year) {
-  const touchesYear = (/** @type {string} */ first, /** @type {string} */ last) =>
-    first <= `${year}-12-31` && last >= `${year}-01-01`;
-  const wheels = (await getAll("/campaign/wheels", { query: { unit: unit.code } }))
-    .filter((each) => each.published_at && touchesYear(each.starts_on, each.ends_on))
-    .filter((each) => unit.kind !== "party" || each.unit === unit.code);
   // The unit that owns a wheel sees all of it, also the entries that are for the units below.
-  const whole = wheels.map(({ id, unit: owner }) =>
+  const whole = (await getPublished(unit, year)).map(({ id, unit: owner }) =>
     get("/campaign/wheels/{wheel_id}", {
       path: { wheel_id: id },
       query: owner === unit.code ? {} : { unit: unit.code },
     }),
   );
   return (await Promise.all(whole))
-    .flatMap((each) => each.entries)
-    .filter((entry) => touchesYear(entry.from, entry.to) && !entry.dropped && !entry.withdrawn_at)
-    .sort((first, second) => compareTexts(first.from, second.from) || compareTexts(first.title, second.title));
-}
-
-/**
- * The year's twelve months, with those of the entry marked.
- * @param {Entry} entry
- * @param {number} year
- */
-function months({ from, to }, year) {
-  const period = `${formatDay(from)} – ${formatDay(to)}`;
-  const cells = Array.from({ length: 12 }, (_, index) => {
-    const month = `${year}-${String(index + 1).padStart(2, "0")}`;
-    const isWithin = from.slice(0, 7) <= month && month <= to.slice(0, 7);
-    return html`<span class="${isWithin ? "within" : ""} ${today().startsWith(month) ? "now" : ""}"
-      >${formatDate(`${month}-15`, { month: "narrow" })}</span>`;
-  });
-  return html`<span class="months" role="img" aria-label=${period} title=${period}>${cells}</span>`;
+    .flatMap((wheel) => wheel.entries.map((entry) => ({ ...entry, wheel })))
+    .filter((entry) => touchesYear(entry.from, entry.to, year) && !entry.withdrawn_at)
+    .sort(byStart);
 }
 
 /**
  * @param {Unit} unit
  * @param {number} year
- * @param {Entry} entry
+ * @param {Listed} entry
  */
 function row(unit, year, entry) {
-  const { id, template_id, title, kind, from, to, held, planned } = entry;
+  const { id = null, template_id, title, kind, from, to, held, planned } = entry;
+  if (entry.dropped) {
+    const restore = () => setDropped(unit, entry.wheel, entry, false);
+    return { title, end: button(t("wheel.restore"), restore, { variant: "tertiary", about: title }) };
+  }
   const canPlan = to >= today() && (entry.unit_kind ?? unit.kind) === unit.kind;
   const plan = () => planMeeting(unit, { entry_id: id, template_id, title, from, ...(kind && { kind }) });
   return {
-    title,
+    title: html`<button class="as-link" type="button" @click=${() => openEntry(unit, entry.wheel, entry)}>${title}</button>`,
     about: months(entry, year),
     end: html`
       ${held ? tag(t("plan.held", { count: held }), "success") : nothing}
@@ -73,7 +60,21 @@ function row(unit, year, entry) {
 }
 
 /** @param {Entry} entry */
-const timeOf = ({ from, to }) => (to < today() ? "earlier" : from > today() ? "later" : "now");
+function groupOf({ from, to, dropped }) {
+  if (dropped) return "dropped";
+  return to < today() ? "earlier" : from > today() ? "later" : "now";
+}
+
+/**
+ * @param {Unit} unit
+ * @param {number} year
+ */
+function noEntries(unit, year) {
+  if (unit.kind === "party")
+    return empty(t("wheel.unpublished", { year }), button(t("plan.section.wheel"), addressOf("/plan/wheel", { year })));
+  const text = t(unit.kind === "district" ? "plan.for_branches" : "plan.no_wheel", { year });
+  return empty(text, button(t("plan.to_meetings"), addressOf("/meetings")));
+}
 
 /**
  * Loads the wheel, and returns the function that draws it.
@@ -83,16 +84,13 @@ const timeOf = ({ from, to }) => (to < today() ? "earlier" : from > today() ? "l
 export function wheel(unit, year) {
   const entries = load(() => getEntries(unit, year));
 
-  /** @param {Entry[]} all */
+  /** @param {Listed[]} all */
   function view(all) {
-    if (!all.length) {
-      const text = t(unit.kind === "district" ? "plan.for_branches" : "plan.no_wheel", { year });
-      return empty(text, button(t("plan.to_meetings"), addressOf("/meetings")));
-    }
-    return /** @type {const} */ (["now", "later", "earlier"]).map((time) => {
-      const list = all.filter((entry) => timeOf(entry) === time);
+    if (!all.length) return noEntries(unit, year);
+    return /** @type {const} */ (["now", "later", "earlier", "dropped"]).map((group) => {
+      const list = all.filter((entry) => groupOf(entry) === group);
       if (!list.length) return nothing;
-      return html`<h3 class="soft">${t(`plan.time.${time}`, { count: list.length })}</h3>
+      return html`<h3 class="soft">${t(`plan.time.${group}`, { count: list.length })}</h3>
         ${rows(list.map((entry) => row(unit, year, entry)))}`;
     });
   }

@@ -15,7 +15,7 @@ import { gradeChoices } from "../outcomes.js";
 
 /** @typedef {Campaign["TemplateWhole"]} Template */
 
-/** @param {Template} template */
+/** @param {Pick<Template, "material" | "links">} template */
 export function materialOf({ material, links = [] }) {
   if (!material && !links.length) return html`<p class="soft">${t("meetings.template.no_material")}</p>`;
   const parts = material?.split(/^#+ (.+)$/m) ?? [];

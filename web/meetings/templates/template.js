@@ -33,7 +33,9 @@ async function toggleSharing({ id, shared_at }) {
  */
 function actionsOf(template, unit) {
   const sharing = t(template.shared_at ? "meetings.template.unshare" : "meetings.template.share");
-  const own = html`${button(sharing, () => act(() => toggleSharing(template)), { variant: "tertiary" })}
+  // All units see the party's templates anyway.
+  const canShare = unit.kind !== "party";
+  const own = html`${canShare ? button(sharing, () => act(() => toggleSharing(template)), { variant: "tertiary" }) : nothing}
     ${button(t("meetings.change"), () => changeTemplate(template), { icon: "pencil" })}`;
   return html`${template.unit === unit.code ? own : nothing}
     ${button(t("meetings.plan"), () => planFromTemplate(unit, template), { variant: "primary", icon: "plus" })}`;

@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
-from tests.web.test_doors import click
+from tests.web.test_calls import press
 
 pytestmark = pytest.mark.long
 
@@ -41,16 +41,16 @@ def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
     page.goto("/plan")
     expect(page.get_by_role("link", name="Vårt år")).to_be_visible()
     expect(page.get_by_role("link", name="Ändra årshjulet")).to_have_count(0)
-    click(page, TITLE)
+    press(page, TITLE)
     expect(page.get_by_role("dialog")).to_contain_text("Kaffe")
     check(page)
-    click(page, "Anpassa")
+    press(page, "Anpassa")
     page.get_by_role("textbox", name="Namn").fill("Söndagsfika")
-    click(page, "Spara")
-    click(page, "Söndagsfika")
-    click(page, "Stryk hos oss")
+    press(page, "Spara")
+    press(page, "Söndagsfika")
+    press(page, "Stryk hos oss")
     expect(page.get_by_text("Strukna hos er (1)")).to_be_visible()
-    click(page, "Ta tillbaka: Söndagsfika")
+    press(page, "Ta tillbaka: Söndagsfika")
     expect(page.get_by_role("button", name="Planera: Söndagsfika")).to_be_visible()
 
 
@@ -59,10 +59,10 @@ def test_head_office_changes_a_guide_that_a_registrar_reads(
 ) -> None:
     sign_in(page, embedded, "programme_officer", "SE")
     page.goto("/guides?guide=registrar")
-    click(page, "Ändra guiden")
+    press(page, "Ändra guiden")
     page.get_by_label("Text på svenska").fill("- Rätta adresser varje vecka")
     check(page)
-    click(page, "Spara")
+    press(page, "Spara")
     expect(page.get_by_text("Guiden är sparad.")).to_be_visible()
 
     with new_page(browser, embedded) as reader:
@@ -72,7 +72,7 @@ def test_head_office_changes_a_guide_that_a_registrar_reads(
         expect(reader.locator(".article li")).to_have_text(["Rätta adresser varje vecka"])
         expect(reader.get_by_role("button", name="Ändra guiden")).to_have_count(0)
 
-    click(page, "Ångra")
+    press(page, "Ångra")
     expect(page.get_by_text("Ångrat.")).to_be_visible()
     expect(page.locator(".article")).not_to_contain_text("Rätta adresser varje vecka")
 

@@ -39,7 +39,7 @@ class Project:
 
     def check(self) -> str:
         """Run `scripts/check-migrations` and return its output."""
-        command = [sys.executable, SCRIPT, self.root]
+        command = [sys.executable, str(SCRIPT), str(self.root)]
         result = subprocess.run(command, capture_output=True, text=True, check=False)
         assert result.returncode == int(".py" in result.stdout)
         assert result.stderr == ""

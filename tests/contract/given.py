@@ -928,7 +928,7 @@ def _letters(_: Given) -> Body:
 
 def _break_down(given: Given) -> Body:
     given.aim()
-    return {"by": "even", "preview": False}
+    return {"by": "even", "fixed": [{"unit": given.home, "target": 5}], "preview": False}
 
 
 def _interest(given: Given) -> Body:
@@ -1353,7 +1353,10 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         "force": False,
     },
     "metrics POST /targets/{key}/{year}/{unit}/break-down": _break_down,
-    "metrics PUT /targets/{key}/{year}/{unit}/break-down": lambda _: {"parts": [], "force": False},
+    "metrics PUT /targets/{key}/{year}/{unit}/break-down": lambda given: {
+        "parts": [{"unit": given.home, "target": 5}],
+        "force": True,
+    },
     "metrics PUT /baselines/{key}": lambda given: {
         "value": 5,
         "source": "Verksamhetsberättelsen",
@@ -1537,6 +1540,7 @@ IN_PATHS: dict[str, Callable[[Given], object]] = {
     "wave_id": Given.wave,
     "wheel_id": lambda given: given.wheel_id,
     "workplace_id": Given.own_workplace,
+    "snapshot_id": Given.snapshot,
     "year": lambda _: 2031,
 }
 
@@ -1583,6 +1587,10 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     },
     "training PATCH /sessions/{session_id}": {"session_id": Given.session},
     "training POST /sessions/{session_id}/cancel": {"session_id": Given.session},
+    "metrics PUT /targets/{key}/{year}/{unit}/break-down": {
+        "year": lambda _: 2032,
+        "unit": lambda given: given.branch,
+    },
     "metrics DELETE /baselines/{key}/{unit}": {"key": lambda _: "members_total"},
     "metrics POST /targets/{key}/{year}/{unit}/break-down": {"unit": lambda given: given.branch},
     "campaign GET /conferences/{year}": {"year": lambda _: RECENT.year},

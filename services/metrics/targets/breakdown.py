@@ -74,7 +74,7 @@ def break_target_down(
     """Divide a unit's target among its open child units, replacing their targets."""
     use_cases.lock_targets(reader.session)
     current = get_breakdown(reader, goal, unit)
-    parts = _check_parts(reader, goal, unit, request.fixed, "fixed")
+    parts = _check_parts(goal, current, request.fixed, "fixed")
     rest = _check_sum(current, parts, "fixed")
     if not any(child.open for child in current.children):
         raise Conflict("The unit has no open units one level down.")
@@ -93,7 +93,7 @@ def set_parts(
     """Replace the targets of all child units with the given ones."""
     use_cases.lock_targets(reader.session)
     current = get_breakdown(reader, goal, unit)
-    parts = _check_parts(reader, goal, unit, request.parts, "parts")
+    parts = _check_parts(goal, current, request.parts, "parts")
     if parts and not request.force:
         _check_sum(current, parts, "parts")
     _store(reader, goal, current, parts, by)
@@ -102,16 +102,18 @@ def set_parts(
 
 
 def _check_parts(
-    reader: GoalReader, goal: Goal, unit: str, parts: Sequence[schemas.PartRequest], field: str
+    goal: Goal, current: schemas.BreakDownResponse, parts: Sequence[schemas.PartRequest], field: str
 ) -> dict[str, float]:
-    """Return the targets by unit. Raises Invalid for `field`."""
-    values = {part.unit: as_number(part.target) for part in parts}
-    if len(values) < len(parts):
-        raise invalid(field, "A unit occurs twice. Give each unit one target.")
-    if not values.keys() <= set(reader.tree.children(unit)):
-        raise invalid(field, "Use only units that are one level below this unit.")
-    for value in values.values():
-        use_cases.check_value(goal, value, field)
+    """Return the targets by unit. Raises Invalid for an item of `field`."""
+    children = {child.unit for child in current.children}
+    values: dict[str, float] = {}
+    for index, part in enumerate(parts):
+        if part.unit not in children:
+            raise invalid(f"{field}.{index}.unit", "Use an open unit one level below this unit.")
+        if part.unit in values:
+            raise invalid(f"{field}.{index}.unit", "The unit occurs twice. Give it one target.")
+        use_cases.check_value(goal, part.target, f"{field}.{index}.target")
+        values[part.unit] = as_number(part.target)
     return values
 
 

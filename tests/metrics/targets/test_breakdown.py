@@ -162,6 +162,7 @@ def test_parts_replace_all_child_targets(any_database: Database) -> None:
         (("south", 0.5), Invalid),
         (("north", 1), Invalid),
         (("1001", 1), Invalid),
+        (("closed", 1), Invalid),
     ],
 )
 def test_refused_parts_store_nothing(
@@ -169,7 +170,7 @@ def test_refused_parts_store_nothing(
 ) -> None:
     with pytest.raises(error) as refused:
         save_parts(database, ("north", 6_000), part)
-    assert list(refused.value.errors) == ["parts"]
+    assert [name.split(".")[0] for name in refused.value.errors] == ["parts"]
     assert remainder(database, "SE") == 10_000
 
 

@@ -75,6 +75,8 @@ export class Draft {
     const parts = withTargets(children.map((part) => ({ unit: part.unit, target: this.targetOf(part) })));
     await put(ADDRESS, { path, body: { parts, force: false } });
     this.discard();
-    return () => put(ADDRESS, { path, body: { parts: withTargets(children), force: true } });
+    // A closed unit that has lost its part cannot get one again.
+    const before = children.filter(({ unit, open }) => open || parts.some((part) => part.unit === unit));
+    return () => put(ADDRESS, { path, body: { parts: withTargets(before), force: true } });
   }
 }

@@ -6,7 +6,7 @@ from samtal.demo.plan import Plan
 
 
 def freeze_last_year(client: Client, plan: Plan) -> None:
-    """Freeze each report once. The board must have counted everything."""
+    """Freeze the reports. A later run replays them. The board must have counted everything."""
     year = plan.today.year - 1
     for unit in (ROOT, plan.tried.district, plan.tried.code):
         body = {"id": plan.id("report", unit, year), "unit": unit, "year": year}

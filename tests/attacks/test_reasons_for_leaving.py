@@ -18,7 +18,7 @@ from services.access.roles import scopes_of
 from tests import fork_server
 from tests.conftest import System
 
-YEAR, DAY = 2025, "2025-04-04"
+YEAR, DAY = 2026, "2026-04-04"
 BRANCH, OTHER_BRANCH, DISTRICT = "1280", "1281", "skane"
 CHAIR = scopes_of(["chair"])
 CHANGING_FIELDS = ("taken_at", "current", "behind_seconds")
@@ -48,9 +48,6 @@ def populate(system: System, reason: str) -> None:
         assert system.call("POST", "membership", "/members", body).ok
     leave = {"left_on": DAY, "reason": reason}
     assert system.call("POST", "membership", f"/members/{leaver}/leave", leave).ok
-    # A past year with nothing but the register has no report.
-    report = {"id": str(uuid4()), "unit": BRANCH, "arena": "door", "held_on": DAY, "count": 1}
-    assert system.call("POST", "campaign", "/conversations", report).ok
     system.settle()
     for unit in ("SE", DISTRICT, BRANCH, OTHER_BRANCH):
         snapshot = {"id": snapshot_id(unit), "year": YEAR, "unit": unit}

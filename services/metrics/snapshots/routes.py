@@ -38,7 +38,7 @@ class SnapshotRoutes(WithLag):
             repeatable_read(session)
             tree = self.units.tree(session)
             self.caller.must_reach(tree, body.unit)
-            stored = use_cases.find_snapshot(session, body)
+            stored = use_cases.find_snapshot(session, body, self.caller.logged_as)
             if stored is not None:
                 return Created(use_cases.redact_snapshot(stored, self.caller, tree), new=False)
             report = self._report(session, body.unit, body.year)

@@ -20,11 +20,12 @@ from services.metrics.snapshots import schemas
 from services.metrics.snapshots.models import Snapshot
 
 
-def find_snapshot(session: Session, request: schemas.SnapshotRequest) -> Snapshot | None:
-    """Return the snapshot with the requested id. Raises Conflict for another unit or year."""
+def find_snapshot(session: Session, request: schemas.SnapshotRequest, by: str) -> Snapshot | None:
+    """Return the snapshot with the requested id. Raises Conflict unless this is a replay."""
     snapshot = session.get(Snapshot, request.id)
-    if snapshot is not None and (snapshot.unit, snapshot.year) != (request.unit, request.year):
-        raise Conflict("A snapshot of another unit or year has this `id`. Use a new one.")
+    replay = (request.unit, request.year, by)
+    if snapshot is not None and (snapshot.unit, snapshot.year, snapshot.taken_by) != replay:
+        raise Conflict("Another snapshot has this `id`. Use a new one.")
     return snapshot
 
 
@@ -75,4 +76,4 @@ def store_snapshot(
         content=body.decode(),
     )
     new = insert_ignore(session, Snapshot, [snapshot], "id")
-    return find_snapshot(session, request) or snapshot, bool(new)
+    return find_snapshot(session, request, by) or snapshot, bool(new)

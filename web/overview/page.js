@@ -43,7 +43,7 @@ function coming({ session, unit }) {
   );
   const canPlan = session.scopes.includes("campaign:write");
   const all = canPlan && html`<a href=${addressOf("/meetings")}>${t("overview.all_meetings")}</a>`;
-  const plan = canPlan ? button(t("overview.plan"), addressOf("/meetings"), { variant: "primary" }) : nothing;
+  const plan = canPlan ? button(t("overview.plan"), addressOf("/meetings")) : nothing;
   return () =>
     card(
       { title: t("overview.coming"), actions: all },

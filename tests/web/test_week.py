@@ -1,0 +1,82 @@
+"""Three things this week: each button does its thing, and the district sees what is undone."""
+
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from infra.clock import now, rfc3339, today
+from tests.access.people import ok
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.web.test_calls import add_member
+
+pytestmark = pytest.mark.long
+
+BRANCH, NEIGHBOUR = "1764", "1763"
+"""Grums and Forshaga, which no other test on a shared installation uses."""
+
+
+def set_scene(system: System) -> None:
+    joined_on = str(today() - timedelta(days=10))
+    email = f"{uuid4().hex}@example.se"
+    member = add_member(system, BRANCH, "Vera Veckström", joined_on=joined_on, email=email)
+    wishes = {"tasks": True, "posts": False, "consent_at": rfc3339(now())}
+    ok(system.call("PUT", "membership", f"/members/{member}/willingness", wishes))
+    course = {"unit": BRANCH, "kind": "member_education", "title": "Ny i Grums"}
+    session = {"unit": BRANCH, "mode": "physical", "place": BRANCH, "capacity": 6, "open": False}
+    session["course_id"] = ok(system.call("POST", "training", "/courses", course))["id"]
+    session["starts_on"] = str(today() + timedelta(days=2))
+    ok(system.call("POST", "training", "/sessions", session))
+    system.settle()
+
+
+def week_card(page: Page) -> Locator:
+    return page.locator(".card", has_text="Tre saker den här veckan")
+
+
+def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: System) -> None:
+    set_scene(embedded)
+    sign_in(page, embedded, "chair", "varmland", home=NEIGHBOUR)
+    page.goto("/units?list=undone")
+    expect(page.get_by_role("row", name="Grums")).to_contain_text("Ring en ny medlem")
+    check(page)
+    page.get_by_role("link", name="Grums").click()
+    expect(page.get_by_role("listitem").filter(has_text="Bestäm nästa möte")).to_be_visible()
+
+    page.goto(f"/?unit={BRANCH}")
+    card, dialog = week_card(page), page.get_by_role("dialog")
+    expect(card.get_by_role("listitem")).to_have_count(3)
+    expect(card).to_contain_text("6 lediga platser")
+    check(page)
+    card.get_by_role("button", name="Bjud in dem").click()
+    dialog.get_by_role("button", name="Bjud in 1 medlem").click()
+    expect(dialog).to_have_count(0)
+    [sent] = ok(embedded.call("GET", "mail", f"/messages?unit={BRANCH}"))["items"]
+    assert sent["kind"] == "course"
+
+    card.get_by_role("button", name="Välj en dag").click()
+    expect(dialog.get_by_role("heading", name="Planera")).to_be_visible()
+    page.keyboard.press("Escape")
+    expect(dialog).to_have_count(0)
+    card.get_by_role("button", name="1 till").click()
+    expect(card).to_contain_text("Utse medlemsansvarig")
+    card.get_by_role("button", name="Visa dem").click()
+    dialog.get_by_role("button", name="Utse: Vera Veckström").click()
+    dialog.get_by_role("button", name="Utse", exact=True).click()
+    expect(card).to_contain_text("Utse facklig ledare")
+    card.get_by_role("link", name="Öppna listan").click()
+    expect(page.get_by_role("row", name="Vera Veckström")).to_be_visible()
+
+
+def test_silent_service_is_not_shown_as_nothing_to_do(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "study_organiser", NEIGHBOUR)
+    page.goto("/")
+    expect(week_card(page)).to_contain_text("Bestäm nästa möte")
+    expect(page.get_by_role("button", name="Välj en dag")).to_have_count(0)
+    answer = {"things": [], "missing": ["campaign"]}
+    page.route("**/mail/week?*", lambda route: route.fulfill(json=answer))
+    page.reload()
+    expect(week_card(page)).to_contain_text("svarar inte")
+    expect(week_card(page)).not_to_contain_text("Inget väntar")

@@ -1,1 +1,1 @@
-"""Phone calls to members, their answers, and the members whose fee is about to expire."""
+"""Phone calls to members, and their answers."""

@@ -115,12 +115,6 @@ class ListedProspect(ProspectResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class BirthYearResponse:
-    year: int
-    consent_at: datetime
-
-
-@dataclass(frozen=True, kw_only=True)
 class ProspectsQuery(UnitPageQuery, InterestQuery, UnionQuery):
     """Filters for the prospect list.
 

@@ -194,6 +194,9 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
         elif str(op) in ("access GET /holders", "access POST /invitations"):
             # An invitation hands over a post, so it takes the same right as appointing.
             assert op.scope == "membership:appoint"
+        elif op.path.startswith("/week"):
+            # Mail only passes on the register's counts, which every post may read.
+            assert op.scope == "membership:read"
         elif area in SERVICES:
             assert area == op.service, str(op)
             assert right != ("write" if op.method == "GET" else "read"), str(op)

@@ -14,7 +14,7 @@ from tests.conftest import System
 from tests.process import PROJECT
 
 REASONS = {
-    "Probes and Prometheus poll it.": ["GET /health/live", "GET /health/ready", "GET /prometheus"],
+    "Probes and Prometheus poll it.": ["GET /health/ready", "GET /prometheus"],
     "Callers read the reference there.": ["GET /docs", "GET /docs/{}"],
     "A calendar program subscribes to it.": [
         "GET /me/calendar.ics",

@@ -4,6 +4,7 @@ If BENCH_DEMOS names a folder, the played demos are kept there and used again.
 """
 
 import os
+import re
 import shutil
 import sys
 from collections.abc import Iterator
@@ -18,19 +19,20 @@ from infra.security.secrets import stored_data_keys
 from samtal.demo.plan import DEFAULT_SCALE
 from tests import browser, process
 from tests.access.authenticator import Authenticator
-from tests.process import Running
+from tests.process import PROJECT, Running
 
 SCALES = {"full": 1, "default": DEFAULT_SCALE}
 LARGEST_BRANCH = "0180"
 CHAIRS = {"party": "SE", "district": "skane", "largest branch": LARGEST_BRANCH}
-SCREENS = (
-    *("/", "/goals", "/goals?goal=members_total"),
-    *("/calls", "/calls?list=newcomers", "/calls?list=fees", "/calls?list=done"),
-    *("/meetings", "/meetings?list=held", "/doors", "/plan"),
-    *("/units", "/units?list=agreements", "/posts", "/settings", "/mot-oss"),
+VARIANTS = (
+    *("/goals?goal=members_total", "/meetings?list=held", "/units?list=agreements"),
+    *("/calls?list=newcomers", "/calls?list=fees", "/calls?list=done"),
 )
-DETAILS = {"/meetings": "/activities", "/doors/areas": "/areas"}
-"""The screens of one thing, and the campaign service's lists of those things."""
+BY_LINK = ("/svara", "/avregistrera")
+"""Screens that need a key from a message."""
+
+LISTS = {"/doors/areas/{id}": "/doors", "/prospects/{id}": "/calls"}
+"""The screens that link to a thing's screen, where that is not the address above it."""
 
 CONTENT_OBSERVER = """new MutationObserver((_, observer) => {
   if (!document.querySelector("h1") || document.querySelector(".loading")) return;
@@ -74,14 +76,19 @@ def play_demo(home: Path, scale: float) -> None:
         running.close()
 
 
-def list_screens(running: Running, unit: str) -> dict[str, str]:
-    """Return the addresses that the unit's chair can open, by name."""
-    screens = {path: path for path in SCREENS if path != "/settings" or unit == "SE"}
-    screens["/units/{code}"] = f"/units/{unit}"
-    screens["/mot-oss/{unit}"] = f"/mot-oss/{LARGEST_BRANCH}"
-    for screen, path in DETAILS.items():
-        for item in running.call("GET", "campaign", f"{path}?unit={unit}&limit=1").json()["items"]:
-            screens[f"{screen}/{{id}}"] = f"{screen}/{item['id']}"
+def list_screens(page: Page, unit: str) -> dict[str, str]:
+    """Return an address for each entry in the table of routes that the unit's chair can open."""
+    paths = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text("utf-8"))
+    screens: dict[str, str] = {}
+    for path in (*paths, *VARIANTS):
+        if path.endswith("{id}"):
+            prefix = path.removesuffix("{id}")
+            time_shown(page, LISTS.get(path, prefix.rstrip("/")))
+            links = page.eval_on_selector_all("main a", "links => links.map((a) => a.pathname)")
+            for link in filter(re.compile(prefix + r"[0-9a-f-]{36}").fullmatch, links):
+                screens.setdefault(path, link)
+        elif path not in BY_LINK and (path != "/settings" or unit == "SE"):
+            screens[path] = path.format(code=unit, unit=LARGEST_BRANCH)
     return screens
 
 
@@ -92,7 +99,7 @@ def visit_screens(chromium: Browser, running: Running, unit: str) -> dict[str, l
     sign_in(page, running, unit)
     devtools = page.context.new_cdp_session(page)
     times = {}
-    for name, address in list_screens(running, unit).items():
+    for name, address in list_screens(page, unit).items():
         devtools.send("Network.clearBrowserCache")
         times[name] = [time_shown(page, address) for _ in range(2)]
         print(f"  {unit} {name}: {times[name]}", file=sys.stderr)

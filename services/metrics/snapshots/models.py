@@ -16,7 +16,7 @@ class Snapshot(Base):
     unit: Mapped[str] = mapped_column(String(64), index=True)
     year: Mapped[int]
     as_of: Mapped[date]
-    taken_by: Mapped[str] = mapped_column(String(200))
+    taken_by: Mapped[str] = mapped_column(Text)
     taken_at: Mapped[datetime] = mapped_column(Instant)
     checksum: Mapped[str] = mapped_column(String(64))
     content: Mapped[str] = mapped_column(Text)

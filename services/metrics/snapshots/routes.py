@@ -11,6 +11,7 @@ from infra.errors import invalid
 from infra.http import Created, route
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers
+from services.metrics.goals.lag import STALE_AFTER_SECONDS
 from services.metrics.goals.schemas import GoalsQuery
 from services.metrics.programme.period import requested_period
 from services.metrics.snapshots import schemas, use_cases
@@ -31,19 +32,19 @@ class SnapshotRoutes(WithLag):
     @route("POST", "/snapshots", "metrics:targets")
     def take_snapshot(self, body: schemas.SnapshotRequest) -> Created[schemas.SnapshotResponse]:
         """Freeze the follow-up report of a unit and year. A snapshot never changes."""
-        period = requested_period(body.year)
+        period, by = requested_period(body.year), f"{self.caller.logged_as} {self.caller.unit}"
         if period.year > period.day.year:
             raise invalid("year", "The year has not begun. Use this year or an earlier one.")
         with self.database.read_only() as session:
             repeatable_read(session)
             tree = self.units.tree(session)
             self.caller.must_reach(tree, body.unit)
-            stored = use_cases.find_snapshot(session, body, self.caller.logged_as)
+            stored = use_cases.find_snapshot(session, body, by)
             if stored is not None:
                 return Created(use_cases.redact_snapshot(stored, self.caller, tree), new=False)
             report = self._report(session, body.unit, body.year)
         with self.database.transaction() as session:
-            stored, new = use_cases.store_snapshot(session, body, report, self.caller.logged_as)
+            stored, new = use_cases.store_snapshot(session, body, report, by)
             return Created(use_cases.redact_snapshot(stored, self.caller, tree), new)
 
     @route("GET", "/snapshots", "metrics:read")
@@ -62,5 +63,5 @@ class SnapshotRoutes(WithLag):
 
     def _report(self, session: Session, unit: str, year: int | None) -> schemas.Report:
         lag, period = self.lag_watch.lag, requested_period(year)
-        lagging = not lag.current and bool(lag.behind_seconds)
+        lagging = (lag.behind_seconds or 0) > STALE_AFTER_SECONDS
         return write_report(session, self.units.tree(session), unit, period, lagging=lagging)

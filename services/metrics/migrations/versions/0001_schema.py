@@ -136,7 +136,7 @@ def upgrade() -> None:
         sa.Column("unit", sa.String(64), nullable=False, index=True),
         sa.Column("year", sa.Integer, nullable=False),
         sa.Column("as_of", sa.Date, nullable=False),
-        sa.Column("taken_by", sa.String(200), nullable=False),
+        sa.Column("taken_by", sa.Text, nullable=False),
         sa.Column("taken_at", INSTANT, nullable=False),
         sa.Column("checksum", sa.String(64), nullable=False),
         sa.Column("content", sa.Text, nullable=False),

@@ -496,9 +496,9 @@ class Given:
         """Invite `self.member_id` to a meeting, and return the message's id."""
         return str(self._done("POST", "mail", "/invitations", _invitation(self))["id"])
 
-    def snapshot(self) -> str:
+    def snapshot(self, **changes: object) -> str:
         """Create a snapshot and return its id."""
-        return str(self._done("POST", "metrics", "/snapshots", _snapshot(self))["id"])
+        return str(self._done("POST", "metrics", "/snapshots", _snapshot(self) | changes)["id"])
 
     def _done(self, method: str, service: str, path: str, body: Body) -> Body:
         response = self.api.system.call(method, service, path, body)

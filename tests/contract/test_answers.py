@@ -371,7 +371,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.application()
     given.new_import()
     given.invitation()
-    given.snapshot()
+    given.snapshot(unit="SE")
     given.target_change()
     given.upcoming_session()
     for op in lists:

@@ -13,11 +13,11 @@ import { load, part } from "../parts/loading.js";
 import { askAndAct } from "../parts/notice.js";
 import { Table } from "../parts/table.js";
 import { unitName } from "../parts/unit_name.js";
-import { compareTexts, instantOf, thisYear, today } from "../texts/formats.js";
+import { compareTexts, formatDay, instantOf, thisYear, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { planPage, yearOf } from "./sections.js";
 
-/** @typedef {Campaign["ConferenceResponse"] & {meeting: Campaign["ActivityResponse"]}} Conference */
+/** @typedef {Campaign["ConferenceResponse"] & {meeting: Campaign["ActivityResponse"] | null}} Conference */
 
 const LISTS = /** @type {const} */ (["absent", "present"]);
 
@@ -30,7 +30,12 @@ async function getConference(unit, year) {
   try {
     const conference = await get("/campaign/conferences/{year}", { path: { year }, query: { unit: unit.code } });
     const path = { activity_id: conference.activity_id };
-    return { ...conference, meeting: await get("/campaign/activities/{activity_id}", { path }) };
+    // Only the party reads the meeting itself once it is held, or if it is closed.
+    const meeting = await get("/campaign/activities/{activity_id}", { path }).catch((error) => {
+      if (error instanceof ApiError && error.status === 403) return null;
+      throw error;
+    });
+    return { ...conference, meeting };
   } catch (error) {
     if (error instanceof ApiError && error.status === 404) return null;
     throw error;
@@ -67,7 +72,8 @@ function recordPresence({ activity_id }, units) {
 }
 
 /** @param {Conference} conference */
-function meetingCard({ meeting, activity_id }) {
+function meetingCard({ meeting, activity_id, held_on }) {
+  if (!meeting) return card({ title: t("conference.title") }, html`<p>${formatDay(held_on)}</p>`);
   const title = html`<a href=${addressOf(`/meetings/${activity_id}`)}>${meeting.title}</a>`;
   const about = [hoursOf(meeting), placeOf(meeting)].filter(Boolean).join(" · ");
   return card({ title: t("conference.title") }, rows([{ lead: dateBadge(meeting.starts_at), title, about }]));
@@ -84,7 +90,8 @@ function attendanceCard(list) {
     ...(list === "absent" && { selectAs: unitName }),
   });
   return (/** @type {Conference} */ conference) => {
-    if (Date.parse(conference.meeting.starts_at) > Date.now()) return card({}, empty(t("conference.not_begun")));
+    const startsAt = conference.meeting?.starts_at ?? instantOf(conference.held_on);
+    if (Date.parse(startsAt) > Date.now()) return card({}, empty(t("conference.not_begun")));
     const units = [...conference[list]].sort((a, b) => compareTexts(unitName(a), unitName(b)));
     const chosen = units.filter((code) => table.selected.has(code));
     const action = chosen.length

@@ -1,0 +1,126 @@
+"""Story 11: head office's year, from the next wheel to the report for the congress."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from infra.clock import today
+from infra.config import SERVICES
+from tests import fork_server
+from tests.conftest import System
+from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.test_calls import press
+from tests.web.test_first_day import follow
+from tests.web.test_head_office_voice import (
+    answer_policy_input,
+    ask_all_members,
+    run_panel_wave,
+    set_scene,
+)
+from tests.web.test_report import freeze_and_print
+
+pytestmark = pytest.mark.long
+
+FIKA = "Fika för nya medlemmar"
+
+
+@pytest.fixture
+def system(tmp_path: Path) -> Iterator[System]:
+    """A new installation after `samtal setup`. The story reaches every branch and member."""
+    running = fork_server.start(SERVICES, tmp_path)
+    chair = ["--name", "Petra Partsson", "--email", "petra@example.org", "--branch", "Stockholm"]
+    fork_server.samtal(["setup", *chair], Path(running.env["SAMTAL_HOME"]), running.env)
+    yield System(dict.fromkeys(SERVICES, running), "embedded")
+    running.close()
+
+
+def draft_next_wheel(page: Page, year: int) -> None:
+    page.goto("/plan")
+    follow(page, "Ändra årshjulet")
+    expect(page.get_by_text("Publicerat")).to_be_visible()
+    follow(page, str(year))
+    press(page, f"Kopiera Årshjul {year - 1}")
+    press(page, "Skapa utkast")
+
+    press(page, "Ny aktivitet")
+    page.get_by_role("combobox", name="Mall").select_option(label="Öppet temamöte")
+    page.get_by_role("textbox", name="Namn").fill("Kongressmöte")
+    page.get_by_label("Första dag").fill(f"{year}-03-01")
+    page.get_by_label("Sista dag").fill(f"{year}-02-01")
+    press(page, "Spara")
+    expect(page.get_by_role("alert")).to_contain_text("Välj den första dagen eller en senare.")
+    check(page)
+    page.get_by_label("Sista dag").fill(f"{year}-04-30")
+    press(page, "Spara")
+    expect(page.get_by_text("Aktiviteten finns i årshjulet.")).to_be_visible()
+
+    press(page, f"Ändra: {FIKA}")
+    page.get_by_role("textbox", name="Namn").fill("Välkomstfika")
+    press(page, "Spara")
+    expect(page.get_by_text("Aktiviteten är ändrad.")).to_be_visible()
+    press(page, "Ta bort: Planera nästa år")
+    expect(page.get_by_text("Borttagna (1)")).to_be_visible()
+    check(page)
+
+
+def publish_next_wheel(page: Page, officer: Page) -> None:
+    year = today().year + 1
+    officer.goto("/plan")
+    expect(officer.get_by_role("listitem").filter(has_text=FIKA)).to_have_count(1)
+    draft_next_wheel(page, year)
+    follow(officer, str(year))
+    expect(officer.get_by_text(f"Årshjulet har inget för er {year}")).to_be_visible()
+
+    press(page, "Publicera")
+    press(page, "Publicera")
+    expect(page.get_by_text("Årshjulet är publicerat.")).to_be_visible()
+    officer.reload()
+    for title, count in {"Kongressmöte": 1, "Välkomstfika": 1, "Planera nästa år": 0}.items():
+        expect(officer.get_by_role("button", name=f"Planera: {title}")).to_have_count(count)
+    follow(page, "Vårt år")
+    expect(page.get_by_role("row", name="Skåne")).to_contain_text("0 av")
+    check(page)
+
+
+def hold_conference(page: Page, officer: Page) -> None:
+    """Head office records two units, and a branch records itself."""
+    page.goto("/plan/conference")
+    press(page, "Planera konferensen")
+    page.get_by_label("Dag", exact=True).fill(str(today()))
+    page.get_by_label("Heldag").check()
+    page.get_by_role("textbox", name="Plats").fill("Folkets hus")
+    press(page, "Spara")
+    officer_and_units = ((page, ("Alingsås", "Blekinge")), (officer, ("Malmö",)))
+    expect(page.get_by_text("Bocka för de enheter som var med.")).to_be_visible()
+    officer.goto("/plan/conference")
+    for each, units in officer_and_units:
+        for unit in units:
+            each.get_by_label(f"Välj {unit}").check()
+        check(each)
+        press(each, "Anteckna närvaro")
+        press(each, "Anteckna närvaro")
+        expect(each.get_by_role("link", name=f"Var med {len(units)}")).to_be_visible()
+
+
+@pytest.mark.story(11)
+def test_head_office_publishes_asks_answers_and_reports(
+    browser: Browser, system: System, tmp_path: Path
+) -> None:
+    addresses = set_scene(system)
+    with new_page(browser, system) as page:
+        sign_in(page, system, "chair", "SE")
+        with new_page(browser, system) as officer:
+            sign_in(officer, system, "programme_officer", "1280")
+            publish_next_wheel(page, officer)
+            hold_conference(page, officer)
+        with new_page(browser, system) as phone:
+            ask_all_members(page, phone, system, addresses)
+            run_panel_wave(page, phone, system, addresses)
+        answer_policy_input(page)
+        system.settle()
+        freeze_and_print(page, tmp_path / "report.pdf")
+        expect_on_board(
+            page, system, voice_matters="70 %", policy_inputs_answered=1, conference_attendance=3
+        )

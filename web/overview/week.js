@@ -14,7 +14,7 @@ import { t } from "../texts/text.js";
 /** @typedef {Mail["Thing"]} Thing */
 /** @typedef {{label: string, action: string | (() => unknown)}} Action */
 
-const SHOWN = 3;
+const MAX_THINGS = 3;
 /** @type {Record<Thing["kind"], IconName>} */
 const ICONS = {
   call_newcomers: "phone",
@@ -133,11 +133,11 @@ export function weekCard({ unit }) {
   /** @param {Mail["WeekResponse"]} value */
   function view({ things, missing }) {
     if (!things.length && !missing.length) return empty(t("week.nothing"));
-    const shown = showsAll ? things : things.slice(0, SHOWN);
+    const shown = showsAll ? things : things.slice(0, MAX_THINGS);
     return html`${missingNotice(missing)}${shown.length ? rows(shown.map(row)) : nothing}`;
   }
   return () => {
-    const count = (week.value?.things.length ?? 0) - SHOWN;
+    const count = (week.value?.things.length ?? 0) - MAX_THINGS;
     const label = showsAll ? t("week.fewer") : t("week.more", { count });
     const more = count > 0 && button(label, toggle, { variant: "tertiary" });
     return card({ title: t("week.title"), actions: more }, part(week, view));

@@ -9,7 +9,7 @@ from urllib.parse import quote
 from services.mail.contents.phrases import Phrases
 from services.mail.weeks.schemas import Thing
 
-SHOWN = 3
+MAX_THINGS = 3
 TEXTS = tomllib.loads((files("services.mail.templates") / "data/things.toml").read_text("utf-8"))
 
 PAGES = {
@@ -24,7 +24,7 @@ PAGES = {
 def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: str) -> str:
     """Give each of the first three things its reason, and a link if the reader can do it."""
     texts, paragraphs = TEXTS[phrases.language], []
-    for number, thing in enumerate(things[:SHOWN], start=1):
+    for number, thing in enumerate(things[:MAX_THINGS], start=1):
         name = thing.goal.key if thing.goal else thing.kind
         title = texts[name].get("one" if thing.count == 1 else "title", texts[name]["title"])
         reason = texts[name]["reason"] if thing.day or name != "plan_meeting" else texts["never"]

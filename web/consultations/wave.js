@@ -44,8 +44,14 @@ const readResults = (id, unit) =>
 
 /** @typedef {Awaited<ReturnType<typeof readResults>>} Results */
 
-/** @param {Results} results */
-const isCounted = (results) => results.some(({ result }) => result);
+/**
+ * The questions are read one by one, and the answers arrive one by one. Only a district's result can stay suppressed.
+ * @type {(results: Results, unit: Unit) => boolean}
+ */
+const isCounted = (results, unit) =>
+  results.every(
+    ({ question, result }) => question === "rewarding" || (result && (result.share !== null || unit.kind !== "party")),
+  );
 
 /** @param {Wave} wave */
 function draw({ id }) {
@@ -125,7 +131,7 @@ function resultEntry({ question, key, result }, unit) {
 
 /** @type {(results: Results, unit: Unit) => unknown} */
 function resultCard(results, unit) {
-  if (!isCounted(results)) return questionsCard(t("panel.counting"));
+  if (!isCounted(results, unit)) return questionsCard(t("panel.counting"));
   return card(
     { title: t("panel.result", { unit: nameOfUnit(unit.code, unit.name) }) },
     html`<p class="soft">${t("panel.result_about")}</p>
@@ -142,7 +148,8 @@ export default function waveScreen({ path: { id = "" }, unit: chosen, session })
   poll(async () => {
     if (!wave.value) return;
     if (!wave.value.closed_on) await wave.reload();
-    else if (wave.value.answered >= MIN_ANSWERS && results.value && !isCounted(results.value)) await results.reload();
+    else if (wave.value.answered >= MIN_ANSWERS && results.value && !isCounted(results.value, unit))
+      await results.reload();
   }, REFRESH_MS);
 
   /** @param {Wave} value */

@@ -83,7 +83,7 @@ export function accountMenu(session) {
     <button class="entry" @click=${() => choosePost(session)}>${icon("chevrons-up-down")}${t("frame.switch_post")}</button>`;
   return (close) => html`
     <div class="account">
-      ${openUnits(session).length > 1 ? postSwitch : nothing}${languageButton()}${signOutButton(close)}
-      ${me ? html`<hr>${person()}` : nothing}
+      <hr>${me ? person() : nothing}${openUnits(session).length > 1 ? postSwitch : nothing}
+      <div class="session">${languageButton()}${signOutButton(close)}</div>
     </div>`;
 }

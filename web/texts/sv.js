@@ -1945,7 +1945,7 @@ export default {
   "report.commitments": "Åtaganden",
   "report.coverage": "{part} av {whole} arbetarekommuner har rapporterat något under året.",
   "report.coverage_kinds":
-    "Samtal har rapporterats av {conversations}, aktiviteter av {activities} och kurser av {courses}.",
+    "Väljarsamtal har rapporterats av {conversations}, aktiviteter av {activities} och kurser av {courses}.",
   "report.draft": "Utkast",
   "report.draft_about": "Siffrorna kan ändras tills rapporten fryses.",
   "report.due": "gäller {count}",

@@ -22,6 +22,7 @@ from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message
 from services.mail.weeks.queries import read_week
 from services.mail.weeks.rules import own_first
+from services.mail.weeks.schemas import Thing
 
 Contents = dict[UUID, Content]
 
@@ -39,6 +40,23 @@ class ContentReader:
     site: str
     party: str
     phrases: Phrases = PHRASES[DEFAULT_LANGUAGE]
+
+    def is_needless(self, message: Message) -> bool:
+        """Whether nobody will get the message. Raises Unavailable while its facts are missing.
+
+        Ask this before any address is read, or each retry adds rows to the members' access logs.
+        """
+        if message.kind == "week" and message.unit:
+            return not self._things(message, message.unit)
+        if KINDS[message.kind].is_security or message.source is None or message.about_id is None:
+            return False
+        try:
+            if message.kind in QUESTIONS:
+                return self.lookups.question(message.source, message.about_id).is_over
+            occasion = self.lookups.occasion(message.source, message.about_id)
+        except NotFound:
+            return True
+        return is_outdated(message.kind, occasion)
 
     def read(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
         """Return each recipient's content in their language, unless it is outdated for them."""
@@ -92,20 +110,23 @@ class ContentReader:
         values["introduction_link"] = self._with_site(introduction).link or ""
         return Content(values, offered_id=introduction.id)
 
-    def _week(self, message: Message, unit: str, ids: list[UUID]) -> Contents:
-        """Write to those who still hold a post, unless there is nothing to do."""
+    def _things(self, message: Message, unit: str) -> list[Thing]:
         if message.due_at + WEEK_MAX_WAIT < clock.now():
-            return {}
+            return []
         week = read_week(self.lookups, self.tree, unit, reader_unit=unit)
         if week.missing:
             raise Unavailable(f"{week.missing[0]} does not answer. Try again in a few seconds.")
-        officers = self.lookups.officers(unit)
+        return week.things
+
+    def _week(self, message: Message, unit: str, ids: list[UUID]) -> Contents:
+        """Write to those who still hold a post, unless there is nothing to do."""
+        to_do, officers = self._things(message, unit), self.lookups.officers(unit)
         link = f"{self.site}/?unit={quote(unit)}"
         contents: Contents = {}
         for member_id in ids:
             posts = {each.post for each in officers if each.member_id == member_id}
-            if posts and week.things:
-                things = format_things(own_first(week.things, posts), self.phrases, self.site, unit)
+            if posts and to_do:
+                things = format_things(own_first(to_do, posts), self.phrases, self.site, unit)
                 values = {"unit": self._name(unit), "things": things, "overview_link": link}
                 contents[member_id] = Content(values)
         return contents

@@ -56,11 +56,21 @@ def screen(
         return _screen_address_code(reader, message.about_id, person_ids)
     if message.kind in TO_APPLICANTS:
         return _screen_applicants(reader, person_ids)
+    return _screen_people(reader, message, person_ids, unsubscribed)
+
+
+def _screen_people(
+    reader: ContentReader, message: Message, person_ids: Sequence[UUID], unsubscribed: set[UUID]
+) -> Screening:
     screening = Screening()
     for person_id in unsubscribed:
         screening.suppress(person_id, "unsubscribed")
     recipients = []
-    if willing := [each for each in person_ids if each not in unsubscribed]:
+    willing = [each for each in person_ids if each not in unsubscribed]
+    if willing and reader.is_needless(message):
+        for person_id in willing:
+            screening.suppress(person_id, "outdated")
+    elif willing:
         response = _find_recipients(reader.lookups, message, willing)
         for each in response.unreachable:
             screening.suppress(each.person_id, each.obstacle)

@@ -10,6 +10,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from infra import clock
+from infra.errors import Unavailable
 from samtal.begin_epoch import begin_epoch
 from services.mail.choices.models import Choice
 from services.mail.deliveries import use_cases as deliveries
@@ -93,6 +94,17 @@ def test_silent_server_times_out_as_down(office: Office) -> None:
         settings = with_smtp(office.settings, f"smtp://127.0.0.1:{silent.getsockname()[1]}")
         with pytest.raises(transports.ServerDown), transports.open_transport(settings, 0.1):
             pass
+
+
+def test_no_address_is_read_while_the_meeting_is_unknown(office: Office, monkeypatch) -> None:
+    def fail(*_: object) -> None:
+        raise Unavailable
+
+    person = office.person()
+    office.write("meeting")
+    monkeypatch.setattr(office.others, "occasion", fail)
+    assert not office.send()
+    assert (office.state_of(person), office.others.read_ids) == (WAITING, [])
 
 
 def test_reminder_is_dropped_after_day_long_outage(office: Office, smtp, travel) -> None:

@@ -97,6 +97,7 @@ def test_week_without_things_sends_nothing(office: Office, sources: Sources) -> 
     write(office, sources)
     assert office.send()
     assert office.state_of(chair) == ("suppressed", "outdated")
+    assert sources.read_ids == []
 
 
 def test_mail_waits_two_days_for_a_source(office: Office, sources: Sources, travel) -> None:
@@ -104,6 +105,7 @@ def test_mail_waits_two_days_for_a_source(office: Office, sources: Sources, trav
     write(office, sources)
     assert not office.send()
     assert office.state_of(chair)[0] == "waiting"
+    assert sources.read_ids == []
     sources.down = None
     travel(days=2, minutes=1)
     assert office.send()

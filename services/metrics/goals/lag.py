@@ -34,6 +34,10 @@ class LagWatch:
         self._report = LagReport(subscription, feeds)
         self._seconds: dict[str, float] = {}
 
+    def may_be_behind(self) -> bool:
+        """Whether events are missing, or that is unknown. Unless all was well, measure again."""
+        return not (self.lag.current or self.look().current)
+
     def look(self) -> LagSummary:
         """Measure the lag. For an unreachable source, the previous measurement is reused."""
         has_unread_feeds = bool(self._reader.behind())

@@ -3,15 +3,12 @@
 from dataclasses import replace
 from uuid import UUID
 
-from sqlalchemy.orm import Session
-
 from infra.database import repeatable_read
 from infra.database.paging import Page
 from infra.errors import invalid
 from infra.http import Created, route
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers
-from services.metrics.goals.lag import STALE_AFTER_SECONDS
 from services.metrics.goals.schemas import GoalsQuery
 from services.metrics.programme.period import requested_period
 from services.metrics.snapshots import schemas, use_cases
@@ -22,10 +19,12 @@ class SnapshotRoutes(WithLag):
     @route("GET", "/report", "metrics:read")
     def get_report(self, query: GoalsQuery) -> schemas.Report:
         """The follow-up report of a unit and year, as a snapshot would freeze it now."""
+        period, lagging = requested_period(query.year), self.lag_watch.may_be_behind()
         with self.database.read_only() as session:
             repeatable_read(session)
-            report = self._report(session, query.unit, query.year)
-            path = self.units.tree(session).path(query.unit)
+            tree = self.units.tree(session)
+            report = write_report(session, tree, query.unit, period, lagging=lagging)
+        path = tree.path(query.unit)
         goals = [goal for goal in report.goals if leavers.may_read(self.caller, goal.key, path)]
         return replace(report, goals=goals)
 
@@ -35,6 +34,7 @@ class SnapshotRoutes(WithLag):
         period, by = requested_period(body.year), f"{self.caller.logged_as} {self.caller.unit}"
         if period.year > period.day.year:
             raise invalid("year", "The year has not begun. Use this year or an earlier one.")
+        lagging = self.lag_watch.may_be_behind()
         with self.database.read_only() as session:
             repeatable_read(session)
             tree = self.units.tree(session)
@@ -42,7 +42,7 @@ class SnapshotRoutes(WithLag):
             stored = use_cases.find_snapshot(session, body, by)
             if stored is not None:
                 return Created(use_cases.redact_snapshot(stored, self.caller, tree), new=False)
-            report = self._report(session, body.unit, body.year)
+            report = write_report(session, tree, body.unit, period, lagging=lagging)
         with self.database.transaction() as session:
             stored, new = use_cases.store_snapshot(session, body, report, by)
             return Created(use_cases.redact_snapshot(stored, self.caller, tree), new)
@@ -60,8 +60,3 @@ class SnapshotRoutes(WithLag):
         with self.database.read_only() as session:
             stored = use_cases.get_snapshot(session, snapshot_id)
             return use_cases.redact_snapshot(stored, self.caller, self.units.tree(session))
-
-    def _report(self, session: Session, unit: str, year: int | None) -> schemas.Report:
-        lag, period = self.lag_watch.lag, requested_period(year)
-        lagging = (lag.behind_seconds or 0) > STALE_AFTER_SECONDS
-        return write_report(session, self.units.tree(session), unit, period, lagging=lagging)

@@ -111,8 +111,8 @@ class ReportMove(UnitResponse):
 class Report(UnitResponse):
     """The follow-up of a unit and year. A figure that nobody reported is null, not zero.
 
-    `has_data` is false if nothing was recorded in the year. `lagging` is true if events were still
-    waiting to be counted. Units belong where they were on the day `as_of`.
+    `has_data` is false if nothing was recorded in the year. `lagging` is true if events may have
+    been waiting to be counted. Units belong where they were on the day `as_of`.
     """
 
     year: int

@@ -73,6 +73,13 @@ def test_counters_are_not_current_before_feeds_are_read(metrics: Metrics) -> Non
     assert not LagWatch(metrics.subscription, metrics.feeds).look().current
 
 
+def test_report_may_be_behind_until_every_source_has_answered(
+    metrics: Metrics, watch: LagWatch
+) -> None:
+    assert not watch.may_be_behind()
+    assert LagWatch(metrics.subscription, {}).may_be_behind()
+
+
 def test_unreachable_source_keeps_its_last_known_lag(metrics: Metrics, watch: LagWatch) -> None:
     metrics.feeds["campaign"].before_read = raise_connection_error
     assert watch.look() == LagSummary(current=False, behind_seconds=None)

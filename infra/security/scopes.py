@@ -20,6 +20,7 @@ SCOPES = (
     "campaign:write",
     "campaign:report",
     "campaign:answer",
+    "campaign:guides",
     "campaign:mail",
     "training:read",
     "training:write",
@@ -42,6 +43,7 @@ SCOPES = (
     "ops",
 )
 INCLUDED_SCOPES = {
+    "campaign:read": ("campaign:guides",),
     "campaign:write": ("campaign:report",),
     "membership:personal": ("membership:contacts", "membership:names"),
     "membership:contacts": ("membership:names",),

@@ -17,7 +17,7 @@ _OFFICERS = {
     "union_leader": "campaign:read campaign:write membership:union access:invite",
     "registrar": "membership:write membership:personal membership:erase membership:export",
 }
-_EVERY_POST = "membership:read membership:names metrics:read history:read"
+_EVERY_POST = "membership:read membership:names metrics:read history:read campaign:guides"
 _ONLY_CHAIR = "membership:appoint metrics:targets access:settings mail:templates"
 
 SCOPES_OF_POSTS = {

@@ -31,6 +31,7 @@ WHO_HAS = {
     "membership:read": POSTS,
     "membership:names": POSTS,
     "history:read": POSTS,
+    "campaign:guides": POSTS,
     "membership:export": {REGISTRAR, CHAIR},
     "membership:contacts": {WELCOME, REGISTRAR, CHAIR},
     "membership:welcome": {WELCOME, REGISTRAR, CHAIR},

@@ -9,9 +9,9 @@ from services.campaign.guides.use_cases import list_guides, replace_guide
 
 
 class GuideRoutes(Service):
-    @route("GET", "/guides", "metrics:read", response=GuideResponse)
+    @route("GET", "/guides", "campaign:guides", response=GuideResponse)
     def list_guides(self, query: Paging) -> Page[Guide]:
-        """List the guides to roles and campaign methods. Every post has the scope."""
+        """List the guides to roles and campaign methods."""
         with self.database.read_only() as session:
             return list_guides(session, query)
 

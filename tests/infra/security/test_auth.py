@@ -37,7 +37,7 @@ def test_signed_token_carries_subject_scopes_and_unit() -> None:
     token = tokens.sign("kim", "campaign:read campaign:write", "skane", 60)
     holder = tokens.caller(f"Bearer {token}")
     assert (holder.subject, holder.unit) == ("kim", "skane")
-    assert holder.scopes == {"campaign:read", "campaign:write", "campaign:report"}
+    assert holder.scopes == {f"campaign:{each}" for each in ("read", "guides", "write", "report")}
 
 
 @pytest.mark.parametrize("scope", ["membership:welcome", "membership:write"])

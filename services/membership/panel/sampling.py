@@ -1,5 +1,6 @@
 """Samples members randomly for a survey wave, in proportion to district size."""
 
+import secrets
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from hashlib import blake2b
@@ -59,7 +60,9 @@ def invite_sample(
             raise Conflict("The seed was used before with another size. Use another seed.")
         return earlier, False
     _check(session, wave, request.size)
-    members = draw_members(request.seed, request.size, _members_to_draw(session, tree, wave))
+    # With the caller's seed, the caller could search for one that picks certain members.
+    secret = secrets.randbits(128)
+    members = draw_members(secret, request.size, _members_to_draw(session, tree, wave))
     invited = sum(map(len, members.values()))
     draw = Draw(id=new_id(), wave_id=wave.id, **vars(request), invited=invited)
     session.add(draw)

@@ -41,7 +41,10 @@ class WaveResponse(WaveRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationsRequest:
-    """A request to invite a random sample. The same seed selects the same members."""
+    """A request to invite a random sample.
+
+    `seed` names the draw, so a repeated request invites nobody else. It has no say in who is drawn.
+    """
 
     seed: int
     size: Annotated[int, Count(1, MAX_DRAW_SIZE)]

@@ -1,4 +1,4 @@
-"""Tests that sampling is random, reproducible by seed and proportional by district."""
+"""Tests that sampling is random and proportional by district."""
 
 import sqlite3
 from contextlib import closing
@@ -77,13 +77,13 @@ def test_sample_is_proportional_to_district_size(database: Database, vault: Vaul
     assert [tuple(row) for row in tallies] == [("skane", 30), ("stockholms-arbetarekommun", 20)]
 
 
-def test_same_seed_gives_same_sample_in_every_wave(database: Database, vault: Vault) -> None:
+def test_caller_cannot_choose_the_sample_by_its_seed(database: Database, vault: Vault) -> None:
     seed_members(database, vault, 40, "1280")
     first, second = (invite(database, create_wave(database).id, 10, seed=3) for _ in range(2))
 
     assert first is not None
     assert second is not None
-    assert [member_id for member_id, _ in first] == [member_id for member_id, _ in second]
+    assert [member_id for member_id, _ in first] != [member_id for member_id, _ in second]
     assert {token for _, token in first}.isdisjoint({token for _, token in second})
 
 

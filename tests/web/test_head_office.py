@@ -11,14 +11,14 @@ from infra.config import SERVICES
 from tests import fork_server
 from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
-from tests.web.test_calls import press
-from tests.web.test_first_day import follow
-from tests.web.test_head_office_voice import (
+from tests.web.head_office import (
     answer_policy_input,
     ask_all_members,
     run_panel_wave,
     set_scene,
 )
+from tests.web.test_calls import press
+from tests.web.test_first_day import follow
 from tests.web.test_report import freeze_and_print
 
 pytestmark = pytest.mark.long

@@ -5,24 +5,17 @@ Story 11 uses the three steps. They reach every member, so they need an installa
 
 import re
 from collections.abc import Sequence
-from contextlib import closing
 from functools import partial
-from pathlib import Path
 
-import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Page, expect
 
-from infra.config import SERVICES
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS, MIN_PEOPLE
-from tests import fork_server
 from tests.access.people import ok
 from tests.conftest import System
 from tests.process import eventually
 from tests.secret_mail import texts_sent_to
-from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.conftest import check
 from tests.web.test_calls import add_member, press, row_of
-
-pytestmark = pytest.mark.long
 
 BRANCH = "1280"
 QUESTION, PROPOSAL = "Ska kongressen hållas på våren?", "Fler nattåg till Norrland."
@@ -102,15 +95,3 @@ def answer_policy_input(page: Page) -> None:
     page.get_by_label("Ert svar").fill("Vi tar det till kongressen.")
     press(page, "Skicka svaret")
     expect(page.get_by_text("Inget väntar på ert svar.")).to_be_visible()
-
-
-def test_head_office_asks_surveys_and_answers(browser: Browser, tmp_path: Path) -> None:
-    with closing(fork_server.start(SERVICES, tmp_path)) as running:
-        system = System(dict.fromkeys(SERVICES, running), "embedded")
-        with new_page(browser, system) as page, new_page(browser, system) as phone:
-            sign_in(page, system, "programme_officer", "SE")
-            addresses = set_scene(system)
-            ask_all_members(page, phone, system, addresses)
-            run_panel_wave(page, phone, system, addresses)
-            answer_policy_input(page)
-            expect_on_board(page, system, voice_matters="70 %", policy_inputs_answered=1)

@@ -61,7 +61,7 @@ def own_sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact
         for each in obligations
         if each.kind == EDUCATION and each.offered_on and each.offered_on <= day
         if each.member.branch_on(day).is_tried and each.member.is_member_on(day)
-        if each.member.joined_on < day
+        if each.member.joined_on < day and not each.member.imported
     )
     for kind, days_ahead, capacity, enrolled in OWN_SESSIONS:
         starts_at = datetime.combine(day + timedelta(days=days_ahead), time(18), clock.STOCKHOLM)

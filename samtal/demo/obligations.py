@@ -108,13 +108,16 @@ def _of_imported(plan: Plan, member: Member) -> Iterator[Obligation]:
     """Yield an imported member's training obligations.
 
     The digital introduction applies only to members who joined shortly before the first demo run.
+    On that day, the tried branch offers the education to its other imported members.
     """
     is_new = add_months(member.joined_on, DEADLINE_MONTHS[EDUCATION]) >= plan.imported_on
     for kind in DEADLINE_MONTHS if is_new else (EDUCATION,):
         due_on = add_months(member.joined_on, DEADLINE_MONTHS[kind])
         if due_on < plan.imported_on:
             due_on = add_months(plan.imported_on, DEADLINE_MONTHS[kind])
-        yield Obligation(_id(plan, member, kind), member, kind, due_on, None)
+        is_offered = member.branch.is_tried and not is_new
+        offered_on = _happened(plan, member, plan.imported_on) if is_offered else None
+        yield Obligation(_id(plan, member, kind), member, kind, due_on, offered_on)
 
 
 def sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:
@@ -127,7 +130,7 @@ def sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:
     counts: dict[tuple[date, str], list[Count]] = defaultdict(list)
     for obligation in obligations:
         member, kind, offered_on = obligation.member, obligation.kind, obligation.offered_on
-        if kind == LEADERS or offered_on is None:
+        if kind == LEADERS or offered_on is None or member.imported:
             continue
         day = session_day(offered_on)
         shares = COMPLETED_SHARES_IN_TRIED if member.branch.is_tried else COMPLETED_SHARES

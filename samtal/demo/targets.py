@@ -27,7 +27,7 @@ def set_for_party(client: Client, plan: Plan) -> list[Request]:
     must send them.
     """
     for key, figure in BASELINES.items():
-        baseline = {"value": plan.scaled(figure), "source": f"demo: at scale {plan.scale}"}
+        baseline = {"value": plan.scaled(figure), "source": "Programmet, i demons skala"}
         client.put("metrics", f"/baselines/{key}", baseline)
     requests = _activity_targets(plan)
     for year in plan.years:

@@ -60,7 +60,7 @@ def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: 
     expect(dialog.get_by_role("heading", name="Planera")).to_be_visible()
     page.keyboard.press("Escape")
     expect(dialog).to_have_count(0)
-    card.get_by_role("button", name="1 till").click()
+    card.get_by_role("button", name="Visa 1 till").click()
     expect(card).to_contain_text("Utse medlemsansvarig")
     card.get_by_role("button", name="Visa dem").click()
     dialog.get_by_role("button", name="Utse: Vera Veckström").click()

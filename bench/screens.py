@@ -19,7 +19,7 @@ from infra.security.secrets import stored_data_keys
 from samtal.demo.plan import DEFAULT_SCALE
 from tests import browser, process
 from tests.access.authenticator import Authenticator
-from tests.process import PROJECT, Running
+from tests.process import Running
 
 SCALES = {"full": 1, "default": DEFAULT_SCALE}
 LARGEST_BRANCH = "0180"
@@ -31,18 +31,23 @@ VARIANTS = (
 BY_LINK = ("/svara", "/avregistrera")
 """Screens that need a key from a message."""
 
-LISTS = {"/doors/areas/{id}": "/doors", "/prospects/{id}": "/calls"}
+LISTS = {
+    "/doors/areas/{id}": "/doors",
+    "/prospects/{id}": "/calls",
+    "/meetings/{id}": "/meetings?list=held",
+}
 """The screens that link to a thing's screen, where that is not the address above it."""
 
 CONTENT_OBSERVER = """new MutationObserver((_, observer) => {
   if (!document.querySelector("h1") || document.querySelector(".loading")) return;
   observer.disconnect();
-  const outcome = document.querySelector(".failure, main a[href='/']") ? "failed" : "shown";
+  const failure = document.querySelector(".failure, main .buttons a[href='/']");
+  const outcome = failure ? "failed" : "shown";
   requestAnimationFrame(() => console.log(`content ${outcome} ${performance.now()}`));
 }).observe(document, { childList: true, subtree: true })"""
 """A script that logs the time when the screen has its heading, and no part of it is loading.
 
-A link to the start page is the way out of a screen that refuses to open.
+A button to the start page is the way out of a screen that refuses to open.
 """
 
 
@@ -78,7 +83,9 @@ def play_demo(home: Path, scale: float) -> None:
 
 def list_screens(page: Page, unit: str) -> dict[str, str]:
     """Return an address for each entry in the table of routes that the unit's chair can open."""
-    paths = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text("utf-8"))
+    time_shown(page, "/")
+    routes = page.evaluate("import('/web/routes.js').then((module) => module.ROUTES)")
+    paths = [route["path"] for route in routes if unit == "SE" or not route.get("isPartyWide")]
     screens: dict[str, str] = {}
     for path in (*paths, *VARIANTS):
         if path.endswith("{id}"):
@@ -87,7 +94,7 @@ def list_screens(page: Page, unit: str) -> dict[str, str]:
             links = page.eval_on_selector_all("main a", "links => links.map((a) => a.pathname)")
             for link in filter(re.compile(prefix + r"[0-9a-f-]{36}").fullmatch, links):
                 screens.setdefault(path, link)
-        elif path not in BY_LINK and (path != "/settings" or unit == "SE"):
+        elif path not in BY_LINK:
             screens[path] = path.format(code=unit, unit=LARGEST_BRANCH)
     return screens
 

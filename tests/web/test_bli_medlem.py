@@ -14,7 +14,8 @@ from tests.conftest import System
 from tests.membership.oversight.test_routes import read
 from tests.process import eventually
 from tests.secret_mail import joining_code_sent_to, texts_sent_to
-from tests.web.conftest import check, expect_on_board, just_ended, new_page, sign_in
+from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.test_meetings import click, field, save
 from tests.web.test_mot_oss import plan_meeting, prospects, send
 
 pytestmark = pytest.mark.long
@@ -51,6 +52,11 @@ def tick_as_present(browser: Browser, system: System, meeting: str, name: str) -
     with new_page(browser, system) as officer:
         sign_in(officer, system, unit="SE")
         officer.goto(f"/meetings/{meeting}")
+        # The clock cannot be moved to the day of the meeting, so the meeting moves.
+        click(officer, "Ändra")
+        for label, value in (("Dag", str(today())), ("Från", "00:00"), ("Till", "00:01")):
+            field(officer, label).fill(value)
+        save(officer, "Mötet är ändrat")
         officer.get_by_role("button", name="Vilka kom?").click()
         officer.get_by_role("checkbox", name=name).check()
         officer.get_by_role("button", name="Spara: 1 kom").click()
@@ -67,8 +73,6 @@ def test_curious_person_comes_to_a_meeting_and_joins(
     expect(page.locator("h1")).to_contain_text("Vi ses")
     assert len(prospects(embedded, EDA)) == 1
     embedded.settle()
-    # The clock cannot be moved to the day of the meeting, so the meeting moves.
-    ok(embedded.call("PATCH", "campaign", f"/activities/{meeting}", just_ended()))
     tick_as_present(browser, embedded, meeting, "Bo Ström")
 
     page.get_by_role("link", name="Bli medlem").click()

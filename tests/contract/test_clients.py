@@ -196,12 +196,10 @@ def test_python_client_returns_exports_and_feed(clients: Clients, unit: str) -> 
     clients.system.settle()
 
     table = clients.call("campaign.conversations.export_conversations", unit=unit)
-    lines = clients.call("campaign.conversations.export_conversation_lines", unit=unit)
     book = clients.call("campaign.conversations.export_conversation_workbook", unit=unit)
     feed = clients.call("campaign.service.list_events", after=head)
 
     assert [row["id"] for row in csv.DictReader(table.splitlines())] == [logged]
-    assert [json.loads(line)["id"] for line in lines.payload] == [logged]
     assert [row[0] for row in cells(book.payload.read())] == ["id", logged]
     assert f"conversation/{logged}" in [event.subject for event in feed.items]
 

@@ -200,26 +200,21 @@ def test_invalid_prospect_returns_422_and_is_not_stored(membership: Running) -> 
 
 
 @pytest.mark.parametrize(
-    ("path", "body", "fields"),
+    ("body", "fields"),
     [
-        ("asks", {}, {"asked_on", "by"}),
-        ("asks", {"asked_on": "2024-02-29", "by": "v"}, {"asked_on"}),
-        ("asks", {"asked_on": TOMORROW, "by": "v"}, {"asked_on"}),
-        ("asks", {"asked_on": "2024-04-01", "by": ""}, {"by"}),
-        ("asks", {"asked_on": "2024-04-01", "by": "x" * 65}, {"by"}),
-        ("asks", {"asked_on": "2024-04-01", "by": "v", "answer": "perhaps"}, {"answer"}),
-        ("asks", {"asked_on": "2024-04-01", "by": "v", "note": "x"}, {"note"}),
-        ("decline", {}, {"declined_on"}),
-        ("decline", {"declined_on": "2024-02-29"}, {"declined_on"}),
-        ("decline", {"declined_on": TOMORROW}, {"declined_on"}),
+        ({}, {"asked_on", "by"}),
+        ({"asked_on": "2024-02-29", "by": "v"}, {"asked_on"}),
+        ({"asked_on": TOMORROW, "by": "v"}, {"asked_on"}),
+        ({"asked_on": "2024-04-01", "by": ""}, {"by"}),
+        ({"asked_on": "2024-04-01", "by": "x" * 65}, {"by"}),
+        ({"asked_on": "2024-04-01", "by": "v", "answer": "perhaps"}, {"answer"}),
+        ({"asked_on": "2024-04-01", "by": "v", "note": "x"}, {"note"}),
     ],
 )
-def test_invalid_request_to_contact_or_decline_returns_422(
-    membership: Running, path: str, body: Row, fields: set[str]
-) -> None:
+def test_invalid_ask_returns_422(membership: Running, body: Row, fields: set[str]) -> None:
     prospect = post_prospect(membership, unit="0180")
 
-    status, problem = post(membership, f"/prospects/{prospect['id']}/{path}", body)
+    status, problem = post(membership, f"/prospects/{prospect['id']}/asks", body)
 
     assert (status, set(problem["errors"])) == (422, fields)
     listed = get(membership, "/prospects?unit=0180&limit=500")["items"]

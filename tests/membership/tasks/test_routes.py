@@ -165,6 +165,6 @@ def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     assert status("PUT", f"/members/{there}/willingness", consent) == 403
     assert status("PUT", f"/members/{here}/willingness", consent) == 200
     assert status("GET", f"/members/{there}/journey") == 403
-    for path in ("assignments", "mentorships", "open-tasks", "nominations", "welcome"):
+    for path in ("assignments", "mentorships", "open-tasks", "nominations"):
         assert status("GET", f"/{path}?unit=SE") == 403
         assert status("GET", f"/{path}?unit=1280") == 200

@@ -77,21 +77,35 @@ def is_learned(members: Sequence[Member], index: int) -> bool:
 
 
 def other_worlds(members: Sequence[Member], index: int) -> Iterator[list[Member]]:
-    """Yield copies of the member list with one member's trade union status flipped.
+    """Yield copies of the member list in which `members[index]` has the opposite union status.
 
-    `index` selects that member. Some copies also flip a second member the opposite way, so that the
-    totals stay the same.
+    The nearest come first: that change alone, then a swap with another member, which keeps the
+    totals, then one more swap, which can also restore a district's count.
     """
     member = members[index]
-    is_in_union = member.union != NONE
-    for union in (NONE,) if is_in_union else (ACTIVE, OFFICIAL):
+    for union in (ACTIVE, OFFICIAL) if member.union == NONE else (NONE,):
         yield [*members[:index], member._replace(union=union), *members[index + 1 :]]
-    others = [each for each in range(len(members)) if (members[each].union != NONE) != is_in_union]
+    yield from swaps(members, index, kept=index)
+    for world in swaps(members, index, kept=index):
+        for first in one_of_each(world, kept=index):
+            yield from swaps(world, first, kept=index)
+
+
+def swaps(members: Sequence[Member], index: int, *, kept: int) -> Iterator[list[Member]]:
+    """Yield copies in which `members[index]` swaps status with anybody but `members[kept]`."""
+    member = members[index]
+    others = one_of_each(members, kept=kept)
     for other in sorted(others, key=lambda each: abs(members[each].joined - member.joined)):
-        world = [*members]
-        world[index] = member._replace(union=members[other].union)
-        world[other] = members[other]._replace(union=member.union)
-        yield world
+        if (members[other].union == NONE) != (member.union == NONE):
+            world = [*members]
+            world[index] = member._replace(union=members[other].union)
+            world[other] = members[other]._replace(union=member.union)
+            yield world
+
+
+def one_of_each(members: Sequence[Member], *, kept: int) -> Iterable[int]:
+    """Return one index for each group of equal members, leaving out `kept`."""
+    return {member: index for index, member in enumerate(members) if index != kept}.values()
 
 
 def organisation(random: Random) -> list[Member]:

@@ -8,7 +8,6 @@ import signal
 import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
-from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +15,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe  # type: ignore[import-untyped]
 from playwright.sync_api import Browser, Page, Playwright, expect, sync_playwright
 
-from infra.clock import now, rfc3339, today
+from infra.clock import today
 from tests.access.conftest import Device, device, new_link  # noqa: F401
 from tests.access.people import Member, ok, signed_in
 from tests.browser import OPTIONS, installed
@@ -234,12 +233,6 @@ def expect_on_board(page: Page, system: System, query: str = "", **values: objec
     for key, value in values.items():
         shown = page.locator(f"[data-goal={key}] .figure b, [data-figure={key}] b")
         expect(shown).to_have_text(str(value))
-
-
-def just_ended() -> dict[str, str]:
-    """The times of a meeting that ended a minute ago."""
-    starts_at, ends_at = (now() - timedelta(minutes=minutes) for minutes in (2, 1))
-    return {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(ends_at)}
 
 
 def check(page: Page) -> None:

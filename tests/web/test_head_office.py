@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, Page, Route, expect
 
 from infra.clock import today
 from infra.config import SERVICES
@@ -94,7 +94,13 @@ def hold_conference(page: Page, officer: Page) -> None:
     press(page, "Spara")
     officer_and_units = ((page, ("Alingsås", "Blekinge")), (officer, ("Malmö",)))
     expect(page.get_by_text("Bocka för de enheter som var med.")).to_be_visible()
+    held: list[Route] = []
+    officer.route("**/access/branches", lambda request: held.insert(0, request))
     officer.goto("/plan/conference")
+    expect(officer.get_by_role("rowheader").first).to_have_text("…")
+    check(officer)
+    held.pop().continue_()
+    officer.unroute("**/access/branches")
     for each, units in officer_and_units:
         for unit in units:
             each.get_by_label(f"Välj {unit}").check()

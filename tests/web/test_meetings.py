@@ -10,11 +10,17 @@ from playwright.sync_api import Locator, Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.people import ok
 from tests.conftest import System
-from tests.web.conftest import check, expect_on_board, just_ended, sign_in, site_of
+from tests.web.conftest import check, expect_on_board, sign_in, site_of
 
 pytestmark = pytest.mark.long
 
 WEEK = timedelta(weeks=1)
+
+
+def just_ended() -> dict[str, str]:
+    """The times of a meeting that ended a minute ago."""
+    starts_at, ends_at = (now() - timedelta(minutes=minutes) for minutes in (2, 1))
+    return {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(ends_at)}
 
 
 def call(system: System, path: str, body: object = None, method: str = "POST") -> Any:

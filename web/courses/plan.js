@@ -103,7 +103,7 @@ function setSessions({ unit, level, entries }, entry) {
 }
 
 /** @param {string} unit */
-const unitLink = (unit) => html`<a href=${addressOf("/courses", { unit })}>${unitName(unit) || unit}</a>`;
+const unitLink = (unit) => html`<a href=${addressOf("/courses", { unit })}>${unitName(unit)}</a>`;
 
 /** @param {Unit} unit */
 function sharesCard(unit) {

@@ -2,6 +2,9 @@ import { get } from "../api/client.js";
 import { redraw } from "../frame/drawing.js";
 import { getUnit } from "../frame/session.js";
 
+/** Stands for a name that is loading, so that no heading or link is empty. */
+const LOADING = "…";
+
 /** @type {Map<string, string>} */
 const names = new Map();
 
@@ -18,20 +21,20 @@ async function loadBranches() {
 async function loadName(code) {
   branches ??= loadBranches();
   await branches;
-  if (names.get(code)) return;
+  if (names.get(code) !== LOADING) return;
   const { name } = await getUnit(code).catch(() => ({ name: code }));
   names.set(code, name);
   redraw();
 }
 
 /**
- * Returns a unit's name for a template. It is empty until the name has loaded, and the code if that fails.
+ * Returns a unit's name for a template. It is an ellipsis until the name has loaded, and the code if that fails.
  * @param {string} code
  */
 export function unitName(code) {
   if (!names.has(code)) {
-    names.set(code, "");
+    names.set(code, LOADING);
     loadName(code);
   }
-  return names.get(code) ?? "";
+  return names.get(code) ?? LOADING;
 }

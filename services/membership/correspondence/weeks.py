@@ -91,7 +91,8 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
         .where(OwedTraining.due_on.is_not(None)),
         "willing": members(TaskConsent.consent_at)
         .join(TaskConsent, TaskConsent.member_id == Member.id)
-        .where(TaskConsent.tasks),
+        # Lets SQLite start with the few consents, instead of all members.
+        .where(Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks))),
     }
 
 

@@ -61,8 +61,9 @@ def consenting_members(
     """
     query = (
         select(Member.id, Member.unit, Member.interests, Member.competences)
-        .join(TaskConsent, TaskConsent.member_id == Member.id)
-        .where(agreed, Member.status == "member", Member.is_visible())
+        .where(Member.id.in_(select(TaskConsent.member_id).where(agreed)), Member.is_visible())
+        # With `status == "member"`, SQLite would start with all members, by that index.
+        .where(Member.status.not_in(("left", "erased", "merged")))
         .where(or_(*(is_within(Member.unit, tree, unit) for unit in units)))
         .order_by(Member.joined_on.desc(), Member.id)
     )

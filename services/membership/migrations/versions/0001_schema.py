@@ -121,7 +121,8 @@ def upgrade() -> None:
         sa.Column("registered_by", sa.Text),
     )
     op.create_index("member_by_day", "member", ["joined_on", "id"])
-    op.create_index("member_by_unit", "member", ["unit", "status"])
+    # With the last two columns, members are counted without reading their wide rows.
+    op.create_index("member_by_unit", "member", ["unit", "status", "protected", "id"])
     op.create_index(
         "member_by_payment",
         "member",

@@ -162,6 +162,9 @@ def upgrade() -> None:
     op.create_index(
         "obligation_by_deadline", "obligation", ["due_order", "id"], **where("status = 'open'")
     )
+    # Has every column that the summary reads.
+    summed = ["kind", "due_order", "offered_on", "completed_on", "member_id", "opened_on"]
+    op.create_index("obligation_summary", "obligation", ["unit", "status", *summed])
     # SQLite prefers the newest of two equally good indexes, so this one is created last.
     op.create_index(
         "obligation_of_unit",

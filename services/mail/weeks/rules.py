@@ -18,8 +18,8 @@ BEHIND_SHARE = 0.9
 """A goal is falling behind when it has less than this share of what it should have today."""
 
 POSTS_OF_KINDS: Mapping[Kind, Collection[str]] = {
-    "call_newcomers": ("welcome_officer", "registrar", CHAIR),
-    "call_prospects": ("welcome_officer", "registrar", CHAIR),
+    "call_newcomers": ("welcome_officer", CHAIR),
+    "call_prospects": ("welcome_officer", CHAIR),
     "invite_to_course": ("study_organiser", CHAIR),
     "plan_course": ("study_organiser", CHAIR),
     "offer_course": ("study_organiser", CHAIR),

@@ -4,7 +4,6 @@ from typing import Any, get_args
 import pytest
 
 from infra.correspondence.weeks import Calendar, GoalPace, Group, NearestSeats, PeopleFacts, Seats
-from infra.security.scopes import INCLUDED_SCOPES
 from services.access.roles import SCOPES_OF_POSTS
 from services.mail.weeks import rules
 from services.mail.weeks.rules import Facts, own_first, things_to_do
@@ -100,8 +99,8 @@ def test_own_things_come_first() -> None:
 
 def test_buttons_go_to_the_posts_with_their_scope() -> None:
     def posts_with(scope: str) -> set[str]:
-        broad = {scope, *(name for name, narrow in INCLUDED_SCOPES.items() if scope in narrow)}
-        return {post for post, scopes in SCOPES_OF_POSTS.items() if scopes & broad}
+        """A screen opens for its own scope only, not for a broader one."""
+        return {post for post, scopes in SCOPES_OF_POSTS.items() if scope in scopes}
 
     needed = {
         "membership:welcome": ("call_newcomers", "call_prospects", "members_recruited"),

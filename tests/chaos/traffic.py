@@ -161,7 +161,7 @@ class Reporter(threading.Thread):
         return some.pop(self._random.randrange(len(some)))
 
     def _id(self) -> str:
-        return str(UUID(int=self._random.getrandbits(128)))
+        return str(UUID(int=self._random.getrandbits(128), version=4))
 
 
 class Traffic:

@@ -207,7 +207,9 @@ def test_result_says_when_the_mail_server_is_down(session: Session) -> None:
 def test_mailing_cannot_take_the_id_of_a_reminder(mail: MailSystem) -> None:
     reminder_id = automatic_id(uuid4(), f"reminder {clock.today()}")
     body = {"id": str(reminder_id), "unit": "2514", "subject": "Hej", "text": "Hej"}
-    assert mail.call("POST", "mail", "/mailings", body).status_code == 409
+    response = mail.call("POST", "mail", "/mailings", body)
+    assert response.status_code == 409
+    assert "Use a random UUID" in response.json()["detail"]
 
 
 def test_stopped_mailing_sends_nothing_more(mail: MailSystem) -> None:

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.config import Config
 from infra.correspondence.recipients import Recipient
-from infra.database.idempotent_create import ID_IN_USE, create_one, digest_of
+from infra.database.idempotent_create import create_one, digest_of
 from infra.errors import Conflict, Unavailable
 from infra.organisation.tree import Tree
 from services.mail.contents.composing import Composer
@@ -41,7 +41,7 @@ def new_mailing(lookups: Lookups, request: MailingRequest, sender_unit: str) -> 
 
 def create_message(session: Session, tree: Tree, message: Message) -> tuple[Message, bool]:
     if is_automatic_id(message.id):
-        raise Conflict(ID_IN_USE)
+        raise Conflict("An id of version 3 is kept for automatic mail. Use a random UUID as `id`.")
     return create_one(
         session,
         message,

@@ -78,5 +78,4 @@ def _is_seen(session: Session, tree: Tree | None = None) -> ColumnElement[bool]:
     """Build a filter for the current members whom the caller can see."""
     unit = caller_unit()
     is_reached = is_within(Member.unit, tree or load_tree(session), unit) if unit else true()
-    # A test for `member` would make SQLite prefer the index on the status to that on the address.
-    return Member.status.not_in(("left", "erased", "merged")) & Member.is_visible() & is_reached
+    return Member.is_current() & Member.is_visible() & is_reached

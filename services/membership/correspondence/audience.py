@@ -50,8 +50,7 @@ def _conditions(
     session: Session, tree: Tree, request: AudienceRequest
 ) -> list[ColumnElement[bool]]:
     conditions = [
-        # With `status == "member"`, SQLite would use that index and sort all members for each page.
-        Member.status.not_in(("left", "erased", "merged")),
+        Member.is_current(),
         _is_in_units(tree, request.units),
         or_(~Member.protected, Member.unit == request.sender_unit),
         lists_of_current_members()[request.member_list],

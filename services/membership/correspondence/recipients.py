@@ -71,7 +71,7 @@ def find_people(session: Session, ids: Collection[UUID]) -> dict[UUID, Person]:
         Member.personal,
         Member.email_mark,
         has_bounced(Member.id, Member.email_mark),
-    ).where(Member.status.not_in(("left", "erased", "merged")))
+    ).where(Member.is_current())
     rows = session.execute(members.where(Member.id.in_(ids)))
     people = {row[0]: Person(True, *row) for row in rows}
     others = set(ids) - people.keys()

@@ -70,8 +70,7 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
             select(Member.unit, func.count(), func.min(day))
             .select_from(Member)
             .where(is_within(Member.unit, tree, request.unit))
-            # With `status == "member"`, SQLite would start with all members, by that index.
-            .where(Member.status.not_in(("left", "erased", "merged")))
+            .where(Member.is_current())
             .where(or_(~Member.protected, Member.unit == request.reader_unit))
             .group_by(Member.unit)
         )

@@ -70,6 +70,11 @@ class Member(Base):
     member_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
 
     @classmethod
+    def is_current(cls) -> ColumnElement[bool]:
+        """SQL condition: the status is "member", written so that SQLite avoids the status index."""
+        return cls.status.not_in([status for status in STATUSES if status != "member"])
+
+    @classmethod
     def is_visible(cls) -> ColumnElement[bool]:
         """Build a filter for members whose identity the caller may see."""
         return or_(~cls.protected, cls.unit == context.current().unit)

@@ -62,8 +62,7 @@ def consenting_members(
     query = (
         select(Member.id, Member.unit, Member.interests, Member.competences)
         .where(Member.id.in_(select(TaskConsent.member_id).where(agreed)), Member.is_visible())
-        # With `status == "member"`, SQLite would start with all members, by that index.
-        .where(Member.status.not_in(("left", "erased", "merged")))
+        .where(Member.is_current())
         .where(or_(*(is_within(Member.unit, tree, unit) for unit in units)))
         .order_by(Member.joined_on.desc(), Member.id)
     )

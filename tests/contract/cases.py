@@ -82,6 +82,7 @@ def send_many(system: System, service: str, count: int, number: int = 0) -> Mapp
         @given(case=cases, random=st.randoms(use_true_random=False))
         def send(case: Case, random: Random) -> None:
             known.put_into(case, random)
+            _drop_unsendable_headers(case)
             response = case.call(base_url=url, session=session, headers=headers, timeout=30)
             status_counts[response.status_code] += 1
             if _has_long_line(response.request) and response.status_code in (400, 414):
@@ -91,6 +92,18 @@ def send_many(system: System, service: str, count: int, number: int = 0) -> Mapp
 
         send()
     return status_counts
+
+
+def _drop_unsendable_headers(case: Case) -> None:
+    """Remove generated headers that keep a request from reaching the service.
+
+    eventlet refuses a second framing header, and the client's cookie jar fails on a host with
+    brackets.
+    """
+    for name, value in [*(case.headers or {}).items()]:
+        is_framing = name.lower() in ("content-length", "transfer-encoding")
+        if is_framing or (name.lower() == "host" and {"[", "]"} & set(str(value))):
+            del case.headers[name]
 
 
 def _has_long_line(request: requests.PreparedRequest) -> bool:

@@ -23,6 +23,9 @@ log = structlog.get_logger("membership")
 PAGE_MEMBERS = 200
 """The number of members read per query."""
 
+PAUSE_SECONDS = 0.1
+"""Decrypting a page blocks the process. Without a pause, each step of a request waits for one."""
+
 
 class StoppingProvider(DependencyProvider):
     """Provides `self.stopping()`, which is true while the service is shutting down."""
@@ -107,3 +110,4 @@ class SegmentJobs(MembershipRoutesBase):
             if len(members) < PAGE_MEMBERS:
                 return
             last_id = members[-1].id
+            time.sleep(PAUSE_SECONDS)

@@ -1,6 +1,6 @@
 """Defines who is on each named list. Screens, exports and mail all select with it."""
 
-from sqlalchemy import ColumnElement, exists, true
+from sqlalchemy import ColumnElement, exists, select, true
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -22,9 +22,9 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
             Journey.member_id == Member.id, Journey.first_activity_on.is_not(None)
         ),
         "unpaid": Member.paid_until < today,
-        "wants_task": exists().where(TaskConsent.member_id == Member.id, TaskConsent.tasks),
-        "has_task": exists().where(
-            Assignment.member_id == Member.id, Assignment.ended_on.is_(None), ~Assignment.voided
+        "wants_task": Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks)),
+        "has_task": Member.id.in_(
+            select(Assignment.member_id).where(Assignment.ended_on.is_(None), ~Assignment.voided)
         ),
         "no_email": Member.email_mark.is_(None),
     }

@@ -75,7 +75,7 @@ def select_willing(tree: Tree, unit: str) -> Select[TaskConsent]:
         select(TaskConsent)
         .join(Member, Member.id == TaskConsent.member_id)
         .where(TaskConsent.tasks | TaskConsent.posts, is_within(Member.unit, tree, unit))
-        .where(Member.status == "member", Member.is_visible())
+        .where(Member.is_current(), Member.is_visible())
     )
 
 

@@ -24,7 +24,7 @@ PAGE_MEMBERS = 200
 """The number of members read per query."""
 
 PAUSE_SECONDS = 0.1
-"""Decrypting a page blocks the process. Without a pause, each step of a request waits for one."""
+"""The pause between pages. It lets requests run, since decrypting a page blocks the process."""
 
 
 class StoppingProvider(DependencyProvider):

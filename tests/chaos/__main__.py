@@ -62,9 +62,7 @@ def run(home: Path, options: argparse.Namespace, chosen: Sequence[Fault]) -> Out
             until(options.events, truth, busy)
         outcome.asked = busy.asked
         conclude(platform, truth, outcome)
-        # Mail that was queued while the `late` fault had the clock ahead is due in an hour.
-        with platform.clock.moved(+1):
-            conclude_mail(platform, writer, outcome)
+        conclude_mail(platform, writer, outcome)
     outcome.lasted = time.monotonic() - start
     return outcome
 

@@ -2,15 +2,21 @@
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from datetime import datetime, timedelta
 from pathlib import Path
 
+from infra import clock
 from tests.servers import ServerFailed
 
 
 class Clock:
-    """Controls the system time that the service processes see, using libfaketime."""
+    """Controls the system time that the service processes see, using libfaketime.
+
+    `periods_ahead` has the first and last time that they saw whenever the clock was set ahead.
+    """
 
     def __init__(self, home: Path) -> None:
+        self.periods_ahead: list[tuple[datetime, datetime]] = []
         self._file = home / "clock"
         self._set("+0")
 
@@ -28,11 +34,14 @@ class Clock:
     @contextmanager
     def moved(self, hours: int) -> Iterator[None]:
         """Shift the clock by `hours`, which may be negative, for the duration of the block."""
+        shift, start = timedelta(hours=hours), clock.now()
         self._set(f"{hours:+}h")
         try:
             yield
         finally:
             self._set("+0")
+            if hours > 0:
+                self.periods_ahead.append((start + shift, clock.now() + shift))
 
     def _set(self, offset: str) -> None:
         # Replace the file atomically, because the services may read it at any time.

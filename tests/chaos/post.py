@@ -27,6 +27,7 @@ ENDINGS = {
 
 COPIES = {"sent": (1,), "unknown": (0, 1)}
 MEMBERS_IN_BRANCH = 12
+RETRY_MARGIN = timedelta(seconds=30)
 DELIVERIES = """
     SELECT concat_ws('|', person_id, coalesce(subject, kind), state)
     FROM delivery JOIN message ON message.id = message_id"""
@@ -102,6 +103,15 @@ def received(stage: Stage) -> Counter[Letter]:
         kind = next((kind for start, kind in KINDS.items() if subject.startswith(start)), subject)
         copies[member_id, kind] += 1
     return copies
+
+
+def make_postdated_mail_due(stage: Stage) -> None:
+    """Mail that was queued or leased while the clock was ahead would wait until after the run."""
+    for start, end in stage.clock.periods_ahead:
+        for table in ("message", "delivery"):
+            update = f"UPDATE {table} SET due_at = '{clock.now()}'"
+            where = f"WHERE due_at BETWEEN '{start}' AND '{end + RETRY_MARGIN}'"
+            stage.database.execute(f"{update} {where}", database="mail")
 
 
 def settled_deliveries(stage: Stage, seconds: float) -> list[tuple[Letter, str]]:

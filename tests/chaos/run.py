@@ -138,6 +138,7 @@ def conclude(stage: Stage, truth: Truth, outcome: Outcome) -> None:
 
 def conclude_mail(stage: Stage, writer: post.Correspondent, outcome: Outcome) -> None:
     """Wait until no mail is on its way, then verify every delivery. Call `conclude` first."""
+    post.make_postdated_mail_due(stage)
     deliveries, copies = post.settled_deliveries(stage, SETTLED), post.received(stage)
     outcome.deliveries = Counter(state for _, state in deliveries)
     outcome.received_twice = sum(count > 1 for count in copies.values())

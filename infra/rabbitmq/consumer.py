@@ -13,7 +13,12 @@ from infra.events.feed_reader import FeedReader
 from infra.events.subscription import Message, Subscription
 from infra.observability import outages, telemetry
 from infra.rabbitmq.connections import AMQP_ERRORS, Nodes, time_limit
-from infra.rabbitmq.declarations import declare_subscription, expect_exchange, queue_exists
+from infra.rabbitmq.declarations import (
+    bind_queue,
+    declare_subscription,
+    expect_exchange,
+    queue_exists,
+)
 from infra.rabbitmq.deliveries import Deliveries
 from infra.rabbitmq.topology import event_type_of, exchange_of, queue_of
 
@@ -23,7 +28,7 @@ SUSPECT_DELIVERIES = 5
 IDLE_SECONDS = 0.2
 """How long the consumer waits for messages before checking for retries and shutdown."""
 
-BACKOFF_SECONDS = (0.2, 0.4, 0.8, 1.0)
+BACKOFF_SECONDS = (0.2, 0.5)
 DATABASE_RETRY_SECONDS = 0.5
 FEED_RETRY_SECONDS = 1.0
 DEAD_LETTER_INTERVAL_SECONDS = 1.0
@@ -124,8 +129,8 @@ class Consumer:
             channel = connection.channel()
             declare_subscription(channel, self._subscription.name)
             for source in self._subscription.sources:
-                for routing_key in sorted(self._subscription.routing_keys(source)):
-                    channel.queue_bind(self._queue, exchange_of(source), routing_key)
+                routing_keys = sorted(self._subscription.routing_keys(source))
+                bind_queue(channel, self._queue, exchange_of(source), routing_keys)
         # Restart any feed reader that began before the queue was bound, since it may have missed
         # events.
         self._declarations += 1

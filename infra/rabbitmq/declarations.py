@@ -1,6 +1,6 @@
 """Declares exchanges and queues. Mismatched properties raise DeclarationConflict."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
 import amqp
@@ -44,6 +44,15 @@ def declare_subscription(channel: amqp.Channel, subscription: str) -> None:
     declare_queue(channel, dead)
     channel.queue_bind(dead.name, dead.name)
     declare_queue(channel, live)
+
+
+def bind_queue(
+    channel: amqp.Channel, queue: str, exchange: str, routing_keys: Sequence[str]
+) -> None:
+    """Add the bindings in one round trip. Raises the broker's error if it refuses any of them."""
+    for number, routing_key in enumerate(routing_keys, 1):
+        # A channel works in order and closes on an error, so the last reply confirms them all.
+        channel.queue_bind(queue, exchange, routing_key, nowait=number < len(routing_keys))
 
 
 def queue_exists(connection: amqp.Connection, name: str) -> bool:

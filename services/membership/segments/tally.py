@@ -132,7 +132,7 @@ def next_members(session: Session, last_id: UUID, limit: int) -> Sequence[Member
         Member.interests,
         Member.competences,
         Member.personal,
-    ).where(Member.status == "member", Member.id > last_id)
+    ).where(Member.is_current(), Member.id > last_id)
     return session.execute(query.order_by(Member.id).limit(limit)).all()
 
 

@@ -12,7 +12,7 @@ from infra.clock import now, rfc3339, today
 from tests.access.people import ok
 from tests.conftest import System
 from tests.course_sessions import plan_session
-from tests.process import PROJECT
+from tests.process import PROJECT, eventually
 from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
 
 PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
@@ -95,6 +95,18 @@ def test_every_screen_survives_services_that_are_down(
     for address in addresses:
         page.goto(f"{address}?unit={BRANCH}")
         wait_until_loaded(page)
+
+
+def test_menu_counts_wait_briefly_for_the_screens_data(page: Page, embedded: System) -> None:
+    sign_in(page, embedded)
+    page.route("**/metrics/goals?*", lambda _: None)
+    page.goto("/goals")
+
+    counts = """performance.getEntriesByType("resource")
+      .find((entry) => entry.name.includes("/call-list/counts"))?.startTime"""
+    started_ms = eventually(lambda: page.evaluate(counts), "the menu has its counts")
+    assert started_ms > 3000
+    expect(page.locator("main .loading").first).to_be_attached()
 
 
 def test_unknown_and_mangled_addresses_lead_on(page: Page, embedded: System) -> None:

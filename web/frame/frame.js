@@ -5,7 +5,7 @@ import { dialogs, openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { tabs } from "../parts/layout.js";
-import { load } from "../parts/loading.js";
+import { load, whenLoaded } from "../parts/loading.js";
 import { notice } from "../parts/notice.js";
 import { pickUnit } from "../parts/pickers.js";
 import { ROUTES } from "../routes.js";
@@ -32,17 +32,19 @@ export const publicFrame = (view) => () =>
   ${dialogs()}`;
 
 /**
- * Returns the session's menu entries. Their counts start to load.
+ * Returns the session's menu entries. The counts of other screens load after this one's data, which they would delay.
  * @param {Session} session
  * @param {Unit} unit
  * @param {OfficerRoute} current
  */
 function menuEntries(session, unit, current) {
+  const screenLoaded = whenLoaded();
   return ROUTES.flatMap((route) => {
     if (!route.menu || !(route.scope === null ? IS_DEMO : canOpen(session, route))) return [];
     const { count, ...menu } = route.menu;
     const isCurrent = current.path === route.path || current.path.startsWith(`${route.path}/`);
-    return [{ ...menu, path: route.path, title: t(route.title), isCurrent, count: count && load(() => count(unit)) }];
+    const badge = count && load(() => (isCurrent ? count(unit) : screenLoaded.then(() => count(unit))));
+    return [{ ...menu, path: route.path, title: t(route.title), isCurrent, count: badge }];
   });
 }
 
@@ -121,11 +123,12 @@ const skipToContent = (/** @type {Event} */ event) => {
  * @param {Session} session
  * @param {Unit} unit
  * @param {OfficerRoute} route
+ * @param {() => Content} view
  */
-export function officerFrame(session, unit, route) {
+export function officerFrame(session, unit, route, view) {
   const entries = menuEntries(session, isKept(unit.code) ? unit : session.unit, route);
   const account = accountMenu(session);
-  return (/** @type {() => Content} */ view) => () =>
+  return () =>
     html`
     <div class="office">
       <header class="side">

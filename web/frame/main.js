@@ -1,6 +1,6 @@
 /** Starts the application: finds the address's screen, opens the session, and draws the frame. */
 
-/** @import { OfficerRoute, PublicContext, PublicRoute, Session } from "./types.js" */
+/** @import { Content, OfficerRoute, PublicContext, PublicRoute, Session } from "./types.js" */
 import { ApiError } from "../api/requests.js";
 import { describeError } from "../parts/errors.js";
 import { html } from "../parts/html.js";
@@ -60,7 +60,7 @@ async function openSignedIn(route, context) {
     return show(memberFrame(route, view));
   }
   const unit = await chooseUnit(session, code);
-  const frame = officerFrame(session, unit ?? session.unit, route);
+  const frame = (/** @type {() => Content} */ view) => officerFrame(session, unit ?? session.unit, route, view);
   const needsReach = route.menu && route.scope !== "metrics:read";
   if (!unit) show(frame(notFound));
   else if (!canOpen(session, route) || (needsReach && unit !== session.unit && !isKept(unit.code)))

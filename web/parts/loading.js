@@ -9,6 +9,7 @@ import { describeError } from "./errors.js";
 import { html, nothing } from "./html.js";
 
 const RETRY_MS = 10_000;
+const MAX_WAIT_MS = 3000;
 
 /**
  * @template T
@@ -17,6 +18,9 @@ const RETRY_MS = 10_000;
 
 /** @type {Resource<unknown>[]} */
 const resources = [];
+
+/** @type {Promise<void>[]} */
+const firstLoads = [];
 
 /**
  * Starts to load something, and redraws when it has arrived. It is loaded again after every change.
@@ -44,7 +48,7 @@ export function load(read) {
   }
 
   resources.push(resource);
-  reload();
+  firstLoads.push(reload());
   return resource;
 }
 
@@ -83,12 +87,15 @@ export function loadPages(readPage) {
   return resource;
 }
 
-/** Loads the screen's data again. It waits only briefly, so that a service that hangs does not hold up the others. */
-export const reloadAll = () =>
-  Promise.race([
-    Promise.all(resources.map((resource) => resource.reload())),
-    new Promise((resolve) => setTimeout(resolve, 3000)),
-  ]);
+/** Waits only briefly, so that a service that hangs does not hold up the others. @param {Promise<void>[]} loads */
+const waitFor = (loads) =>
+  Promise.race([Promise.all(loads), new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS))]);
+
+/** Waits briefly for everything that has started to load. */
+export const whenLoaded = () => waitFor(firstLoads);
+
+/** Loads the screen's data again, and waits briefly for it. */
+export const reloadAll = () => waitFor(resources.map((resource) => resource.reload()));
 
 /**
  * Shows a resource's value, or that it is loading, or why it failed.

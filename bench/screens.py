@@ -101,16 +101,19 @@ def list_screens(page: Page, unit: str) -> dict[str, str]:
 
 def visit_screens(chromium: Browser, running: Running, unit: str) -> dict[str, list[int]]:
     """Open each screen twice. The first visit starts with an empty browser cache."""
-    page = chromium.new_context(base_url=site_of(running), locale="sv-SE").new_page()
-    page.add_init_script(CONTENT_OBSERVER)
-    sign_in(page, running, unit)
-    devtools = page.context.new_cdp_session(page)
+    context = chromium.new_context(base_url=site_of(running), locale="sv-SE")
+    context.add_init_script(CONTENT_OBSERVER)
+    with context.new_page() as page:
+        sign_in(page, running, unit)
+        screens = list_screens(page, unit)
     times = {}
-    for name, address in list_screens(page, unit).items():
-        devtools.send("Network.clearBrowserCache")
-        times[name] = [time_shown(page, address) for _ in range(2)]
+    for name, address in screens.items():
+        # In one tab, the same screen's first visit takes twice as long after 30 quick visits.
+        with context.new_page() as page:
+            context.new_cdp_session(page).send("Network.clearBrowserCache")
+            times[name] = [time_shown(page, address) for _ in range(2)]
         print(f"  {unit} {name}: {times[name]}", file=sys.stderr)
-    page.context.close()
+    context.close()
     return times
 
 

@@ -40,6 +40,9 @@ POOL_TIMEOUT_SECONDS = 10.0
 SQLITE_SLICE_SECONDS = 0.02
 """Time after which a connection to SQLite lets other green threads run."""
 
+SQLITE_MMAP_BYTES = 2**30
+"""How much of a file SQLite reads straight from the system's cache. Its own cache holds 2 MB."""
+
 READ_ONLY_SQLSTATE = "25006"
 """PostgreSQL's error for a write on a standby, as during a failover."""
 
@@ -189,6 +192,7 @@ def _prepare_sqlite(connection: DBAPIConnection, _record: object) -> None:
     for pragma in ("busy_timeout=5000", "synchronous=FULL", "foreign_keys=ON", "temp_store=MEMORY"):
         cursor.execute(f"PRAGMA {pragma}")
     _enable_wal(cursor)
+    cursor.execute(f"PRAGMA mmap_size={SQLITE_MMAP_BYTES}")
     cursor.close()
 
 

@@ -29,12 +29,13 @@ def set_for_party(client: Client, plan: Plan) -> list[Request]:
     for key, figure in BASELINES.items():
         baseline = {"value": plan.scaled(figure), "source": "Programmet, i demons skala"}
         client.put("metrics", f"/baselines/{key}", baseline)
+    for year in (*plan.years, plan.today.year + 1):
+        for key, target in plan.targets(year).items():
+            client.put("metrics", f"/targets/{key}/{year}/{ROOT}", {"target": target})
     requests = _activity_targets(plan)
     for year in plan.years:
         # To save time, only the tried branch's district divides the targets of past years.
         districts = plan.districts if year == plan.today.year else [plan.tried.district]
-        for key, target in plan.targets(year).items():
-            client.put("metrics", f"/targets/{key}/{year}/{ROOT}", {"target": target})
         for goal in client.get("metrics", "/targets", unit=ROOT, year=year)["items"]:
             if goal["target"] and goal["broken_down"] == 0:
                 _break_down(plan, goal["key"], year, ROOT)(client)

@@ -154,6 +154,11 @@ def test_second_run_keeps_manually_changed_targets(played: Running) -> None:
     assert given_to(played, "skane", year) == 1
 
 
+def test_next_years_target_has_the_demos_scale(played: Running) -> None:
+    year = clock.today().year
+    assert given_to(played, "SE", year + 1) == given_to(played, "SE", year)
+
+
 def given_to(played: Running, unit: str, year: int) -> float:
     path = f"/goals/members_recruited?unit={unit}&year={year}"
     return float(played.call("GET", "metrics", path).json()["target"])

@@ -79,6 +79,7 @@ def test_district_chair_supports_branch_and_breaks_target_down(
 
     click(page, "Fördela efter invånare")
     expect(part_of(page, "Ronneby")).not_to_have_value("40")
+    expect(page.get_by_text("behöver sedan fördela det igen")).to_be_visible()
     click(page, "Spara")
     expect(row_of(page, "Ändringar", "Ronneby").first).to_contain_text("från 40 till")
     click(page, "Ångra")
@@ -114,6 +115,24 @@ def test_targets_and_baseline_are_set_from_above_and_undone(page: Page, embedded
     other.close()
     click(page, "Ångra")
     expect(leavers).to_contain_text("Inget mål")
+
+
+@pytest.mark.usefixtures("district_target")
+def test_oversized_part_and_direct_members_are_explained(page: Page, embedded: System) -> None:
+    association = {"code": "1083-hamn", "name": "Hamnen", "kind": "association", "parent": "1083"}
+    ok(embedded.call("POST", "membership", "/units", association))
+    person = {"name": "Siv Sölve", "source": "digital", "unit": "1083", "joined_on": str(today())}
+    ok(embedded.call("POST", "membership", "/members", person))
+    oversized = {"target": 101, "force": True}
+    ok(embedded.call("PUT", "metrics", f"/targets/members_recruited/{YEAR}/1083", oversized))
+    sign_in(page, embedded, unit=DISTRICT)
+    embedded.settle()
+
+    page.goto("/report")
+    expect(page.get_by_text("Värvade medlemmar: målen för enheterna under")).to_be_visible()
+    page.goto("/goals/targets?unit=1083&goal=members_recruited")
+    expect(page.get_by_text(re.compile(r"utanför enheterna nedan: (\d+) av \1\."))).to_be_visible()
+    check(page)
 
 
 def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) -> None:

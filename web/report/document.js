@@ -62,6 +62,7 @@ function notes(report) {
     !isOver(report) && t("report.unfinished", { day: formatDay(report.as_of) }),
     report.lagging && t("report.lagging"),
     imported && t("report.imported", { count: imported }),
+    ...report.goals.map((goal) => goal.parts_exceed_target && t("report.parts_exceed", { goal: nameOf(goal.key) })),
     ...report.moves.map(({ name, moved_on, old_parent, new_parent }) =>
       t("report.moved", { name, day: formatDay(moved_on), from: old_parent, to: new_parent }),
     ),

@@ -1983,7 +1983,7 @@ export default {
   "report.moved":
     "{name} moved from {from} to {to} on {day}. Its members moved with it. What happened before the move counts for {from}, but the unit's own figures cover the whole year.",
   "report.no_data":
-    "There is no data about {unit} for {year}, so there is no report. An imported register is not enough for earlier years, since it lacks those who had left. Choose a year in which you used Samtal.",
+    "There is no data about {unit} for {year}, so there is no report. An imported register is not enough for earlier years, since it lacks those who had left. Choose a year in which you reported conversations, activities or courses.",
   "report.no_panel":
     "The panel's answers are shown only for districts and the whole party, so that no person can be recognised.",
   "report.no_wave": "Not reported: no wave with answers had closed.",
@@ -1993,6 +1993,8 @@ export default {
   "report.not_reported": "Not reported",
   "report.notes": "About the figures",
   "report.print": "Print",
+  "report.parts_exceed":
+    "{goal}: the targets of the units below add up to more than this unit's target. It can therefore be met although they miss theirs.",
   "report.print_about": "Print on A4, or save as a PDF in the print dialog.",
   "report.source": "This report is at",
   "report.too_few": "Too few, or not ready",
@@ -2538,6 +2540,8 @@ export default {
   "targets.choose": "Choose a way to divide and see a preview, or change the units' targets by hand.",
   "targets.closed": "Closed",
   "targets.default": "Leave it empty to follow the programme. 0 means no target.",
+  "targets.direct_members":
+    "Members outside the units below: {count} of {members}. The preview divides the whole target. Lower the parts by hand to keep a share for these members.",
   "targets.discard": "Start over",
   "targets.divide_rest": "Adjust the others",
   "targets.divided": "Fully divided",
@@ -2579,6 +2583,7 @@ export default {
   "targets.set": "Set targets for {year}",
   "targets.set_local": "Set own targets for {year}",
   "targets.source": "The baseline's source",
+  "targets.redone": "Units that have divided their own target must then divide it again.",
   "targets.source_missing": "Say where the figure comes from, such as the annual report.",
   "targets.stored": "Saved target",
   "targets.target": "Target",

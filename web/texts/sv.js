@@ -1970,7 +1970,7 @@ export default {
   "report.moved":
     "{name} flyttades från {from} till {to} den {day}. Medlemmarna följde med. Det som hände före flytten räknas till {from}, men enhetens egna siffror gäller hela året.",
   "report.no_data":
-    "Det finns inga uppgifter om {unit} för {year}, så det finns ingen rapport. Ett inläst register räcker inte för tidigare år, eftersom det saknar dem som hade lämnat. Välj ett år då ni har använt Samtal.",
+    "Det finns inga uppgifter om {unit} för {year}, så det finns ingen rapport. Ett inläst register räcker inte för tidigare år, eftersom det saknar dem som hade lämnat. Välj ett år då ni har rapporterat samtal, aktiviteter eller kurser.",
   "report.no_panel": "Panelens svar visas bara för distrikt och hela partiet, så att ingen enskild kan kännas igen.",
   "report.no_wave": "Ej rapporterat: ingen omgång med svar var avslutad.",
   "report.nobody_due": "Ingen berörd",
@@ -1979,6 +1979,8 @@ export default {
   "report.not_reported": "Ej rapporterat",
   "report.notes": "Om siffrorna",
   "report.print": "Skriv ut",
+  "report.parts_exceed":
+    "{goal}: målen för enheterna under är tillsammans större än den här enhetens mål. Det kan därför nås fast de missar sina.",
   "report.print_about": "Skriv ut på A4, eller spara som PDF i utskriftsrutan.",
   "report.source": "Rapporten finns på",
   "report.too_few": "För få, eller inte klart",
@@ -2523,6 +2525,8 @@ export default {
   "targets.choose": "Välj en fördelning för att förhandsvisa den, eller ändra enheternas mål för hand.",
   "targets.closed": "Nedlagd",
   "targets.default": "Lämna tomt för att följa programmet. 0 betyder inget mål.",
+  "targets.direct_members":
+    "Medlemmar utanför enheterna nedan: {count} av {members}. Förslaget fördelar hela målet. Sänk delarna för hand för att behålla en del för dessa medlemmar.",
   "targets.discard": "Börja om",
   "targets.divide_rest": "Justera övriga",
   "targets.divided": "Allt är fördelat",
@@ -2564,6 +2568,7 @@ export default {
   "targets.set": "Sätt mål för {year}",
   "targets.set_local": "Sätt egna mål för {year}",
   "targets.source": "Utgångslägets källa",
+  "targets.redone": "Enheter som har fördelat sitt eget mål behöver sedan fördela det igen.",
   "targets.source_missing": "Skriv var siffran kommer från, till exempel verksamhetsberättelsen.",
   "targets.stored": "Sparat mål",
   "targets.target": "Mål",

@@ -52,16 +52,14 @@ def write_report(
 def _has_data(reader: GoalReader, unit: str) -> bool:
     """Return whether the party used Samtal in the year, and the unit had anything to count.
 
-    An imported register gives members to earlier years too, but lacks those who had left.
+    An imported register gives members and posts to earlier years, but lacks those who had left.
     """
     year, this_year = reader.period.year, reader.period.day.year
     if year > this_year:
         return False
     flows = values_in_year(reader.session, [ROOT], year, stocks=())[ROOT]
-    was_used = year == this_year or any(
-        count and not name.startswith(("recruited.", "left.")) and not name.endswith(".due")
-        for name, count in flows.items()
-    )
+    reported = tuple(subtree.REPORTED_MEASURES.values())
+    was_used = year == this_year or any(flows[name] for name in flows if name.startswith(reported))
     return was_used and any(reader.measures([unit])[unit].values())
 
 
@@ -77,7 +75,8 @@ def _figure(key: str, value: float | None) -> float | None:
 def _goal(
     reader: GoalReader, unit: str, goal: GoalResponse, *, has_data: bool
 ) -> schemas.ReportGoal:
-    result = from_attributes(schemas.ReportGoal, goal, wave=None)
+    is_exceeded = subtree.parts_exceed_target(reader, unit, GOALS[goal.key])
+    result = from_attributes(schemas.ReportGoal, goal, wave=None, parts_exceed_target=is_exceeded)
     if has_data and goal.kind == Kind.PANEL.value:
         waves = panel_waves(reader.session, reader.tree, GOALS[goal.key], unit).waves
         closed = [wave for wave in waves if wave.closed_on <= reader.period.as_of]

@@ -34,7 +34,10 @@ class SnapshotsQuery(Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class ReportGoal:
-    """A goal's result. `wave` is the latest wave of the panel, for a goal that it measures."""
+    """A goal's result. `wave` is the latest wave of the panel, for a goal that it measures.
+
+    `parts_exceed_target` is true if the units one level down were given more than `target` in all.
+    """
 
     key: Annotated[str, Word(*GOALS)]
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
@@ -45,6 +48,7 @@ class ReportGoal:
     status: Annotated[str, Word(*STATUSES, NOT_REPORTED)]
     split: CountsByName
     wave: WaveResponse | None
+    parts_exceed_target: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,6 +10,7 @@ from services.metrics.counters.queries import year_sums
 from services.metrics.counters.use_cases import UnitHistory
 from services.metrics.counting.commitments import fulfilled_on_day
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.goals import Goal
 from services.metrics.programme.period import Period
 from services.metrics.snapshots import schemas
 
@@ -87,6 +88,16 @@ def commitments(reader: GoalReader, unit: str) -> list[schemas.ReportCommitment]
         for key, kind in CATALOGUE.items()
         if units.keys() & kind.levels
     ]
+
+
+def parts_exceed_target(reader: GoalReader, unit: str, goal: Goal) -> bool:
+    """A lowered target or a moved unit can leave the units below with too much."""
+    if not goal.divisible:
+        return False
+    below = reader.tree.children(unit)
+    targets = reader.targets([unit, *below], goal)
+    target = targets.target(goal, unit)
+    return target is not None and sum(targets.assigned(goal, code) or 0 for code in below) > target
 
 
 def _open_units(tree: Tree, unit: str) -> list[Node]:

@@ -54,6 +54,15 @@ def test_unreported_figures_are_null_and_never_missed(metrics: Metrics) -> None:
     ]
 
 
+def test_report_marks_targets_that_their_parts_exceed(metrics: Metrics) -> None:
+    with metrics.database.transaction() as session:
+        for key, whole in {"conversations": 9, "members_recruited": 10}.items():
+            for unit, target in {"north": whole, "1001": 6, "1002": 4}.items():
+                set_target(session, GOALS[key], 2025, unit, target, local=False, by="anna")
+    goals = report_of(metrics, "north").goals
+    assert [goal.key for goal in goals if goal.parts_exceed_target] == ["conversations"]
+
+
 def test_coverage_counts_each_open_branch_once(metrics: Metrics) -> None:
     count(
         metrics,
@@ -80,6 +89,8 @@ def test_imported_register_gives_earlier_years_no_report(metrics: Metrics) -> No
         ("1001", "members", joined, 7),
         ("1001", "recruited.import", joined, 7),
         ("1001", "member_education.due", joined, 7),
+        ("1001", "first_task.30", joined, 1),
+        ("1001", "commitments.branch", joined, 1),
     )
     empty = report_of(metrics, "1001", 2024)
     assert (empty.has_data, empty.years, empty.months) == (False, [], [])

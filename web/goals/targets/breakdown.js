@@ -73,8 +73,21 @@ function explanation(draft, { children, remainder }) {
     return t(isUneven ? "targets.uneven" : "targets.choose");
   }
   const zeros = children.filter((row) => draft.targetOf(row) === 0).length;
+  const isRedone = children.some((row) => row.target !== null);
   return html`${draft.basis ? t(`targets.preview.${draft.basis}`) : nothing} ${t("targets.unsaved")}
+    ${isRedone ? t("targets.redone") : nothing}
     ${zeros ? html`<b>${t("targets.zeros", { count: zeros })}</b>` : nothing}`;
+}
+
+/**
+ * Says how many of a branch's members belong to none of its associations.
+ * @param {Breakdown} stored
+ * @param {number} members
+ */
+function directMembers({ children }, members) {
+  const direct = children.reduce((rest, row) => rest - row.members, members);
+  if (direct <= 0) return nothing;
+  return html`<p class="ds-alert" data-color="info">${t("targets.direct_members", { count: direct, members })}</p>`;
 }
 
 /** @param {number} remainder */
@@ -146,14 +159,18 @@ class Editor {
     </div>`;
   }
 
-  /** @param {Breakdown} stored */
-  view(stored) {
+  /**
+   * @param {Breakdown} stored
+   * @param {number} members
+   */
+  view(stored, members) {
     if (!stored.children.length) return empty(t("units.none"));
     if (stored.target === null) return empty(t("targets.nothing_to_divide"));
     const hasPopulation = stored.children.every((row) => row.population || !row.open);
     const bases = BASES.filter((basis) => basis !== "population" || hasPopulation);
     const rows = [...stored.children].sort((a, b) => compareTexts(a.name, b.name));
     return html`
+      ${directMembers(stored, members)}
       <div class="buttons">${bases.map((basis) => button(t(`targets.by.${basis}`), () => this.#propose(basis)))}</div>
       <p aria-live="polite">${explanation(this.draft, stored)}</p>
       ${this.#bar(stored)}${this.table.view(rows)}`;
@@ -168,9 +185,9 @@ class Editor {
 export function breakdownCard(view, key) {
   const editor = new Editor(view, key);
   const stored = load(() => get(ADDRESS, { path: editor.draft.path }));
-  return () =>
+  return (/** @type {Metrics["TargetsResponse"]} */ { register }) =>
     card(
       {},
-      part(stored, (shown) => editor.view(shown)),
+      part(stored, (shown) => editor.view(shown, register.members)),
     );
 }

@@ -74,7 +74,7 @@ format: setup ## format the code and apply lint fixes
 
 bench: setup ## run the benchmarks and update docs/performance.md; about 15 minutes
 	@scripts/servers-install
-	@.venv/bin/python -m bench
+	@NODE_EXTRA_CA_CERTS=$${NODE_EXTRA_CA_CERTS:-/etc/ssl/certs/ca-certificates.crt} .venv/bin/python -m bench
 
 docs: setup ## build the documentation site in build/site
 	@scripts/servers-install

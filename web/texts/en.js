@@ -1994,7 +1994,7 @@ export default {
   "report.notes": "About the figures",
   "report.print": "Print",
   "report.parts_exceed":
-    "{goal}: the targets of the units below add up to more than this unit's target. It can therefore be met although they miss theirs.",
+    "{goal}: the targets of the units below add up to more than this unit's target. Their reports may therefore give another picture.",
   "report.print_about": "Print on A4, or save as a PDF in the print dialog.",
   "report.source": "This report is at",
   "report.too_few": "Too few, or not ready",

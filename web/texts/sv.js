@@ -1980,7 +1980,7 @@ export default {
   "report.notes": "Om siffrorna",
   "report.print": "Skriv ut",
   "report.parts_exceed":
-    "{goal}: målen för enheterna under är tillsammans större än den här enhetens mål. Det kan därför nås fast de missar sina.",
+    "{goal}: målen för enheterna under är tillsammans större än den här enhetens mål. Deras rapporter kan därför ge en annan bild.",
   "report.print_about": "Skriv ut på A4, eller spara som PDF i utskriftsrutan.",
   "report.source": "Rapporten finns på",
   "report.too_few": "För få, eller inte klart",

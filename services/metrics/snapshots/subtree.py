@@ -95,9 +95,8 @@ def parts_exceed_target(reader: GoalReader, unit: str, goal: Goal) -> bool:
     if not goal.divisible:
         return False
     below = reader.tree.children(unit)
-    targets = reader.targets([unit, *below], goal)
-    target = targets.target(goal, unit)
-    return target is not None and sum(targets.assigned(goal, code) or 0 for code in below) > target
+    remainder = reader.targets([unit, *below], goal).remainder(goal, unit, below)
+    return remainder is not None and remainder < 0
 
 
 def _open_units(tree: Tree, unit: str) -> list[Node]:

@@ -1,11 +1,14 @@
 """Story 3: a curious person joins. And a registrar decides, where the party wants that."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from io import BytesIO
 from typing import Any
 from uuid import uuid4
 
 import pytest
+import zxingcpp
+from PIL import Image
 from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import today
@@ -14,7 +17,7 @@ from tests.conftest import System
 from tests.membership.oversight.test_routes import read
 from tests.process import eventually
 from tests.secret_mail import joining_code_sent_to, texts_sent_to
-from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.conftest import ALL_SENT, check, expect_on_board, new_page, sign_in
 from tests.web.test_meetings import click, field, save
 from tests.web.test_mot_oss import plan_meeting, prospects, send
 
@@ -63,12 +66,28 @@ def tick_as_present(browser: Browser, system: System, meeting: str, name: str) -
         expect(officer.get_by_role("button", name="Rätta närvaron")).to_be_visible()
 
 
+def scan_code_at_door(browser: Browser, system: System, link_key: str) -> str:
+    """Return the address in the QR code that a volunteer shows after a conversation."""
+    with new_page(browser, system) as phone:
+        phone.goto(f"/start#k={link_key}")
+        phone.get_by_role("button", name="Börja").click()
+        expect(phone.get_by_text(ALL_SENT, exact=True)).to_be_visible()
+        phone.get_by_role("button", name="Samtal", exact=True).click()
+        phone.get_by_role("button", name="Vill veta mer").click()
+        expect(phone.get_by_role("dialog").get_by_role("img")).to_be_visible()
+        [code] = zxingcpp.read_barcodes(Image.open(BytesIO(phone.screenshot())))
+        return str(code.text)
+
+
 @pytest.mark.story(3)
 def test_curious_person_comes_to_a_meeting_and_joins(
-    page: Page, browser: Browser, embedded: System
+    page: Page, browser: Browser, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:
     meeting, address = plan_meeting(embedded, EDA, "Språkkafé"), f"{uuid4().hex}@example.se"
-    page.goto(f"/mot-oss/{EDA}#c={uuid4()}")
+    area = {"id": str(uuid4()), "unit": EDA, "name": "Torget", "mode": "visits"}
+    entrances = [{"label": "Torget 1", "floors": 1, "doors": 2}]
+    ok(embedded.call("POST", "campaign", "/areas", {**area, "entrances": entrances}))
+    page.goto(scan_code_at_door(browser, embedded, new_link(unit=EDA)["key"]))
     send(page, "Jag kommer: Språkkafé")
     expect(page.locator("h1")).to_contain_text("Vi ses")
     assert len(prospects(embedded, EDA)) == 1

@@ -141,8 +141,11 @@ def test_recipient_without_post_reads_report_with_passkey(
     check(page)
     press(page, "Skicka anmälan")
     expect(page.get_by_text("Anmälan är skickad.")).to_be_visible()
-    page.goto("/harassment")
-    expect(page.get_by_text("Du har inte fått några anmälningar.")).to_be_visible()
+    with new_page(browser, embedded) as chair:
+        sign_in(chair, embedded, unit="SE")
+        for outsider in (page, chair):
+            outsider.goto("/harassment")
+            expect(outsider.get_by_text("Du har inte fått några anmälningar.")).to_be_visible()
 
     def mailed() -> str:
         return "".join(texts_sent_to(embedded, second.email))

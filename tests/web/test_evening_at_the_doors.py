@@ -86,7 +86,7 @@ def hold_evening(browser: Browser, system: System) -> None:
 
 
 def follow_up(page: Page, system: System) -> None:
-    sign_in(page, system, "chair", UNIT)
+    sign_in(page, system, "programme_officer", UNIT)
     expect_on_board(page, system, conversations=4)
     page.goto("/doors")
     follow(page, "Resultat")

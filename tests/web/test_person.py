@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Locator, Page, expect
 
 from infra.clock import now, rfc3339, today
 from tests.conftest import System
-from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
+from tests.web.conftest import check, expect_on_board, new_page, sign_in, wait_until_loaded
 from tests.web.test_calls import add_member, create, figures
 
 pytestmark = pytest.mark.long
@@ -139,9 +139,8 @@ def test_register_keeper_corrects_moves_merges_ends_and_erases(
 
         # Only Greta remains. The duplicate is no recruit, and the death is no loss.
         assert [board(embedded, unit) for unit in (HOME, NEW_HOME)] == [(1, 1, 0), (0, 0, 1)]
-        page.goto(f"/goals?unit={HOME}")
-        recruited = page.locator(".goal-card").filter(has_text="Värvade medlemmar")
-        expect(recruited.locator("b")).to_have_text("1")
+        expect_on_board(page, embedded, f"unit={HOME}", members_recruited=1, members_total=1)
+        expect_on_board(page, embedded, f"unit={NEW_HOME}", members_total=0, members_left=1)
 
 
 def test_second_officer_is_told_and_overwrites_nothing(page: Page, embedded: System) -> None:

@@ -10,8 +10,8 @@ from tests.web.conftest import check, expect_on_board, new_page, sign_in
 
 pytestmark = pytest.mark.long
 
-BRANCH = "2062"
-"""Mora, which no other browser test uses."""
+BRANCH = "2061"
+"""Smedjebacken, which no other browser test uses."""
 
 
 def press(page: Page, name: str) -> None:
@@ -40,9 +40,9 @@ def add_workplace_with_meeting(page: Page) -> None:
     page.get_by_role("dialog").locator("[name=title]").fill("Lunchmöte om scheman")
     save(page)
     press(page, "Byt namn")
-    page.get_by_role("textbox", name="Namn").fill("Lasarettet, Mora")
+    page.get_by_role("textbox", name="Namn").fill("Lasarettet, Smedjebacken")
     save(page)
-    expect(page.locator("h1")).to_have_text("Lasarettet, Mora")
+    expect(page.locator("h1")).to_have_text("Lasarettet, Smedjebacken")
     expect(page.get_by_role("link", name="Lunchmöte om scheman")).to_be_visible()
 
 
@@ -59,7 +59,7 @@ def report_and_correct(page: Page) -> None:
     expect(page.get_by_role("row").filter(has_text="Struken")).to_contain_text("41")
     check(page)
     page.get_by_role("link", name="Arbetsplatser").click()
-    row = page.get_by_role("row").filter(has_text="Lasarettet, Mora")
+    row = page.get_by_role("row").filter(has_text="Lasarettet, Smedjebacken")
     expect(row.get_by_role("cell").last).to_have_text("14")
     check(page)
 

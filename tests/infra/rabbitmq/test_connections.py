@@ -64,7 +64,7 @@ def test_consumer_keeps_retrying_through_a_long_broker_outage(
     monkeypatch.setattr(consumer, "_consume", refuse)
     monkeypatch.setattr(module.eventlet, "sleep", waited.append)
     consumer.run()
-    assert waited[0] < waited[-1] == 1.0
+    assert waited[0] < waited[-1] == 0.5
 
 
 def test_reconnect_uses_the_next_node(broker: RabbitServer) -> None:

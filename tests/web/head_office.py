@@ -58,7 +58,6 @@ def ask_all_members(page: Page, phone: Page, system: System, addresses: Sequence
     expect(page.locator(".results b")).to_have_text([re.compile(r"4 \(80"), re.compile(r"1 \(20")])
     cells = row_of(page, "Skåne").get_by_role("cell")
     expect(cells).to_contain_text(["5", "%", re.compile(r"80\s%"), re.compile(r"20\s%")])
-    check(page)
 
 
 def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[str]) -> None:

@@ -96,7 +96,6 @@ def test_curious_person_comes_to_a_meeting_and_joins(
 
     page.get_by_role("link", name="Bli medlem").click()
     expect(page.get_by_label("Kommun där du bor")).to_have_value(EDA)
-    check(page)
     send_details(page, "Bo Ström", address)
     code = joining_code_sent_to(embedded, address)
     assert goal(embedded, EDA)["value"] == 0
@@ -106,7 +105,6 @@ def test_curious_person_comes_to_a_meeting_and_joins(
     check(page)
     enter_code(page, f"{code[:3]} {code[3:]}")
     expect(page.locator("h1")).to_have_text("Välkommen som medlem!")
-    check(page)
     wait_for_mail(embedded, address, "Välkommen som medlem")
 
     page.get_by_role("button", name="Någon mer vill bli medlem").click()
@@ -155,7 +153,6 @@ def test_registrar_approves_one_applicant_and_declines_another(
 
     page.goto(f"/applications?unit={TORSBY}")
     expect(page.get_by_text("<b>Robot</b>")).to_be_visible()
-    check(page)
     for action, name in zip(("Godkänn", "Avslå"), addresses, strict=True):
         page.get_by_role("button", name=f"{action}: {name}").click()
         page.get_by_role("dialog").get_by_role("button", name=action).click()

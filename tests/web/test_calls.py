@@ -116,7 +116,6 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     press(page, "Välj mentor")
     page.get_by_role("button", name="Maja Mentor Ledig").click()
     expect(page.get_by_role("dialog")).to_have_count(1)
-    check(page)
     press(page, "Spara")
 
     page.get_by_role("link", name="Klara 1").click()

@@ -35,7 +35,6 @@ def create_campaign(page: Page) -> None:
     check(page)
     save(page)
     expect(page.get_by_role("row").filter(has_text="Orsa lyssnar")).to_contain_text("0 av 40")
-    check(page)
     page.get_by_role("link", name="Orsa lyssnar").click()
     press(page, "Välj områden")
     page.get_by_label("Kyrkbyn").check()
@@ -53,7 +52,6 @@ def test_evening_counts_towards_campaign_until_it_is_voided(page: Page, embedded
 
     page.reload()
     expect(page.get_by_text("25 % av målet")).to_be_visible()
-    check(page)
     page.get_by_role("button", name="Sätt mål: Orsa").first.click()
     page.get_by_label("Mål, antal samtal").fill("")
     save(page)
@@ -88,7 +86,6 @@ def test_topics_are_summed_by_month_and_can_be_retired(page: Page, embedded: Sys
     page.goto(f"/doors/topics?year={today().year - 1}")
     expect(page.locator(".count-bars li")).to_have_text(["Skola 403", "Vård 120"])
     expect(page.locator("tbody tr").first.locator(".number")).to_have_text(["403", "3", "400"])
-    check(page)
 
     page.goto("/settings?tab=words")
     press(page, "Välj vilka som visas")

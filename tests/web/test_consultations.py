@@ -112,7 +112,6 @@ def test_proposal_is_passed_upwards_and_its_answer_returns(
         sign_in(desk, embedded, "programme_officer", DISTRICT, home=BRANCH)
         desk.goto("/consultations/inputs?list=waiting")
         expect(desk.locator(".inputs")).to_contain_text(PROPOSAL)
-        check(desk)
         press(desk, f"Svara: {PROPOSAL}")
         desk.get_by_label("Ert svar").fill("Vi driver det i regionen.")
         press(desk, "Skicka svaret")

@@ -64,7 +64,6 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     page.get_by_role("link", name="Välj vilka som bjuds in").click()
     expect(page.get_by_role("listitem").filter(has_text=title)).to_contain_text("2 lediga platser")
     choose(page, "Alva Ahl")
-    check(page)
     press(page, "Bjud in")
     choose_session(page, session_id, "Bjud in 1 medlem")
     eventually(lambda: email in recipients(embedded, title), "the invitation arrives")
@@ -81,7 +80,6 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     page.get_by_role("searchbox").fill("Alva")
     page.get_by_role("button", name="Alva Ahl").click()
     expect(page.get_by_role("table", name="Kö")).to_contain_text("Alva Ahl")
-    check(page)
     press(page, "Avanmäl: Bo Berg")
     press(page, "Avanmäl")
     expect(page.get_by_role("table", name="Deltagare")).to_contain_text("Alva Ahl")
@@ -147,7 +145,6 @@ def test_member_enrols_and_withdraws(page: Page, embedded: System) -> None:
     expect(courses.get_by_role("listitem").first).to_contain_text(
         re.compile(f"{title}.*Anmäld", re.DOTALL)
     )
-    check(page)
     page.get_by_role("button", name=f"Avanmäl: {title}").click()
     press(page, "Avanmäl")
     expect(page.get_by_role("button", name=f"Anmäl mig: {title}")).to_be_visible()

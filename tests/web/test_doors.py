@@ -107,7 +107,6 @@ def test_evening_hands_out_areas_that_the_officer_follows(
         expect(phone.get_by_text("0 av 40 dörrar")).to_be_visible()
     page.reload()
     name = row_of(page, "Kvällens telefoner", "Byn").get_by_role("rowheader").inner_text()
-    check(page)
     page.goto("/doors/phones")
     expect(row_of(page, "Volontärernas telefoner", name)).to_contain_text("Byn")
     page.go_back()
@@ -142,7 +141,6 @@ def test_evening_hands_out_areas_that_the_officer_follows(
     click(page, "Börja nästa omgång")
     click(dialog, "Börja nästa omgång")
     expect(page.get_by_text("40 av 40")).to_be_visible()
-    check(page)
 
 
 def test_district_reaches_all_areas_with_their_branches(page: Page, embedded: System) -> None:

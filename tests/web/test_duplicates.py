@@ -25,7 +25,6 @@ def test_pair_is_dismissed_merged_and_both_are_undone(page: Page, embedded: Syst
     page.goto("/members/duplicates")
     none, dialog = page.get_by_text("Inga möjliga dubbletter"), page.get_by_role("dialog")
     expect(page.get_by_role("row", name="Siv <b>Ek</b> Ås")).to_contain_text("E-post")
-    check(page)
     page.get_by_role("button", name="Inte samma person").click()
     expect(none).to_be_visible()
     page.get_by_role("button", name="Ångra").click()

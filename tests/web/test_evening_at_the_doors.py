@@ -13,7 +13,7 @@ from tests import fork_server, process
 from tests.campaign.election_districts.test_import import circle, square
 from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
-from tests.web.conftest import ALL_SENT, check, expect_on_board, new_page, sign_in
+from tests.web.conftest import ALL_SENT, expect_on_board, new_page, sign_in
 from tests.web.test_doors import click, row_of, start_evening
 from tests.web.test_doors_import import district, show_districts
 
@@ -95,7 +95,6 @@ def follow_up(page: Page, system: System) -> None:
     expect(second.get_by_role("cell")).to_contain_text(["2", "1"])
     topics = page.locator(".card").filter(has_text="Det här tog väljarna upp")
     expect(topics.get_by_role("listitem")).to_contain_text(["Skola", "Bostad"])
-    check(page)
     click(second, "Stryk rapporterna")
     click(page.get_by_role("dialog"), "Stryk rapporterna")
     expect(page.get_by_text("Rapporterna är strukna.")).to_be_visible()

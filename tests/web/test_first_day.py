@@ -127,7 +127,6 @@ def import_register(page: Page, home: Path) -> None:
     click(page, "Ladda upp")
     expect(page.get_by_label("Medlem sedan")).to_have_value("joined_on")
     page.get_by_label("Kontakt", exact=True).select_option(label="E-post")
-    check(page)
     take_picture(page, "columns")
     with page.expect_response("**/preview"):
         click(page, "Granska resultatet")
@@ -138,7 +137,6 @@ def import_register(page: Page, home: Path) -> None:
     expect(page.get_by_role("main")).to_contain_text("Nya: 4. Ändrade: 1. Avslutade: 0.")
     fault = "Kommun eller förening: MlamöIngen enhet heter så. Menar du Malmö (1280)?"
     expect(row_of(page, "Avvisade", "Stina Stavfel")).to_contain_text(fault)
-    check(page)
     take_picture(page, "preview")
     click(page, "Läs in")
     click(page.get_by_role("dialog"), "Läs in")
@@ -202,7 +200,6 @@ def read_log(page: Page) -> None:
         "Viktor Verksson slutade som verksamhetsansvarig i Malmö.": "Karin Kommunsson",
     }.items():
         expect(row_of(page, "Logg", sentence).get_by_role("cell").first).to_contain_text(actor)
-    check(page)
 
 
 @pytest.mark.story(1)

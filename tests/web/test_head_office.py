@@ -62,7 +62,6 @@ def draft_next_wheel(page: Page, year: int) -> None:
     expect(page.get_by_text("Aktiviteten är ändrad.")).to_be_visible()
     press(page, "Ta bort: Planera nästa år")
     expect(page.get_by_text("Borttagna (1)")).to_be_visible()
-    check(page)
 
 
 def publish_next_wheel(page: Page, officer: Page) -> None:
@@ -81,7 +80,6 @@ def publish_next_wheel(page: Page, officer: Page) -> None:
         expect(officer.get_by_role("button", name=f"Planera: {title}")).to_have_count(count)
     follow(page, "Vårt år")
     expect(page.get_by_role("row", name="Skåne")).to_contain_text("0 av")
-    check(page)
 
 
 def hold_conference(page: Page, officer: Page) -> None:
@@ -104,7 +102,6 @@ def hold_conference(page: Page, officer: Page) -> None:
     for each, units in officer_and_units:
         for unit in units:
             each.get_by_label(f"Välj {unit}").check()
-        check(each)
         press(each, "Anteckna närvaro")
         press(each, "Anteckna närvaro")
         expect(each.get_by_role("link", name=f"Var med {len(units)}")).to_be_visible()

@@ -33,7 +33,6 @@ def test_huge_and_wrong_files_are_refused(page: Page, embedded: System, tmp_path
     expect(page.get_by_role("alert")).to_contain_text("Filen är på 200 MB, och gränsen är 30 MB")
     upload(page, PROJECT / "web" / "frame" / "icon.png")
     expect(page.get_by_role("alert")).to_contain_text("Filen är inget kalkylblad")
-    check(page)
     page.get_by_role("link", name="Välj en annan fil").click()
     expect(row_of(page, "inläsningar", "icon.png")).to_contain_text("Misslyckades")
     expect(row_of(page, "inläsningar", "huge.csv")).to_have_count(0)

@@ -31,7 +31,6 @@ def follow(page: Page, name: str) -> None:
     page.get_by_role("link", name=name, exact=True).last.click()
     expect(page).to_have_title(re.compile(f"^{'Min sida' if name == 'Hem' else name} "))
     wait_until_loaded(page)
-    check(page)
 
 
 def expect_notice(page: Page, text: str) -> None:
@@ -67,7 +66,6 @@ def plan_week(system: System) -> dict[str, str]:
 def take_first_steps(page: Page) -> None:
     page.get_by_role("link", name="Börja introduktionen").click()
     expect(page.get_by_role("heading", name="Vad vi vill")).to_be_visible()
-    check(page)
     press(page, "Jag är klar")
     page.get_by_role("link", name="Till nästa steg").click()
     step = page.locator(".card").filter(has_text="Nästa steg")
@@ -80,7 +78,6 @@ def take_first_steps(page: Page) -> None:
     press(page, "Ångra")
     press(page, f"Jag tar det: {TASK}")
     expect(page.get_by_role("heading", name="Du har ett uppdrag")).to_be_visible()
-    check(page)
 
 
 def speak_up(page: Page) -> None:

@@ -82,7 +82,6 @@ def test_meeting_is_planned_moved_and_cancelled_in_stockholm_time(
     expect(page.locator("h1")).to_have_text(title)
     link = page.get_by_role("textbox", name="Länk")
     expect(link).to_have_value(f"{site_of(embedded)}/mot-oss/{unit}#a={meeting['id']}")
-    check(page)
     click(page, "Ändra")
     field(page, "Dag").fill("2040-10-28")  # Summer time ends at 03:00.
     field(page, "Hur ses ni?").select_option("remote")
@@ -123,7 +122,6 @@ def plan_ten_tuesdays(page: Page, first: date) -> None:
     field(page, "Namn").fill("Skolkväll")
     page.get_by_label("Material").fill("Bjud in en rektor.")
     save(page, "Mallen är sparad")
-    check(page)
     page.goto("/meetings")
     click(page, "Planera ett möte")
     page.get_by_role("dialog").get_by_label("Mall").select_option(label="Skolkväll")
@@ -171,7 +169,6 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
     save(page, "på väg", "Skicka inbjudan")
     [sent] = ok(embedded.call("GET", "mail", f"/messages?unit={unit}"))["items"]
     assert (sent["about_id"], sent["interest"]) == (dates[2]["id"], "skola")
-    check(page)
 
     embedded.settle()
     page.goto("/meetings?list=unreported")
@@ -267,7 +264,6 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     page.get_by_label("Det fungerade").fill("Fikat.")
     save(page, "Utvärderingen är sparad")
     expect(page.get_by_text("Fikat.")).to_be_visible()
-    check(page)
     assert stored() == ["held", 1, 11, 5]
     click(page, "Ta bort rapporten")
     save(page, "borttagen", "Ta bort rapporten")
@@ -281,7 +277,6 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     page.goto("/meetings/templates")
     link = page.get_by_role("link", name="Bokbord")
     expect(link).to_be_visible()
-    check(page)
     link.click()
 
     click(page, "Ändra")

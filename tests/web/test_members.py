@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.people import ok
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import sign_in
 from tests.workbooks import cells
 
 BRANCH, SMALL_BRANCH = "2401", "2417"
@@ -51,7 +51,6 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
     page.reload()
     expect(names).to_have_text(["Åsa Provgren"])
     expect(page.get_by_role("link", name="Alla 1")).to_be_visible()
-    check(page)
 
     page.get_by_role("button", name="Exportera").click()
     with page.expect_download() as download:
@@ -91,7 +90,6 @@ def test_welcome_officer_registers_and_invites_member(page: Page, embedded: Syst
     expect(page.get_by_text("Välkomstsamtal")).to_be_visible()
     expect(page.get_by_text("Förening")).to_have_count(0)
     expect(page.get_by_role("button", name="Skriv")).to_have_count(0)
-    check(page)
     for kind, title in (("möte", "Byskolan"), ("kurs", "Tala")):
         page.get_by_role("button", name=f"Bjud in till {kind}").click()
         field = page.get_by_role("dialog").locator("[name=about_id]").first

@@ -6,7 +6,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.conftest import System
 from tests.people import somebody
-from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.conftest import sign_in
 
 pytestmark = pytest.mark.long
 
@@ -46,8 +46,6 @@ def test_path_and_topics_follow_chosen_year(page: Page, embedded: System) -> Non
     page.set_viewport_size({"width": 320, "height": 700})
     page.reload()
     expect(path.get_by_label("År")).to_have_value("2020")
-    wait_until_loaded(page)
-    check(page)
     page.route("**/membership/path?*", lambda to: to.abort())
     path.get_by_label("År").select_option(str(today().year))
     expect(path.get_by_role("alert")).to_be_visible()

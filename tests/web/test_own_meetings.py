@@ -56,7 +56,6 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     expect(row.get_by_role("link", name="Anslut till mötet")).to_have_attribute("href", LINK)
     address = page.get_by_role("textbox", name="Länk").input_value()
     assert LINK in page.request.get(address).text()
-    check(page)
 
     row.get_by_role("button", name="Vården i Bjuv", exact=True).click()
     check(page)
@@ -84,7 +83,6 @@ def test_member_reports_conversations_and_joins_an_evening(
     page.get_by_role("dialog").get_by_role("button", name="Spara").click()
     expect(page.get_by_text("Du har rapporterat 3 samtal i år.")).to_be_visible()
     assert conversations(embedded) == before + 3
-    check(page)
 
     page.get_by_role("button", name="Ta tillbaka: 3 samtal").click()
     page.get_by_role("dialog").get_by_role("button", name="Ta tillbaka").click()

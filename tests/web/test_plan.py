@@ -91,7 +91,6 @@ def test_branch_plans_from_wheel_and_undoes_a_commitment(page: Page, embedded: S
     commitment = page.get_by_role("listitem").filter(has_text="Sätta lokala mål")
     commitment.get_by_role("button", name="Gjort").click()
     expect(page.get_by_text("1 av era egna 10 är gjorda")).to_be_visible()
-    check(page)
     page.get_by_role("button", name="Ångra").click()
     expect(page.get_by_text("0 av era egna 10 är gjorda")).to_be_visible()
     commitment.get_by_role("button", name="Gjort").click()

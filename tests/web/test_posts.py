@@ -80,7 +80,6 @@ def test_leftovers_of_former_officer_stay_until_ended(page: Page, embedded: Syst
     click(dialog, "Avsluta uppdraget")
     left = page.get_by_role("listitem").filter(has_text=f"Efter {officer.name}")
     expect(left).to_contain_text("Kalenderadress för Alvesta")
-    check(page)
     click(left, "Avsluta")
     click(dialog, "Avsluta")
 

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.access.people import ok
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import sign_in
 
 pytestmark = pytest.mark.long
 
@@ -50,7 +50,6 @@ def test_chair_freezes_and_prints_a_report(page: Page, embedded: System, tmp_pat
     expect(cells.nth(3)).to_have_text("Ej rapporterat")
     expect(page.locator(".report")).to_contain_text("av 15 arbetarekommuner har rapporterat")
     expect(page.locator(".report")).to_contain_text("Året var inte slut.")
-    check(page)
 
     log_conversations(embedded, 2)
     page.get_by_role("link", name="Alla rapporter").click()

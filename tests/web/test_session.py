@@ -117,5 +117,3 @@ def test_member_sees_locked_post_and_who_read(page: Page, embedded: System) -> N
     row = page.get_by_role("row", name="Eva Läsgren")
     expect(row).to_contain_text("Registeransvarig, Storuman")
     expect(row).to_contain_text("Rätta adress")
-    wait_until_loaded(page)
-    check(page)

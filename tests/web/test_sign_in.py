@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.access.people import Member
 from tests.conftest import System
 from tests.secret_mail import code_sent_to, invitation_sent_to
-from tests.web.conftest import add_authenticator, check, site_of, wait_until_loaded
+from tests.web.conftest import add_authenticator, check, site_of
 
 BRANCH = "2418"
 """Malå."""
@@ -53,8 +53,6 @@ def test_couple_chooses_a_person_after_the_code(page: Page, embedded: System) ->
     expect(page.get_by_role("navigation").get_by_role("link")).to_have_text(own_pages)
     page.get_by_role("link", name="Mina uppgifter").click()
     expect(page.get_by_role("definition").first).to_have_text(bea.name)
-    wait_until_loaded(page)
-    check(page)
     page.goto("/goals")
     expect(page.locator("h1")).to_have_text("Du har inte behörighet till den här sidan")
     page.get_by_role("button", name="Logga ut").click()

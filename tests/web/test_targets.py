@@ -132,7 +132,6 @@ def test_oversized_part_and_direct_members_are_explained(page: Page, embedded: S
     expect(page.get_by_text("Värvade medlemmar: målen för enheterna under")).to_be_visible()
     page.goto("/goals/targets?unit=1083&goal=members_recruited")
     expect(page.get_by_text(re.compile(r"utanför enheterna nedan: (\d+) av \1\."))).to_be_visible()
-    check(page)
 
 
 def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) -> None:

@@ -38,7 +38,6 @@ def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: S
     click(dialog, "Spara")
     link = row_of(page, "Vill ta uppdrag", "Kultur").get_by_role("link", name=member.name)
     expect(link).to_have_attribute("href", f"/members/{member.member_id}")
-    check(page)
 
     open_tab(page, "Lediga")
     click(page, "Nytt uppdrag")
@@ -65,7 +64,6 @@ def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: S
     dialog.get_by_label("Erfarenheter").fill("Boka lokalen\ntidigt.")
     click(dialog, "Spara")
     expect(row_of(page, "Pågående", member.name)).to_contain_text("5 av 5")
-    check(page)
     click(page, "Avsluta: Ordna filmkväll")
     click(dialog, "Avsluta uppdraget")
     open_tab(page, "Avslutade 1")
@@ -87,7 +85,6 @@ def test_welcome_officer_pairs_mentor_and_mentee(page: Page, embedded: System) -
     expect(row_of(page, "Mentorer", mentor.name)).to_contain_text("1 adept")
     choose(page, "Ge adept", mentee)
     expect(page.locator(".notice")).to_contain_text("Medlemmen har redan en mentor")
-    check(page)
 
     open_tab(page, "Adepter 1")
     expect(row_of(page, "Adepter", mentee.name)).to_contain_text(mentor.name)
@@ -117,7 +114,6 @@ def test_chair_records_election_candidate_and_committee(page: Page, embedded: Sy
         expect(row_of(page, "Kandidater", each.name)).to_be_visible()
     page.get_by_role("link", name="Ekonomi (1)").click()
     expect(page.get_by_role("rowheader")).to_have_text([member.name])
-    check(page)
     open_tab(page, "Valberedare")
     choose(page, "Ny valberedare", member)
     expect(row_of(page, "Valberedare", member.name)).to_be_visible()

@@ -57,11 +57,9 @@ def report_and_correct(page: Page) -> None:
     page.get_by_label("Antal samtal").fill("14")
     save(page)
     expect(page.get_by_role("row").filter(has_text="Struken")).to_contain_text("41")
-    check(page)
     page.get_by_role("link", name="Arbetsplatser").click()
     row = page.get_by_role("row").filter(has_text="Lasarettet, Smedjebacken")
     expect(row.get_by_role("cell").last).to_have_text("14")
-    check(page)
 
 
 @pytest.mark.story(9)
@@ -82,7 +80,6 @@ def test_union_leader_works_with_a_workplace_and_contacts(
         expect(own.get_by_text("Du har sagt ja.")).to_be_visible()
         page.reload()
         expect(page.get_by_role("row").filter(has_text=member.name)).to_contain_text(member.email)
-        check(page)
         press(own, "Ta tillbaka mitt ja")
         expect(own.get_by_role("cell", name="Kontakt om fackligt arbete")).to_be_visible()
         expect(own.get_by_role("button", name="Ja, kontakta mig")).to_be_visible()

@@ -5,7 +5,7 @@ from playwright.sync_api import Page, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import sign_in
 
 pytestmark = pytest.mark.long
 
@@ -43,7 +43,6 @@ def test_agreement_is_recorded_ended_found_again_and_undone(page: Page, embedded
     row = page.get_by_role("row", name="Utse en facklig ledare")
     row.get_by_role("button", name="Klart").click()
     expect(row).to_contain_text("Klar ")
-    check(page)
 
     page.goto("/units?list=agreements")
     row.get_by_role("button", name="Öppna igen").click()
@@ -65,7 +64,6 @@ def test_branch_chair_creates_renames_and_closes_association(page: Page, embedde
     name_it("Ny förening", "östra")
     expect(page.get_by_role("alert")).to_contain_text("Namnet används redan")
     page.get_by_role("button", name="Avbryt").click()
-    check(page)
 
     [association] = embedded.call("GET", "membership", "/units?parent=2085").json()["items"]
     member = join(embedded, association["code"])

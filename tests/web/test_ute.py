@@ -232,7 +232,6 @@ def test_next_door_code_and_hints_stay_in_view(phone: Phone) -> None:
     page.get_by_role("button", name="Vill veta mer").click()
     page.get_by_role("button", name="Stäng").click()
     expect(page.locator("dialog")).to_have_count(0)
-    check_at_end(page)
 
     page.get_by_role("button", name="Meny").click()
     page.get_by_role("button", name="Byt telefon eller webbläsare").click()

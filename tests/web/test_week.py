@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.people import ok
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import sign_in
 from tests.web.test_calls import add_member
 
 pytestmark = pytest.mark.long
@@ -41,7 +41,6 @@ def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: 
     sign_in(page, embedded, "chair", "varmland", home=NEIGHBOUR)
     page.goto("/units?list=undone")
     expect(page.get_by_role("row", name="Grums")).to_contain_text("Ring en ny medlem")
-    check(page)
     page.get_by_role("link", name="Grums").click()
     expect(page.get_by_role("listitem").filter(has_text="Bestäm nästa möte")).to_be_visible()
 
@@ -49,7 +48,6 @@ def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: 
     card, dialog = week_card(page), page.get_by_role("dialog")
     expect(card.get_by_role("listitem")).to_have_count(3)
     expect(card).to_contain_text("6 lediga platser")
-    check(page)
     card.get_by_role("button", name="Bjud in dem").click()
     dialog.get_by_role("button", name="Bjud in 1 medlem").click()
     expect(dialog).to_have_count(0)

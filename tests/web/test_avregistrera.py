@@ -2,7 +2,6 @@
 
 from uuid import uuid4
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
@@ -10,7 +9,6 @@ from tests.mail.stored import key_in
 from tests.web.conftest import check
 
 
-@pytest.mark.long
 def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: System) -> None:
     key = key_in(embedded, uuid4(), "course")
     stop = page.get_by_role("button", name="Stäng av inbjudningar")

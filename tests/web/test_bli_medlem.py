@@ -21,8 +21,6 @@ from tests.web.conftest import ALL_SENT, check, expect_on_board, new_page, sign_
 from tests.web.test_meetings import click, field, save
 from tests.web.test_mot_oss import plan_meeting, prospects, send
 
-pytestmark = pytest.mark.long
-
 EDA, TORSBY = "1730", "1737"
 """Branches that no other test uses."""
 

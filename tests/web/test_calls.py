@@ -24,8 +24,6 @@ from tests.process import DATA_KEY, eventually
 from tests.web.conftest import check, sign_in, site_of
 from tests.web.test_mailings import recipients
 
-pytestmark = pytest.mark.long
-
 
 def create(system: System, service: str, path: str, body: dict[str, Any]) -> Any:
     response = system.call("POST", service, path, body)
@@ -87,6 +85,7 @@ def search(page: Page, text: str) -> None:
     press(page, "Sök")
 
 
+@pytest.mark.smoke
 @pytest.mark.story(4)
 def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded: System) -> None:
     unit, name, email = "2081", "Nora Nykvist", f"{uuid4().hex}@example.se"

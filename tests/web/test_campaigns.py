@@ -3,7 +3,6 @@
 from datetime import timedelta
 from uuid import uuid4
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import now, rfc3339, today
@@ -11,8 +10,6 @@ from tests.access.people import ok
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.test_union_work import conversations_on_board, press, save
-
-pytestmark = pytest.mark.long
 
 BRANCH = "2034"
 """Orsa, which no other browser test uses."""

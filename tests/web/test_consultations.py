@@ -3,7 +3,6 @@
 import re
 from typing import Any
 
-import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
 from infra.clock import today
@@ -21,8 +20,6 @@ BRANCH, DISTRICT = "2180", "gavleborg"
 QUESTION = "Ska skoldagen börja senare?"
 PROPOSAL = "Fler bussar till byarna på helgen."
 REPORT = "Det hände efter mötet i tisdags."
-
-pytestmark = pytest.mark.long
 
 
 def press(page: Page, name: str) -> None:

@@ -15,8 +15,6 @@ from tests.web.conftest import check, sign_in
 from tests.web.test_calls import add_member, press, row_of
 from tests.web.test_mailings import recipients
 
-pytestmark = pytest.mark.long
-
 
 def choose(page: Page, *names: str) -> None:
     for name in names:

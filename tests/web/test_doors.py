@@ -2,15 +2,12 @@
 
 from typing import Any
 
-import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from infra.clock import today
 from tests.access.conftest import Device
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
-
-pytestmark = pytest.mark.long
 
 
 def click(within: Page | Locator, name: str) -> None:

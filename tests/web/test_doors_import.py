@@ -3,15 +3,12 @@
 import json
 from typing import Any
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.campaign.election_districts.test_import import square
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of
-
-pytestmark = pytest.mark.long
 
 
 def district(code: str | int, name: str, *parts: list[list[float]]) -> dict[str, Any]:

@@ -92,7 +92,6 @@ def drag(page: Page, corner: int, x: float, y: float) -> None:
     page.mouse.up()
 
 
-@pytest.mark.long
 def test_crossing_border_is_corrected_and_snaps_to_its_neighbour(
     page: Page, embedded: System
 ) -> None:
@@ -126,7 +125,6 @@ def test_crossing_border_is_corrected_and_snaps_to_its_neighbour(
     assert [point for point in ring_beside[1:3] if point in ring] == ring_beside[1:3]
 
 
-@pytest.mark.long
 def test_keyboard_draws_a_border_that_is_corrected_later(page: Page, embedded: System) -> None:
     unit = "1281"
     create_area(embedded, unit, polygon=square(5))

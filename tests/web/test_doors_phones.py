@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from typing import Any
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
@@ -30,7 +29,6 @@ def count_conversations_and_free_areas(system: System) -> tuple[int, int]:
     return goal["value"], len(areas["items"])
 
 
-@pytest.mark.long
 def test_withdrawal_voids_reports_and_frees_areas(
     page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:

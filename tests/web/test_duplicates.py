@@ -1,6 +1,5 @@
 """A registrar compares possible duplicates."""
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
@@ -17,7 +16,6 @@ def join(system: System, **details: str) -> str:
     return f"/members/{response.json()['id']}"
 
 
-@pytest.mark.long
 def test_pair_is_dismissed_merged_and_both_are_undone(page: Page, embedded: System) -> None:
     old = join(embedded, name="Siv Ek", joined_on="2001-03-04", street="Provgatan 1", city="Avesta")
     new = join(embedded, name="Siv <b>Ek</b> Ås", joined_on="2024-05-06", phone="070-174 06 31")

@@ -1,6 +1,5 @@
 """Four phones report doors while they are offline half of the time."""
 
-import pytest
 from playwright.sync_api import Browser
 
 from tests.access.evening import play
@@ -10,7 +9,6 @@ UNIT = "1292"
 """Ängelholm, a branch that no other test reports from."""
 
 
-@pytest.mark.long
 def test_every_tap_of_an_evening_counts_once(browser: Browser, embedded: System) -> None:
     evening = play(browser, embedded, UNIT, phones=4)
     assert evening.conversations > 0

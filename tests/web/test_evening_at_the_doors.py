@@ -17,8 +17,6 @@ from tests.web.conftest import ALL_SENT, expect_on_board, new_page, sign_in
 from tests.web.test_doors import click, row_of, start_evening
 from tests.web.test_doors_import import district, show_districts
 
-pytestmark = pytest.mark.long
-
 UNIT = "1082"
 DAY_SECONDS = 24 * 3600
 DOUBLE_TAP_MS = 450

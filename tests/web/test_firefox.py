@@ -15,8 +15,6 @@ from tests.access.people import signed_in
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 
-pytestmark = pytest.mark.long
-
 UNIT = "1291"
 """Simrishamn, a branch that no other test reports from."""
 

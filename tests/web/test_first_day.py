@@ -21,8 +21,6 @@ from tests.web.pictures import IS_DRAWN
 from tests.web.test_doors import click, row_of
 from tests.web.test_posts import BELOW, OWN, choose_member
 
-pytestmark = pytest.mark.long
-
 PICTURES = PROJECT / "docs" / "images" / "first-day"
 HEADER = ["Medlemsnr", "Namn", "Kontakt", "Kommun", "Medlem sedan", "Betald till"]
 PEOPLE = [

@@ -69,7 +69,6 @@ def addresses(embedded: System) -> list[str]:
     return [re.sub(r"\{\w+\}", values.get(path.split("/")[1], ""), path) for path in PATHS]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("device", [{}, DESK], ids=["phone", "desk"])
 def test_every_screen_passes_axe_and_has_a_title(
     browser: Browser, embedded: System, addresses: list[str], device: dict[str, Any]
@@ -84,7 +83,6 @@ def test_every_screen_passes_axe_and_has_a_title(
             check(page)
 
 
-@pytest.mark.long
 def test_every_screen_survives_services_that_are_down(
     page: Page, embedded: System, addresses: list[str]
 ) -> None:

@@ -5,15 +5,12 @@ from datetime import timedelta
 from uuid import uuid4
 from zipfile import ZipFile
 
-import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
 from infra.clock import today
 from tests.conftest import System
 from tests.panel import answered_wave
 from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
-
-pytestmark = pytest.mark.long
 
 BRANCH = "2523"
 """A branch, Gällivare, that no other test reports conversations from."""

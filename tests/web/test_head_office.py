@@ -21,8 +21,6 @@ from tests.web.test_calls import press
 from tests.web.test_first_day import follow
 from tests.web.test_report import freeze_and_print
 
-pytestmark = pytest.mark.long
-
 FIKA = "Fika för nya medlemmar"
 
 

@@ -2,7 +2,6 @@
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
@@ -11,8 +10,6 @@ from tests.conftest import System
 from tests.process import PROJECT
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of
-
-pytestmark = pytest.mark.long
 
 BRANCH = "2510"
 """Jokkmokk, which no other test uses."""

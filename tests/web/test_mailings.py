@@ -4,7 +4,6 @@ from email import message_from_bytes, policy
 from mailbox import Maildir
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
@@ -29,7 +28,6 @@ def recipients(system: System, subject: str) -> list[str]:
     return sorted(each["To"] for each in messages if subject in each["Subject"])
 
 
-@pytest.mark.long
 def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: System) -> None:
     joined_on = f"{today().year - 3}-05-06"
     for email in ("pitea1@example.org", None):
@@ -74,7 +72,6 @@ def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: 
     expect(page.get_by_label("Ämne")).to_have_value("")
 
 
-@pytest.mark.long
 def test_template_is_previewed_saved_and_reset(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="SE")
     page.goto("/settings?tab=mail")

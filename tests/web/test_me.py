@@ -15,8 +15,6 @@ from tests.web.conftest import check, expect_on_board, share_cookies, sign_in, w
 from tests.web.test_calls import figures
 from tests.web.test_sign_in import ask_for_code, enter
 
-pytestmark = pytest.mark.long
-
 DISTRICT, BRANCH, OTHER_BRANCH = "dalarna", "2062", "2034"
 """Mora and Orsa, which no other test uses."""
 

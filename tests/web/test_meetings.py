@@ -12,8 +12,6 @@ from tests.access.people import ok
 from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, sign_in, site_of
 
-pytestmark = pytest.mark.long
-
 WEEK = timedelta(weeks=1)
 
 

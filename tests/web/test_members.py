@@ -3,7 +3,6 @@
 from datetime import timedelta
 from typing import Any
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import now, rfc3339, today
@@ -22,7 +21,6 @@ def create(system: System, service: str, path: str, **body: Any) -> Any:
     return ok(system.call("POST", service, path, body))
 
 
-@pytest.mark.long
 def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: System) -> None:
     association = {"code": f"{BRANCH}-by", "name": "Byn", "kind": "association", "parent": BRANCH}
     create(embedded, "membership", "/units", **association)
@@ -68,7 +66,6 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
     expect(page.locator(".audience")).to_contain_text("Saknar e-postadress: 2")
 
 
-@pytest.mark.long
 def test_welcome_officer_registers_and_invites_member(page: Page, embedded: System) -> None:
     starts_at = now() + timedelta(days=9)
     times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}

@@ -5,14 +5,11 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
-import pytest
 from playwright.sync_api import Page, Route, expect
 
 from infra.clock import today
 from tests.conftest import System
 from tests.web.conftest import check
-
-pytestmark = pytest.mark.long
 
 BODEN, LULEA, KALIX, PAJALA = "2582", "2580", "2514", "2521"
 """Branches of Norrbotten. No other test plans meetings there."""

@@ -1,14 +1,11 @@
 """The overview's path from curious to active, what voters bring up, and its search."""
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
 from tests.conftest import System
 from tests.people import somebody
 from tests.web.conftest import sign_in
-
-pytestmark = pytest.mark.long
 
 BRANCH = "2422"
 """A branch, Sorsele, that nobody else joins in these years."""

@@ -5,15 +5,12 @@ from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import now, rfc3339, today
 from tests.access.people import Member, ok
 from tests.conftest import System
 from tests.web.conftest import check, sign_in, wait_until_loaded
-
-pytestmark = pytest.mark.long
 
 BRANCH = "1260"
 LINK = "https://mote.example.se/varden"

@@ -17,8 +17,6 @@ from tests.servers import free_ports
 from tests.web.conftest import add_authenticator, check, new_page, site_of
 from tests.web.sessions import age_sessions
 
-pytestmark = pytest.mark.long
-
 SIGN_IN = "Logga in med partikonto"
 SECRET = "the-secret-of-the-client"
 

@@ -11,8 +11,6 @@ from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, new_page, sign_in, wait_until_loaded
 from tests.web.test_calls import add_member, create, figures
 
-pytestmark = pytest.mark.long
-
 DISTRICT, HOME, NEW_HOME = "halland", "1315", "1381"
 BRANCH = "1860"
 """Hylte, Laholm and Laxå are branches that no other browser test uses."""

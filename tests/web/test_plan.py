@@ -2,15 +2,12 @@
 
 from typing import Any
 
-import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import today
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
 from tests.web.test_calls import press
-
-pytestmark = pytest.mark.long
 
 DISTRICT, BRANCH = "jamtland", "2313"
 TITLE = "Fika för nya medlemmar"

@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-import pytest
 import requests
 from playwright.sync_api import Locator, Page, expect
 
@@ -12,8 +11,6 @@ from tests.conftest import System
 from tests.secret_mail import invitation_sent_to
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of
-
-pytestmark = pytest.mark.long
 
 OWN, BELOW = "Ordförande och ansvariga", "Ordförande i enheterna under"
 

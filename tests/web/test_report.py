@@ -4,15 +4,12 @@ import re
 from pathlib import Path
 from uuid import uuid4
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
 from tests.access.people import ok
 from tests.conftest import System
 from tests.web.conftest import sign_in
-
-pytestmark = pytest.mark.long
 
 DISTRICT, BRANCH = "vasterbotten", "2409"
 """Robertsfors, which no other test reports conversations from."""

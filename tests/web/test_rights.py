@@ -3,13 +3,10 @@
 import json
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
 from tests.web.conftest import check, sign_in, wait_until_loaded
-
-pytestmark = pytest.mark.long
 
 
 def download(page: Page, label: str) -> str:

@@ -22,7 +22,6 @@ def unset(embedded: System) -> Iterator[None]:
     assert embedded.call("PUT", "access", "/organisation", UNSET).ok
 
 
-@pytest.mark.long
 def test_settings_brand_public_page_and_can_be_undone(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="SE")
     page.goto("/settings")
@@ -50,7 +49,6 @@ def test_settings_brand_public_page_and_can_be_undone(page: Page, embedded: Syst
     expect(public.get_by_role("banner")).to_contain_text("Partiet i Malmö")
 
 
-@pytest.mark.long
 def test_chair_adds_words_and_names_harassment_recipients(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="SE")
     dialog = page.get_by_role("dialog").last

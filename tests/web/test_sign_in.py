@@ -2,7 +2,6 @@
 
 from uuid import uuid4
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.access.people import Member
@@ -59,7 +58,6 @@ def test_couple_chooses_a_person_after_the_code(page: Page, embedded: System) ->
     expect(page.get_by_label("E-postadress")).to_be_visible()
 
 
-@pytest.mark.long
 def test_spent_code_is_replaced_and_opens_no_post(page: Page, embedded: System) -> None:
     officer = Member(embedded, BRANCH)
     officer.appoint("study_organiser", BRANCH)

@@ -16,7 +16,7 @@ NewLink = Callable[..., dict[str, Any]]
     ("locale", "scheme", "titles"),
     [
         ("sv-SE", "light", ("Logga in", "Rapportera samtal")),
-        pytest.param("en-GB", "dark", ("Sign in", "Report conversations"), marks=pytest.mark.long),
+        ("en-GB", "dark", ("Sign in", "Report conversations")),
     ],
 )
 def test_way_from_link_to_report_is_accessible(
@@ -76,7 +76,6 @@ def test_evening_and_person_are_signed_in_side_by_side(
     expect(page.locator("h1")).to_have_text("0 samtal i dag")
 
 
-@pytest.mark.long
 def test_used_link_leads_on_and_code_opens_another_browser(
     browser: Browser, page: Page, embedded: System, new_link: NewLink
 ) -> None:

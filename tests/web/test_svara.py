@@ -3,7 +3,6 @@
 from datetime import timedelta
 from uuid import uuid4
 
-import pytest
 from playwright.sync_api import Page, Route, expect
 
 from infra import clock
@@ -49,7 +48,6 @@ def open_anew(page: Page, link: str) -> None:
     page.goto(link)
 
 
-@pytest.mark.long
 def test_confirmed_answer_survives_lost_response_and_counts_once(
     page: Page, embedded: System
 ) -> None:
@@ -84,7 +82,6 @@ def test_confirmed_answer_survives_lost_response_and_counts_once(
     assert (page.evaluate(STORED), page.context.cookies()) == ("", [])
 
 
-@pytest.mark.long
 def test_second_phone_learns_that_first_answer_counts(page: Page, embedded: System) -> None:
     asked = Asked(embedded)
     page.goto(address(asked))
@@ -96,7 +93,6 @@ def test_second_phone_learns_that_first_answer_counts(page: Page, embedded: Syst
     expect(page.get_by_text("Du har redan svarat.")).to_be_visible()
 
 
-@pytest.mark.long
 def test_closed_question_refuses_late_answer_and_shows_results(
     page: Page, embedded: System
 ) -> None:
@@ -115,7 +111,6 @@ def test_closed_question_refuses_late_answer_and_shows_results(
     check(page)
 
 
-@pytest.mark.long
 def test_link_that_cannot_be_answered_says_why(page: Page, embedded: System) -> None:
     day = clock.now() + timedelta(days=1)
     times = {"opens_at": day, "closes_at": day + timedelta(days=1)}
@@ -138,7 +133,6 @@ def test_link_that_cannot_be_answered_says_why(page: Page, embedded: System) -> 
     expect(page.get_by_text("hör inte till någon som är medlem nu")).to_be_visible()
 
 
-@pytest.mark.long
 def test_member_answers_panel_once(page: Page, embedded: System) -> None:
     wave = {"name": f"Omgång {uuid4()}", "opens_on": str(today()), "closes_on": str(today())}
     wave_id = embedded.call("POST", "membership", "/panel/waves", wave).json()["id"]

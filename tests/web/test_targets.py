@@ -12,8 +12,6 @@ from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of
 
-pytestmark = pytest.mark.long
-
 YEAR = today().year
 DISTRICT = "blekinge"
 

@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
@@ -10,8 +9,6 @@ from tests.access.people import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of
-
-pytestmark = pytest.mark.long
 
 
 def open_tab(page: Page, name: str) -> None:

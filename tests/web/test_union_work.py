@@ -8,8 +8,6 @@ from tests.access.people import ok
 from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 
-pytestmark = pytest.mark.long
-
 BRANCH = "2061"
 """Smedjebacken, which no other browser test uses."""
 

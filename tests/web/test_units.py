@@ -1,13 +1,10 @@
 """A district's chair supports its branches, and a branch's chair keeps its associations."""
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
 from tests.conftest import System
 from tests.web.conftest import sign_in
-
-pytestmark = pytest.mark.long
 
 
 def join(system: System, unit: str, **personal: str) -> str:

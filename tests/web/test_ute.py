@@ -27,13 +27,7 @@ FAULTS: dict[str, Callable[[Proxy], None]] = {
 }
 
 
-@pytest.mark.parametrize(
-    "fault",
-    [
-        "unanswered",
-        *(pytest.param(name, marks=pytest.mark.long) for name in ("cut", "delayed", "silent")),
-    ],
-)
+@pytest.mark.parametrize("fault", FAULTS)
 def test_every_tap_counts_once_after_a_fault(phone: Phone, fault: str) -> None:
     phone.tap()
     FAULTS[fault](phone.proxy)
@@ -67,7 +61,6 @@ def test_taps_survive_the_end_of_the_browser(phone: Phone) -> None:
     assert phone.moved() == 3
 
 
-@pytest.mark.long
 def test_two_tabs_send_each_report_once(phone: Phone) -> None:
     phone.proxy.cut()
     other = phone.new_tab()
@@ -81,7 +74,6 @@ def test_two_tabs_send_each_report_once(phone: Phone) -> None:
     assert phone.moved() == 3
 
 
-@pytest.mark.long
 def test_full_phone_says_so_and_sends_from_memory(phone: Phone) -> None:
     phone.proxy.cut()
     full = (
@@ -95,7 +87,6 @@ def test_full_phone_says_so_and_sends_from_memory(phone: Phone) -> None:
     assert phone.moved() == 2
 
 
-@pytest.mark.long
 def test_undo_works_before_and_after_sending(phone: Phone) -> None:
     undo = phone.page.get_by_role("button", name="Ångra")
     phone.proxy.cut()
@@ -112,7 +103,6 @@ def test_undo_works_before_and_after_sending(phone: Phone) -> None:
     assert phone.moved() == 0
 
 
-@pytest.mark.long
 def test_area_counts_doors_and_conversations_outlive_it(phone: Phone) -> None:
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Centrum", "households": 40}
     assert phone.system.call("POST", "campaign", "/areas", area).ok
@@ -152,7 +142,6 @@ def check_at_end(page: Page) -> None:
     check(page)
 
 
-@pytest.mark.long
 def test_each_door_is_reported_where_the_area_says_so(phone: Phone) -> None:
     campaign = {"id": str(uuid4()), "unit": UNIT, "name": "Våren", "method": "door_knocking"}
     campaign |= {"starts_on": str(clock.today()), "text": "Fråga om skolan."}
@@ -208,7 +197,6 @@ def test_each_door_is_reported_where_the_area_says_so(phone: Phone) -> None:
     assert phone.system.call("POST", "campaign", path, somebody).ok
 
 
-@pytest.mark.long
 def test_next_door_code_and_hints_stay_in_view(phone: Phone) -> None:
     entrances = [{"label": "Höghuset", "floors": 12, "doors": 2}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Höjden", "entrances": entrances}
@@ -243,7 +231,6 @@ def test_next_door_code_and_hints_stay_in_view(phone: Phone) -> None:
     assert any('"topics":["bostad"]' in body for body in sent)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("mode", ["tally", "visits"])
 def test_volunteer_sees_addresses_also_offline(phone: Phone, mode: str) -> None:
     entrances = [{"label": f"Ystadgatan {number}", "floors": 2, "doors": 2} for number in (5, 7)]
@@ -259,7 +246,6 @@ def test_volunteer_sees_addresses_also_offline(phone: Phone, mode: str) -> None:
     check_at_end(phone.page)
 
 
-@pytest.mark.long
 def test_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
     entrances = [{"label": "Storgatan 5", "floors": 1, "doors": 2}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Kajen", "entrances": entrances}
@@ -278,7 +264,6 @@ def test_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
     assert phone.moved() == 1
 
 
-@pytest.mark.long
 def test_undone_conversation_can_be_reported_again(phone: Phone) -> None:
     entrances = [{"label": "Storgatan 6", "floors": 1, "doors": 2}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Piren", "entrances": entrances}
@@ -295,7 +280,6 @@ def test_undone_conversation_can_be_reported_again(phone: Phone) -> None:
     assert phone.moved() == 1
 
 
-@pytest.mark.long
 def test_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
     entrances = [{"label": "Turning Torso", "floors": 21, "doors": 10}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Tornet", "entrances": entrances}
@@ -312,7 +296,6 @@ def test_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
     expect(phone.page.locator(".area")).to_contain_text("0 av 210 dörrar")
 
 
-@pytest.mark.long
 def test_conversation_outlives_its_door(phone: Phone) -> None:
     entrance = {"label": "Storgatan 7", "floors": 1, "doors": 2}
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Varvet", "entrances": [entrance]}
@@ -330,7 +313,6 @@ def test_conversation_outlives_its_door(phone: Phone) -> None:
     assert phone.moved() == 1
 
 
-@pytest.mark.long
 def test_reports_above_the_limit_are_shown_with_the_reason(
     phone: Phone, new_link: Callable[..., dict[str, Any]]
 ) -> None:
@@ -371,7 +353,6 @@ def test_withdrawn_phone_forgets_everything(phone: Phone) -> None:
     assert phone.page.evaluate(stored) == 0
 
 
-@pytest.mark.long
 def test_report_from_before_the_first_area_can_be_undone(
     page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:

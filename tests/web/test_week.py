@@ -3,7 +3,6 @@
 from datetime import timedelta
 from uuid import uuid4
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from infra.clock import now, rfc3339, today
@@ -11,8 +10,6 @@ from tests.access.people import ok
 from tests.conftest import System
 from tests.web.conftest import sign_in
 from tests.web.test_calls import add_member
-
-pytestmark = pytest.mark.long
 
 BRANCH, NEIGHBOUR = "1764", "1763"
 """Grums and Forshaga, which no other test on a shared installation uses."""

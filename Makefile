@@ -1,10 +1,13 @@
 MAKEFLAGS += --no-print-directory
+# Files or folders to run in place of a target's own tests.
+TESTS ?=
 PYTEST_ARGS ?=
 CHAOS_ARGS ?=
 MUTANTS_ARGS ?=
-# Where the tests' servers keep their files: in memory, if there is room, since each commit waits for the disk.
-TMPDIR ?= $(shell [ "$$(df --output=avail /dev/shm 2>/dev/null | tail -1)" -gt 8000000 ] 2>/dev/null && echo /dev/shm || echo /tmp)
-# The tests start some thousand processes: each would compile the project anew where this is set.
+# The rules of every service, one pass through RabbitMQ and PostgreSQL, and one story in a browser.
+SHORT_TESTS = tests/access tests/campaign tests/infra tests/mail tests/membership tests/metrics tests/samtal tests/training \
+	tests/test_hosted.py
+# The tests start hundreds of processes: each would compile the project anew where this is set.
 export PYTHONDONTWRITEBYTECODE =
 
 .PHONY: help setup run test test-all test-host containers mutants chaos check format bench docs pictures lock clean
@@ -21,8 +24,8 @@ run: ## start all services in one process, play the demo and serve the goal boar
 	@.venv/bin/samtal demo
 
 test: setup ## run the short tests; starts RabbitMQ and PostgreSQL
-	@scripts/servers-install
-	@TMPDIR=$(TMPDIR) scripts/run-tests -m "not long" $(PYTEST_ARGS)
+	@scripts/servers-install test
+	@scripts/run-tests -m "not long" $(or $(TESTS),$(SHORT_TESTS)) $(PYTEST_ARGS)
 
 test-all: setup ## run all tests, including upgrades and faults; with Docker, also the containers
 	@failed=0; \
@@ -35,16 +38,16 @@ test-host: setup ## run all tests except those of the containers
 	@scripts/servers-install
 	@failed=0; \
 	servers=$$(scripts/current-servers) || failed=1; \
-	TMPDIR=$(TMPDIR) SERVERS=$$servers EXAMPLES=more scripts/run-tests --ignore tests/containers $(PYTEST_ARGS) || failed=1; \
+	SERVERS=$$servers EXAMPLES=more scripts/run-tests --ignore tests/containers $(TESTS) $(PYTEST_ARGS) || failed=1; \
 	exit $$failed
 
 containers: setup ## test the Compose files with Docker
 	@docker compose version
-	@TMPDIR=$(TMPDIR) TEST_CLOCK_OFFSET_SECONDS=0 .venv/bin/pytest tests/containers $(PYTEST_ARGS)
+	@TEST_CLOCK_OFFSET_SECONDS=0 scripts/run-tests --numprocesses 0 $(or $(TESTS),tests/containers) $(PYTEST_ARGS)
 
 mutants: setup ## run mutation tests on the risky modules; MUTANTS_ARGS="--far"
 	@scripts/servers-install
-	@TMPDIR=$(TMPDIR) .venv/bin/python scripts/mutants $(MUTANTS_ARGS)
+	@.venv/bin/python scripts/mutants $(MUTANTS_ARGS)
 
 chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@scripts/servers-install

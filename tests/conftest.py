@@ -34,10 +34,16 @@ structlog.configure(
 )
 
 SHARED_SYSTEMS = {
-    "platform": re.compile(r"tests/e2e/test_(deaths|losses|outages|real|repeats)\.py"),
+    "platform": re.compile(
+        r"tests/e2e/test_(deaths|losses|outages|real|repeats|rolling_upgrade)\.py"
+    ),
+    "commands": re.compile(
+        r"tests/samtal/(test_(board|commands|setup)|dead_letters/test_cli|importing/test_importer)"
+        r"|tests/samtal/doctor/test_database.py::test_service_clock"
+    ),
     "mail": re.compile(r"tests/mail/test_\w+\.py"),
     "real": re.compile(
-        r"tests/e2e/test_(?!kill|permissions|rebuild|traces)"
+        r"tests/e2e/test_(?!kill|permissions|traces|rebuild.*embedded)"
         r"|tests/infra/(events/test_unroutable|rabbitmq/test_connections|rpc/)"
         r"|tests/samtal/(dead_letters/test_broker_queue|doctor/test_(broker|permissions))"
         r"|tests/samtal/test_subscriber"
@@ -50,7 +56,7 @@ SHARED_SYSTEMS = {
         r"|tests/infra/http/test_(docs_page|http)\.py"
         r"|tests/mail/unsubscribe/test_routes"
         r"|tests/membership/interest_form/test_routes"
-        r"|tests/samtal/(test_board|webhook/test_cli)\.py"
+        r"|tests/samtal/webhook/test_cli\.py"
         r"|.*[\[-]embedded[\]-]"
     ),
 }

@@ -8,7 +8,6 @@ import re
 import signal
 import subprocess
 import sys
-from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
@@ -17,9 +16,9 @@ from rich.console import Console
 
 from samtal.board import GOAL_NAMES, bar, board
 from services.metrics.programme.goals import GOALS
-from tests import fork_server, process
-from tests.conftest import System
+from tests import process
 from tests.process import Running, eventually
+from tests.samtal.in_process import operate
 
 GOAL = {
     "key": "conversations",
@@ -33,12 +32,6 @@ GOAL = {
     "forecast": 190_000,
 }
 ANSWER = {"unit": "SE", "name": "Partiet", "year": 2027, "as_of": "2027-11-24"}
-
-
-@pytest.fixture
-def running(embedded: System) -> Running:
-    """The running metrics service."""
-    return embedded.running["metrics"]
 
 
 def printed(width: int, goals: list[dict[str, Any]]) -> list[str]:
@@ -101,12 +94,8 @@ def test_bar_is_scaled_to_target(change: dict[str, Any], expected: str) -> None:
     assert bar({**GOAL, **change}) == expected
 
 
-def samtal(running: Running, *arguments: str, ok: bool = True) -> subprocess.CompletedProcess[str]:
-    return fork_server.samtal(arguments, Path(running.env["SAMTAL_HOME"]), running.env, ok=ok)
-
-
 def test_csv_output_matches_api_response(running: Running) -> None:
-    rows = list(csv.DictReader(io.StringIO(samtal(running, "goals", "--csv").stdout)))
+    rows = list(csv.DictReader(io.StringIO(operate(running, "goals", "--csv").stdout)))
     response = running.call("GET", "metrics", "/goals").json()
     assert [row["key"] for row in rows] == [goal["key"] for goal in response["goals"]]
     assert {row["as_of"] for row in rows} == {response["as_of"]}
@@ -115,10 +104,11 @@ def test_csv_output_matches_api_response(running: Running) -> None:
 
 
 def test_colours_and_watch_mode_require_terminal(running: Running) -> None:
-    assert "\x1b" not in samtal(running, "goals").stdout
-    assert "needs a terminal" in samtal(running, "goals", "--watch", ok=False).stderr
+    assert "\x1b" not in operate(running, "goals").stdout
+    assert "needs a terminal" in operate(running, "goals", "--watch", ok=False).stderr
 
 
+@pytest.mark.long
 def test_watch_mode_shows_new_conversations(running: Running) -> None:
     ours, theirs = pty.openpty()
     # Restore the default SIGINT handler, because a shell's background jobs ignore the signal.

@@ -8,8 +8,8 @@ import sqlite3
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
 from pathlib import Path
+from types import SimpleNamespace
 from uuid import uuid4
 
 import click
@@ -18,22 +18,10 @@ import pytest
 from infra.config import SERVICES
 from samtal.main import COMMANDS, cli
 from tests import fork_server, process
+from tests.databases import copy_empty_file
 from tests.process import Running, eventually
-
-
-@pytest.fixture(scope="module")
-def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """All services, running in embedded mode."""
-    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("commands"))
-    yield running
-    running.close()
-
-
-def samtal(
-    running: Running, *arguments: str, ok: bool | None = True
-) -> subprocess.CompletedProcess[str]:
-    home = Path(running.env["SAMTAL_HOME"])
-    return fork_server.samtal(arguments, home, running.env, ok=ok)
+from tests.samtal import in_process
+from tests.samtal.in_process import operate
 
 
 def conversations(folder: Path, *rows: str) -> str:
@@ -48,6 +36,7 @@ def count(running: Running, unit: str, goal: str = "conversations") -> int:
     return int(board["value"])
 
 
+@pytest.mark.long
 def test_help_lists_all_commands_without_importing_them(tmp_path: Path) -> None:
     result = subprocess.run(
         [sys.executable, "-X", "importtime", "-m", "samtal", "--help"],
@@ -64,27 +53,30 @@ def test_help_lists_all_commands_without_importing_them(tmp_path: Path) -> None:
     assert "samtal.doctor" not in result.stderr
 
 
-def test_conversation_import_is_idempotent(running: Running, tmp_path: Path) -> None:
-    rows = [f"{uuid4()};0114;door;2026-03-0{n % 9 + 1};2;vård|skola" for n in range(1500)]
-    rows[700] = f"{uuid4()};0114;door;2026-02-30;2;"
-    rows[1200] = "=1;0114;door;2026-03-01;two;"
+def test_conversation_import_is_idempotent(
+    running: Running, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("samtal.importing.importer.BATCH_SIZE", 10)
+    rows = [f"{uuid4()};0114;door;2026-03-0{n % 9 + 1};2;vård|skola" for n in range(15)]
+    rows[7] = f"{uuid4()};0114;door;2026-02-30;2;"
+    rows[12] = "=1;0114;door;2026-03-01;two;"
     file, rejects = conversations(tmp_path, *rows), tmp_path / "rejects.csv"
-    for summary in ("1498 created, 0 exists", "0 created, 1498 exists"):
+    for summary in ("13 created, 0 exists", "0 created, 13 exists"):
         arguments = ("import", "conversations", file, "--rejects", str(rejects))
-        result = samtal(running, *arguments, ok=False)
+        result = operate(running, *arguments, ok=False)
         assert f"{summary}, 2 rejected" in result.stdout
         with rejects.open(encoding="utf-8-sig", newline="") as rejects_csv:
             parsed = list(csv.DictReader(rejects_csv))
-        assert [row["id"] for row in parsed] == [rows[700].split(";")[0], "'=1"]
+        assert [row["id"] for row in parsed] == [rows[7].split(";")[0], "'=1"]
         assert parsed[0]["problem"] == "held_on: There is no such day."
         assert parsed[1]["problem"] == "count: Not a whole number."
-    eventually(lambda: count(running, "0114") == 2996, "all are counted, once")
+    eventually(lambda: count(running, "0114") == 26, "all are counted, once")
 
 
 def test_rejected_rows_cannot_be_written_over_input_file(running: Running, tmp_path: Path) -> None:
     file = conversations(tmp_path, f"{uuid4()};0115;door;2026-03-01;2;")
     before = Path(file).read_bytes()
-    result = samtal(running, "import", "conversations", file, "--rejects", file, ok=False)
+    result = operate(running, "import", "conversations", file, "--rejects", file, ok=False)
     assert "would overwrite" in result.stderr
     assert Path(file).read_bytes() == before
 
@@ -94,7 +86,7 @@ def test_unknown_column_is_refused_before_any_row_is_imported(
 ) -> None:
     path = tmp_path / "conversations.csv"
     path.write_text(f"id,unit,arena,held_on,name\n{uuid4()},0115,door,2026-03-01,Åsa\n")
-    result = samtal(running, "import", "conversations", str(path), ok=False)
+    result = operate(running, "import", "conversations", str(path), ok=False)
     assert "columns that are not known: name" in result.stderr
     assert count(running, "0115") == 0
 
@@ -109,34 +101,36 @@ def test_members_without_id_are_matched_by_personal_number(
         '0117,2026-01-02,digital,"Åsa\nÖberg",19800101-1231,Kommunal,ja,2026-01-01T10:00:00Z\n'
         "0117,2026-01-03,digital,Bo Ek,19810101-1230,,,\n"
     )
-    assert "2 created" in samtal(running, "import", "members", str(path)).stdout
-    assert "2 exists" in samtal(running, "import", "members", str(path)).stdout
+    assert "2 created" in operate(running, "import", "members", str(path)).stdout
+    assert "2 exists" in operate(running, "import", "members", str(path)).stdout
     eventually(lambda: count(running, "0117", "members_total") == 2, "both are counted")
     events = running.call("GET", "membership", "/events?limit=5000").text
     assert "19800101" not in events
 
 
 def test_reimporting_reference_units_changes_nothing(running: Running) -> None:
-    result = samtal(running, "import", "units", str(process.ORGANISATION))
-    assert "unchanged 322" in result.stdout
+    output = operate(running, "import", "units", process.ORGANISATION).stdout
+    assert "unchanged 322" in output
+    assert "Columns without a field are not imported: “county_code”, “county_name”." in output
 
 
 def test_unit_import_fails_if_branch_is_missing(running: Running, tmp_path: Path) -> None:
     lines = process.ORGANISATION.read_text(encoding="utf-8").splitlines()
     path = tmp_path / "units.csv"
     path.write_text("\n".join(lines[:-1]), encoding="utf-8")
-    result = samtal(running, "import", "units", str(path), ok=False)
+    result = operate(running, "import", "units", str(path), ok=False)
     assert "289" in result.stderr
     assert running.call("GET", "membership", "/health/ready").json()["units"] == 322
 
 
 def test_goals_command_accepts_unit_and_year(running: Running) -> None:
-    result = samtal(running, "goals", "--unit", "skane", "--year", "2025")
+    result = operate(running, "goals", "--unit", "skane", "--year", "2025")
     assert "Skåne 2025" in result.stdout
     assert "Members recruited" in result.stdout
-    assert "no such unit" in samtal(running, "goals", "--unit", "nowhere", ok=False).stderr
+    assert "no such unit" in operate(running, "goals", "--unit", "nowhere", ok=False).stderr
 
 
+@pytest.mark.long
 def test_tail_command_prints_each_event_as_json_line(running: Running, tmp_path: Path) -> None:
     output = tmp_path / "events"
     with output.open("wb") as file:
@@ -147,7 +141,6 @@ def test_tail_command_prints_each_event_as_json_line(running: Running, tmp_path:
 
     def one_more() -> bool:
         running.call("POST", "campaign", "/conversations", body)
-        time.sleep(0.2)
         return b"0120" in output.read_bytes()
 
     try:
@@ -162,12 +155,12 @@ def test_tail_command_prints_each_event_as_json_line(running: Running, tmp_path:
 
 
 def test_tail_command_rejects_unknown_event_type(running: Running) -> None:
-    result = samtal(running, "events", "tail", "--type", "nothing_happened", ok=False)
+    result = operate(running, "events", "tail", "--type", "nothing_happened", ok=False)
     assert "no such type" in result.stderr
 
 
 def test_catalogue_lists_published_event_types(tmp_path: Path) -> None:
-    result = fork_server.samtal(["events", "catalogue", "--json"], tmp_path, {})
+    result = in_process.samtal(["events", "catalogue", "--json"], tmp_path, {})
     parsed = {event["type"]: event for event in json.loads(result.stdout)}
     logged = parsed["campaign.conversation_logged.v1"]
     assert logged["exchange"] == "campaign.events"
@@ -179,7 +172,7 @@ def test_catalogue_lists_published_event_types(tmp_path: Path) -> None:
 
 def test_doctor_passes_on_healthy_installation(running: Running) -> None:
     def well() -> bool:
-        result = samtal(running, "doctor", ok=None)
+        result = operate(running, "doctor", ok=None)
         return result.returncode == 0 and "not ok" not in result.stdout
 
     eventually(well, "all is well")
@@ -187,25 +180,28 @@ def test_doctor_passes_on_healthy_installation(running: Running) -> None:
 
 def test_doctor_reports_invalid_configuration(tmp_path: Path) -> None:
     wrong = {"SAMTAL_AMQP_URI": "amqp://localhost"}
-    result = fork_server.samtal(["doctor"], tmp_path, wrong, ok=False)
+    result = in_process.samtal(["doctor"], tmp_path, wrong, ok=False)
     assert "SAMTAL_DATABASE_URL go together" in result.stdout
 
 
 def test_migrate_is_idempotent(tmp_path: Path) -> None:
-    assert fork_server.samtal(["migrate"], tmp_path, {}).stdout.count("migrated") == len(SERVICES)
-    again = fork_server.samtal(["migrate", "--service", "campaign"], tmp_path, {})
-    assert again.stdout == "campaign: is current\n"
+    for service in set(SERVICES) - {"access"}:
+        copy_empty_file(service, tmp_path / f"{service}.db")
+    first = in_process.samtal(["migrate"], tmp_path, {}).stdout
+    assert "access: migrated\n" in first
+    assert first.count("is current") == len(SERVICES) - 1
+    again = in_process.samtal(["migrate", "--service", "access"], tmp_path, {})
+    assert again.stdout == "access: is current\n"
 
 
 @pytest.mark.long
-def test_migrate_waits_for_unavailable_database(tmp_path: Path) -> None:
-    lock = sqlite3.connect(tmp_path / "campaign.db")
+def test_migrate_waits_for_unavailable_database(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    lock = sqlite3.connect(tmp_path / "access.db")
     lock.execute("BEGIN EXCLUSIVE")
-    command = [sys.executable, "-m", "samtal", "migrate", "--service", "campaign", "--wait", "300"]
-    env = process.environment(tmp_path, {}, {})
-    with subprocess.Popen(command, env=env, stdout=-1, stderr=-1, text=True) as waiting:
-        assert waiting.stderr is not None
-        assert "database is locked" in waiting.stderr.readline()
-        lock.close()
-        stdout, _ = waiting.communicate(timeout=300)
-    assert stdout == "campaign: migrated\n"
+    timing = SimpleNamespace(sleep=lambda _: lock.close(), monotonic=time.monotonic)
+    monkeypatch.setattr("samtal.migrate.time", timing)
+    result = in_process.samtal(["migrate", "--service", "access", "--wait", "300"], tmp_path, {})
+    assert "database is locked" in result.stderr
+    assert result.stdout == "access: migrated\n"

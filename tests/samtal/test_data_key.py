@@ -16,6 +16,7 @@ from infra.security.secrets import stored_data_keys
 from samtal.data_key import command, exposure
 from tests import fork_server
 from tests.process import DATA_KEY, TOKEN_KEY
+from tests.samtal import in_process
 
 GENERATED = {"SAMTAL_DATA_KEY": ""}
 
@@ -112,7 +113,7 @@ def test_doctor_and_import_warn_until_key_is_moved(home: Path) -> None:
     def warnings(env: dict[str, str]) -> list[bool]:
         with closing(fork_server.start(list(config.SERVICES), home, env)) as running:
             outputs = [
-                fork_server.samtal(arguments, home, running.env, ok=None)
+                in_process.samtal(arguments, home, running.env, ok=None)
                 for arguments in (["doctor"], ["import", "members", str(file)], ["doctor"])
             ]
             running.stop()

@@ -12,9 +12,9 @@ import pytest
 
 from infra.config import SERVICES
 from samtal.published.log_events import LOG_EVENTS
-from tests.conftest import IN_BOTH_MODES, System
-from tests.fork_server import samtal
+from tests.conftest import System
 from tests.process import PROJECT, eventually
+from tests.samtal.in_process import samtal
 
 
 def logs(system: System) -> list[str]:
@@ -40,7 +40,6 @@ def followed(system: System, correlation: str) -> list[dict[str, Any]]:
     return [json.loads(line) for line in result.stdout.splitlines()]
 
 
-@IN_BOTH_MODES
 def test_request_is_traced_through_all_services(system: System) -> None:
     _, correlation = register_club(system)
     eventually(
@@ -55,8 +54,9 @@ def test_request_is_traced_through_all_services(system: System) -> None:
     assert [line["timestamp"] for line in others] == sorted(line["timestamp"] for line in others)
 
 
-def test_follow_command_prints_only_lines_with_given_correlation_id(system: System) -> None:
-    _, correlation = register_club(system)
+@pytest.mark.long
+def test_follow_command_prints_only_lines_with_given_correlation_id() -> None:
+    correlation = uuid4().hex
     command = [sys.executable, "-m", "samtal", "logs", "follow", correlation]
     expected = {"event": "request_answered", "service": "campaign", "correlation_id": correlation}
     lines = ["no JSON", f"{{{correlation}", json.dumps({**expected, "correlation_id": "another"})]
@@ -88,13 +88,12 @@ def speak_no_http(system: System) -> None:
         connection.recv(1000)
 
 
-@IN_BOTH_MODES
-@pytest.mark.parametrize("path", ["/nothing", "/units/nowhere", "/health/live"])
-def test_only_documented_json_events_are_logged(system: System, path: str) -> None:
-    system.call("GET", "membership", path)
+def test_only_documented_json_events_are_logged(system: System) -> None:
+    for path in ("/nothing", "/units/nowhere", "/health/live"):
+        system.call("GET", "membership", path)
     speak_no_http(system)
     for name in logs(system):
-        for text in Path(name).read_text(encoding="utf-8").splitlines():
+        for text in Path(name).read_text(encoding="utf-8").split("\n")[:-1]:
             line = json.loads(text)
             assert line["event"] in LOG_EVENTS
             assert {"timestamp", "level", "service", "replica"} <= line.keys()

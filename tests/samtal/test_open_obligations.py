@@ -2,13 +2,15 @@
 
 from collections.abc import Iterator
 from datetime import date
-from pathlib import Path
 
 import pytest
 
 from tests import fork_server
 from tests.process import Running
+from tests.samtal.in_process import operate
 from tests.training.factories import create_database, deliver, joined, people
+
+pytestmark = pytest.mark.long
 
 
 @pytest.fixture(scope="module")
@@ -27,10 +29,7 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 def opened(running: Running, *more: str, ok: bool = True) -> str:
     """Run `samtal training open-obligations` and return its output."""
     kind = ["--kind", "digital_introduction", "--joined-before", "2021-01-01"]
-    home = Path(running.env["SAMTAL_HOME"])
-    result = fork_server.samtal(
-        ["training", "open-obligations", *kind, *more], home, running.env, ok=ok
-    )
+    result = operate(running, "training", "open-obligations", *kind, *more, ok=ok)
     return result.stdout + result.stderr
 
 

@@ -1,6 +1,7 @@
 """Tests `samtal rotate-keys`, including resuming an interrupted rotation."""
 
 import sqlite3
+from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 from typing import Any
@@ -9,13 +10,17 @@ from uuid import uuid4
 import pytest
 from cryptography.fernet import Fernet, InvalidToken
 
+from infra.database import Database
 from infra.security.encryption import Cipher
 from samtal.webhook.store import Webhook
-from tests import fork_server, process
-from tests.process import DATA_KEY, Running, eventually
+from services.membership.privacy import key_rotation
+from tests import fork_server
+from tests.databases import copy_empty_file
+from tests.process import DATA_KEY, Running
+from tests.samtal import in_process
 from tests.samtal.webhook.sample_site import SECRET, with_atlas
 
-MANY = 6000
+MANY = 30
 NEW = Fernet.generate_key().decode()
 BOTH = {"SAMTAL_DATA_KEY": f"{NEW},{DATA_KEY}"}
 ALONE = {"SAMTAL_DATA_KEY": NEW}
@@ -69,32 +74,37 @@ def people(home: Path, count: int) -> list[dict[str, Any]]:
     bodies = [joining(number) for number in range(count)]
     running = fork_server.start(["membership"], home)
     try:
-        for start in range(0, count, 1000):
-            batch = bodies[start : start + 1000]
-            assert join(running, batch)["created"] == len(batch)
+        assert join(running, bodies)["created"] == count
         assert running.stop() == 0
     finally:
         running.close()
     return bodies
 
 
-def killed_half_way(home: Path) -> None:
-    """Start `samtal rotate-keys` and kill it after the first member is re-encrypted."""
-    with closing(sqlite3.connect(home / "membership.db", timeout=90)) as database:
-        first = "SELECT personal FROM member ORDER BY id LIMIT 1"
-        before = database.execute(first).fetchone()
-        begun = fork_server.fork(["rotate-keys"], process.environment(home, {}, BOTH))
-        try:
-            eventually(lambda: database.execute(first).fetchone() != before, "it has begun")
-        finally:
-            begun.kill()
-            begun.wait()
+def interrupt_half_way(home: Path) -> None:
+    """Run `samtal rotate-keys`, and interrupt it after its first batch of members."""
+
+    def first_batches(database: Database, cipher: Cipher) -> Iterator[Any]:
+        for batch in key_rotation.rotate_rows(database, cipher):
+            yield batch
+            if sealed_anew(home):
+                raise KeyboardInterrupt
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(key_rotation, "BATCH_SIZE", 10)
+        patch.setattr("samtal.rotate_keys.rotate_rows", first_batches)
+        in_process.samtal(["rotate-keys"], home, BOTH, ok=False)
 
 
 @pytest.mark.long
 def test_interrupted_key_rotation_can_be_resumed(tmp_path: Path) -> None:
     bodies = people(tmp_path, MANY)
-    killed_half_way(tmp_path)
+    refused = in_process.samtal(["rotate-keys"], tmp_path, ALONE, ok=False)
+    # One row per member, plus one for the blind index key.
+    assert f"No key decrypts {MANY + 1} rows" in refused.stderr
+    assert sealed_anew(tmp_path) == 0
+
+    interrupt_half_way(tmp_path)
     assert 0 < sealed_anew(tmp_path) < MANY
 
     running = fork_server.start(["membership"], tmp_path, BOTH)
@@ -103,7 +113,7 @@ def test_interrupted_key_rotation_can_be_resumed(tmp_path: Path) -> None:
         assert {name_of(running, bodies[n]["id"]) for n in (0, 1)} == {"Person 0", "Person 1"}
         late = joining(MANY)
         assert join(running, [late])["created"] == 1
-        result = fork_server.samtal(["rotate-keys"], tmp_path, BOTH)
+        result = in_process.samtal(["rotate-keys"], tmp_path, BOTH)
         assert running.stop() == 0
     finally:
         running.close()
@@ -115,20 +125,11 @@ def test_interrupted_key_rotation_can_be_resumed(tmp_path: Path) -> None:
         assert name_of(running, bodies[-1]["id"]) == f"Person {MANY - 1}"
         assert name_of(running, late["id"]) == f"Person {MANY}"
         # The blind index key is unchanged, so the replayed requests are still recognised.
-        assert join(running, bodies[:1000])["exists"] == 1000
+        assert join(running, bodies)["exists"] == MANY
     finally:
         running.close()
-    again = fork_server.samtal(["rotate-keys"], tmp_path, ALONE)
+    again = in_process.samtal(["rotate-keys"], tmp_path, ALONE)
     assert again.stdout.startswith("0 values encrypted again.")
-
-
-def test_rotation_without_old_key_reports_undecryptable_rows(tmp_path: Path) -> None:
-    bodies = people(tmp_path, 3)
-    result = fork_server.samtal(["rotate-keys"], tmp_path, ALONE, ok=False)
-
-    # One row per member, plus one for the blind index key.
-    assert f"No key decrypts {len(bodies) + 1} rows" in result.stderr
-    assert sealed_anew(tmp_path) == 0
 
 
 def with_webhook(home: Path, key: str, *, ok: bool) -> tuple[str, bytes]:
@@ -137,7 +138,7 @@ def with_webhook(home: Path, key: str, *, ok: bool) -> tuple[str, bytes]:
     Returns the output of `samtal rotate-keys` and the encrypted secret after the rotation.
     """
     database = with_atlas(f"sqlite:///{home}/webhooks.db", Cipher([key]))
-    result = fork_server.samtal(["rotate-keys"], home, BOTH, ok=ok)
+    result = in_process.samtal(["rotate-keys"], home, BOTH, ok=ok)
     with database.read_only() as session:
         encrypted = session.get_one(Webhook, "atlas").secret
     database.close()
@@ -145,8 +146,8 @@ def with_webhook(home: Path, key: str, *, ok: bool) -> tuple[str, bytes]:
 
 
 def test_webhook_secrets_are_reencrypted(tmp_path: Path) -> None:
-    fork_server.samtal(["migrate"], tmp_path, BOTH)
-    before = fork_server.samtal(["rotate-keys"], tmp_path, BOTH)
+    copy_empty_file("membership", tmp_path / "membership.db")
+    before = in_process.samtal(["rotate-keys"], tmp_path, BOTH)
     assert before.stdout.startswith("0 values encrypted again.")
     assert not (tmp_path / "webhooks.db").exists()
 
@@ -156,13 +157,13 @@ def test_webhook_secrets_are_reencrypted(tmp_path: Path) -> None:
 
 
 def test_rotation_error_says_which_webhook_cannot_be_decrypted(tmp_path: Path) -> None:
-    fork_server.samtal(["migrate"], tmp_path, BOTH)
+    copy_empty_file("membership", tmp_path / "membership.db")
     output, _ = with_webhook(tmp_path, Fernet.generate_key().decode(), ok=False)
     assert "No key decrypts the secrets of these webhooks: atlas. Do not" in output
 
 
 def test_missing_database_gives_error_without_traceback(tmp_path: Path) -> None:
-    result = fork_server.samtal(["rotate-keys"], tmp_path, BOTH, ok=False)
+    result = in_process.samtal(["rotate-keys"], tmp_path, BOTH, ok=False)
 
     assert result.stderr.startswith("Error: membership: ")
     assert "Traceback" not in result.stderr

@@ -1,7 +1,6 @@
 """Tests `samtal setup`."""
 
 import subprocess
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -12,25 +11,22 @@ from click.testing import CliRunner
 from infra import clock
 from infra.config import SERVICES
 from samtal.setup import command
-from tests import fork_server
 from tests.access.authenticator import Authenticator
 from tests.access.conftest import Device
 from tests.access.people import Member, ok
 from tests.conftest import System
-from tests.process import eventually
+from tests.process import Running, eventually
+from tests.samtal.in_process import operate
 
 
-@pytest.fixture(scope="module")
-def embedded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
-    """Not the shared installation, since the command publishes a wheel for every branch."""
-    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("setup"))
-    yield System(dict.fromkeys(SERVICES, running), "embedded")
-    running.close()
+@pytest.fixture
+def embedded(running: Running) -> System:
+    """Not the system of all tests, since the command publishes a wheel for every branch."""
+    return System(dict.fromkeys(SERVICES, running), "embedded")
 
 
 def samtal(system: System, *arguments: str, ok: bool = True) -> subprocess.CompletedProcess[str]:
-    env = system.running["access"].env
-    return fork_server.samtal(arguments, Path(env["SAMTAL_HOME"]), env, ok=ok)
+    return operate(system.running["access"], *arguments, ok=ok)
 
 
 def answer(system: System, *answers: str) -> Any:
@@ -49,6 +45,7 @@ def posts_of(system: System, member: Member) -> list[str]:
     return [each["role"] for each in ok(system.call("GET", "membership", path))["items"]]
 
 
+@pytest.mark.long
 def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Path) -> None:
     def count(goal: str, unit: str, year: int) -> Any:
         return ok(embedded.call("GET", "metrics", f"/goals/{goal}?unit={unit}&year={year}"))[
@@ -91,6 +88,7 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
     ]
 
 
+@pytest.mark.long
 def test_second_run_asks_then_ends_passkeys_and_sessions(embedded: System) -> None:
     chair = Member(embedded)
     arguments = ("setup", "--name", chair.name, "--email", chair.email, "--yes")
@@ -121,6 +119,7 @@ def test_address_that_may_be_somebody_elses_is_refused(embedded: System, reason:
     assert posts_of(embedded, member) == []
 
 
+@pytest.mark.long
 def test_namesake_with_another_address_is_chair_only_if_confirmed(embedded: System) -> None:
     member = Member(embedded, name="Tyra Namnlik")
     assert answer(embedded, member.name, f"a{member.email}", "Malmö", "n").exit_code == 0

@@ -7,6 +7,7 @@ from typing import Any
 
 import pika
 import pytest
+import requests
 from click.testing import CliRunner, Result
 from pika.exceptions import ChannelClosedByBroker
 
@@ -19,6 +20,7 @@ from tests.process import DATA_KEY, TOKEN_KEY, eventually
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import RabbitServer, free_ports
 
+pytestmark = pytest.mark.long
 LOGGED = "campaign.conversation_logged"
 VHOST = "subscribers"
 
@@ -157,9 +159,6 @@ def test_subscriber_cannot_have_excessive_ttl_or_revoked_name(operator: Operator
     assert "Use another name" in revoked.stderr
 
 
-@pytest.mark.parametrize(
-    "system", [pytest.param("embedded", marks=pytest.mark.long), "real"], indirect=True
-)
 def test_replaced_or_removed_subscriber_token_stops_working(
     operator: Operator, system: System, broker: RabbitServer, tmp_path: Path
 ) -> None:
@@ -198,8 +197,8 @@ def test_removing_subscriber_deletes_broker_user_and_queue(
     operator.add("comet")
     assert operator.says("remove", "comet").stdout == "comet was removed.\n"
     assert "comet" not in operator.says("list").stdout
-    assert "comet" not in broker.ctl("list_users")
-    assert "comet" not in broker.ctl("list_queues", "-p", VHOST, "name")
+    for path in ("users/comet", f"queues/{VHOST}/comet"):
+        assert requests.get(f"{broker.api}/api/{path}", timeout=90).status_code == 404
     assert "There is no subscriber comet" in operator.says("remove", "comet", ok=False).stderr
 
 

@@ -13,6 +13,7 @@ from uuid import uuid4
 from infra.config import SERVICES
 from tests import fork_server, process
 from tests.conftest import System
+from tests.samtal import in_process
 from tests.servers import free_ports
 
 BRANCH, YEAR = "1280", 2025
@@ -27,7 +28,7 @@ class Installation:
 
     def samtal(self, *arguments: object, ok: bool | None = True, **env: str) -> str:
         """Run a command and return all its output."""
-        result = fork_server.samtal([*map(str, arguments)], self.home, self.env | env, ok=ok)
+        result = in_process.samtal([*map(str, arguments)], self.home, self.env | env, ok=ok)
         return result.stdout + result.stderr
 
     @contextmanager

@@ -15,6 +15,7 @@ import pytest
 from cryptography.fernet import Fernet
 
 from infra.config import SERVICES
+from tests import fork_server
 from tests.databases import copy_empty_file
 from tests.samtal.backup.installation import Installation
 
@@ -97,6 +98,7 @@ def test_restore_that_fails_halfway_leaves_no_database(backup: Path) -> None:
     assert "not a database" in restore_refusal(backup)
 
 
+@pytest.mark.long
 def test_full_disk_leaves_no_partial_backup(source: Installation, tmp_path: Path) -> None:
     folder = tmp_path / "backups"
     folder.mkdir()
@@ -134,6 +136,7 @@ def test_restore_without_data_key_generates_none(backup: Path) -> None:
     assert not (backup.with_name("target") / "secrets.json").exists()
 
 
+@pytest.mark.long
 def test_services_refuse_to_start_after_killed_restore(backup: Path) -> None:
     target = Installation(backup.with_name("target"), {})
     killed_halfway = (
@@ -142,7 +145,10 @@ def test_services_refuse_to_start_after_killed_restore(backup: Path) -> None:
     )
     command = [sys.executable, "-c", killed_halfway, str(backup)]
     assert subprocess.run(command, env=target.env, check=False).returncode == 9
-    assert "a restore has not finished" in target.samtal("run", ok=False)
+    assert (
+        "a restore has not finished"
+        in fork_server.samtal(["run"], target.home, target.env, ok=False).stderr
+    )
 
 
 def test_backup_removes_only_old_drafts(source: Installation, tmp_path: Path) -> None:

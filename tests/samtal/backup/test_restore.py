@@ -11,10 +11,10 @@ from zipfile import ZipFile
 
 import pika
 import pytest
-import requests
 
 from infra.config import SERVICES
 from infra.rabbitmq import topology
+from tests import fork_server
 from tests.conftest import System
 from tests.process import DATA_KEY, ORGANISATION, eventually
 from tests.samtal.backup import mail
@@ -28,6 +28,7 @@ from tests.samtal.backup.installation import (
     load,
     report,
 )
+from tests.samtal.broker_admin import manage
 from tests.samtal.webhook.sample_site import Site, site  # noqa: F401
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.servers.postgres import install_clients
@@ -84,8 +85,9 @@ def check_webhook_continues(samtal: Installation, system: System, receiver: Site
 
 
 def add_webhook(samtal: Installation, receiver: Site) -> None:
-    receiver.secret = samtal.samtal("webhook", "add", "map", receiver.url, "--events", LOGGED)
-    receiver.secret = receiver.secret.split()[0]
+    # In this process, the command would leave its database open.
+    add = ["webhook", "add", "map", receiver.url, "--events", LOGGED]
+    receiver.secret = fork_server.samtal(add, samtal.home, samtal.env).stdout.split()[0]
 
 
 @pytest.fixture
@@ -146,20 +148,10 @@ def real_installation(
             "PATH": f"{tmp_path}:{os.environ['PATH']}",
         },
     )
-    create_vhost(broker)
+    manage(broker, "PUT", f"vhosts/{VHOST}")
     yield samtal
-    call_api(broker, "DELETE", f"vhosts/{VHOST}")
-    call_api(broker, "DELETE", "users/archive")
-
-
-def call_api(broker: RabbitServer, method: str, path: str, body: object = None) -> None:
-    requests.request(method, f"{broker.api}/api/{path}", json=body, timeout=60).raise_for_status()
-
-
-def create_vhost(broker: RabbitServer) -> None:
-    call_api(broker, "PUT", f"vhosts/{VHOST}", {})
-    everything = dict.fromkeys(("configure", "write", "read"), ".*")
-    call_api(broker, "PUT", f"permissions/{VHOST}/guest", everything)
+    manage(broker, "DELETE", f"vhosts/{VHOST}")
+    manage(broker, "DELETE", "users/archive")
 
 
 def recreate_databases(server: PostgresServer) -> None:
@@ -198,9 +190,9 @@ def test_real_backup_under_load_restores_everything(
         lost = site.events[-1]
     eventually(lambda: "has data" in samtal.samtal("restore", path, ok=False), "it is stopped")
     recreate_databases(databases)
-    call_api(broker, "DELETE", f"vhosts/{VHOST}")
-    call_api(broker, "DELETE", "users/archive")
-    create_vhost(broker)
+    manage(broker, "DELETE", f"vhosts/{VHOST}")
+    manage(broker, "DELETE", "users/archive")
+    manage(broker, "PUT", f"vhosts/{VHOST}")
     leave_stale_message(samtal, lost)
     wrong_api = {"SAMTAL_BROKER_API": f"{broker.api}/api"}
     assert "without /api" in samtal.samtal("restore", path, ok=False, **wrong_api)

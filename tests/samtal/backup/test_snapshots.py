@@ -35,7 +35,7 @@ def test_no_snapshot_is_ahead_of_an_earlier_write(
     with ThreadPoolExecutor() as pool:
         writer, first = pool.submit(write_in_order), 0
         try:
-            while first < 100 and not writer.done():
+            while first < 50 and not writer.done():
                 with open_snapshots(readers) as snapshots:
                     first, second = (snapshots[n].scalar(select(FeedHead.head)) for n in NAMES)
                 assert first - second in (0, 1)

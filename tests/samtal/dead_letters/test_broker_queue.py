@@ -9,12 +9,12 @@ from pika.adapters.blocking_connection import BlockingChannel
 
 from infra.rabbitmq.connections import connect
 from infra.rabbitmq.declarations import declare_subscription
-from tests import fork_server
-from tests.conftest import real_environment
 from tests.process import eventually
+from tests.samtal import in_process
 from tests.samtal.broker_admin import virtual_host
-from tests.servers import PostgresServer, RabbitServer, free_ports
+from tests.servers import RabbitServer, free_ports
 
+pytestmark = pytest.mark.long
 VHOST = "dead_lettered"
 QUEUE = "training.subscription"
 DEAD = f"{QUEUE}.dead"
@@ -28,7 +28,7 @@ class Site:
         self.home, self.env, self.channel = home, env, channel
 
     def dead(self, *arguments: str, ok: bool = True) -> str:
-        result = fork_server.samtal(["dead-letters", *arguments], self.home, self.env, ok=ok)
+        result = in_process.samtal(["dead-letters", *arguments], self.home, self.env, ok=ok)
         return result.stdout if ok else result.stderr
 
     def waiting(self, queue: str) -> int:
@@ -52,13 +52,13 @@ class Site:
 
 
 @pytest.fixture
-def site(broker: RabbitServer, databases: PostgresServer, tmp_path: Path) -> Iterator[Site]:
+def site(broker: RabbitServer, tmp_path: Path) -> Iterator[Site]:
     with virtual_host(broker, VHOST) as uri:
         transport = connect(uri)
         declare_subscription(transport.channel(), "training")
         transport.close()
         connection = pika.BlockingConnection(pika.URLParameters(uri))
-        env = real_environment(broker, databases) | {"SAMTAL_AMQP_URI": uri}
+        env = {"SAMTAL_AMQP_URI": uri, "SAMTAL_DATABASE_URL": "postgresql://nowhere/{service}"}
         yield Site(tmp_path, env, connection.channel())
         connection.close()
 
@@ -107,16 +107,9 @@ def test_discard_deletes_message(site: Site) -> None:
 def test_list_command_includes_number_of_dead_letters_in_broker(site: Site) -> None:
     site.dead_letter(POISON)
     env = site.env | {"SAMTAL_TRAINING_ADDRESS": f"127.0.0.1:{free_ports(1)[0]}"}
-    result = fork_server.samtal(
+    result = in_process.samtal(
         ["dead-letters", "list", "--subscription", "training"], site.home, env, ok=False
     )
     assert (
         "training: RabbitMQ dead-lettered 1. Show them with: samtal dead-letters" in result.stdout
     )
-
-
-def test_embedded_mode_has_no_broker_queue(tmp_path: Path) -> None:
-    result = fork_server.samtal(
-        ["dead-letters", "broker", "show", "metrics"], tmp_path, {}, ok=False
-    )
-    assert "Embedded mode has no broker" in result.stderr

@@ -1,45 +1,36 @@
 """End-to-end tests of the `samtal dead-letters` command."""
 
 import json
-import os
-import pty
 import subprocess
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 from uuid import uuid4
 
 import pytest
+from click.testing import CliRunner
 
-from infra.config import SERVICES
+from samtal.dead_letters.cli import command
 from samtal.dead_letters.sanitize import sanitize
-from tests import fork_server, poison, process
+from tests import poison
 from tests.poison import LOGGED
 from tests.process import Running, eventually
+from tests.samtal import in_process
 from tests.servers import free_ports
 
 WRONG = {"unit": "2584", "held_on": "2026-03-03", "count": "many", "note": "\x1b[2J took hold"}
 
 
-@pytest.fixture(scope="module")
-def service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """All services, running in embedded mode."""
-    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("dead"))
-    yield running
-    running.close()
-
-
 @pytest.fixture
-def running(service: Running) -> Iterator[Running]:
+def running(installation: Running) -> Iterator[Running]:
     """The running services. Dead letters are discarded after each test."""
-    yield service
-    service.call("POST", "metrics", "/dead-letters/discard", {"all": True})
+    yield installation
+    installation.call("POST", "metrics", "/dead-letters/discard", {"all": True})
 
 
 def samtal(running: Running, *arguments: str, ok: bool = True) -> subprocess.CompletedProcess[str]:
-    home = Path(running.env["SAMTAL_HOME"])
-    return fork_server.samtal(["dead-letters", *arguments], home, running.env, ok=ok)
+    return in_process.operate(running, "dead-letters", *arguments, ok=ok)
 
 
 def letters(running: Running) -> list[dict[str, Any]]:
@@ -52,32 +43,22 @@ def poisoned(running: Running, number: int = 1) -> list[str]:
     home = Path(running.env["SAMTAL_HOME"])
     for _ in range(number):
         poison.into_outbox(home, poison.event(**WRONG))
+    # A commit of the service's own wakes its relay, which otherwise polls.
+    report = {"unit": "2584", "arena": "door", "held_on": "2026-03-03"}
+    running.call("POST", "campaign", "/conversations", report).raise_for_status()
     eventually(lambda: len(letters(running)) == number, "all are letters")
     return [letter["id"] for letter in letters(running)]
 
 
 def on_a_terminal(running: Running, answer: str, *arguments: str) -> tuple[int, str]:
-    """Run `samtal dead-letters` on a terminal and type `answer` at the prompt.
+    """Run `samtal dead-letters` as on a terminal, and type `answer` at the prompt.
 
     Returns the exit status and the output.
     """
-    ours, theirs = pty.openpty()
-    try:
-        started = subprocess.Popen(
-            [sys.executable, "-m", "samtal", "dead-letters", *arguments],
-            env=dict(running.env),
-            cwd=process.PROJECT,
-            stdin=theirs,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            text=True,
-        )
-        os.write(ours, f"{answer}\n".encode())
-        output, _ = started.communicate(timeout=90)
-    finally:
-        os.close(ours)
-        os.close(theirs)
-    return started.returncode, output
+    with patch("samtal.dead_letters.confirmation.sys") as system:
+        system.stdin.isatty.return_value = True
+        result = CliRunner().invoke(command, arguments, input=f"{answer}\n", env=running.env)
+    return result.exit_code, result.output
 
 
 def test_list_command_prints_notice_if_there_are_no_dead_letters(running: Running) -> None:
@@ -152,17 +133,10 @@ def test_retry_and_discard_commands_require_exactly_one_selector(
     assert letters(running) == before
 
 
-@pytest.mark.parametrize(
-    "selection",
-    [
-        ["--all"],
-        pytest.param(["--type", LOGGED], marks=pytest.mark.long),
-        pytest.param(["--subscription", "metrics"], marks=pytest.mark.long),
-    ],
-)
-def test_dead_letters_can_be_retried_repeatedly(running: Running, selection: list[str]) -> None:
+def test_dead_letters_can_be_retried_repeatedly(running: Running) -> None:
     poisoned(running, 2)
-    for attempts in (2, 3):
+    selections = (["--all"], ["--type", LOGGED], ["--subscription", "metrics"])
+    for attempts, selection in enumerate(selections, start=2):
         assert "2 dead letters retried" in samtal(running, "retry", *selection).stdout
         assert [letter["attempts"] for letter in letters(running)] == [attempts] * 2
     other = ["--subscription", "training", "--all"]
@@ -175,7 +149,6 @@ def test_discard_removes_only_given_ids(running: Running) -> None:
     assert [letter["id"] for letter in letters(running)] == [second]
 
 
-@pytest.mark.long
 def test_discard_asks_for_confirmation_on_terminal(running: Running) -> None:
     poisoned(running, 2)
     status, output = on_a_terminal(running, "n", "discard", "--all")
@@ -192,7 +165,7 @@ def test_discard_asks_for_confirmation_on_terminal(running: Running) -> None:
 
 def test_doctor_reports_dead_letters_with_exhausted_retries(running: Running) -> None:
     poisoned(running)
-    result = fork_server.samtal(["doctor"], Path(running.env["SAMTAL_HOME"]), running.env, ok=False)
+    result = in_process.operate(running, "doctor", ok=False)
     assert "1, of which 1 are not retried automatically" in result.stdout
     assert "samtal dead-letters list --subscription metrics" in result.stdout
 
@@ -203,6 +176,13 @@ def test_list_continues_when_one_service_is_unreachable(
     (letter_id,) = poisoned(running)
     away = {"SAMTAL_CAMPAIGN_ADDRESS": f"127.0.0.1:{free_ports(1)[0]}"}
     home = Path(running.env["SAMTAL_HOME"])
-    result = fork_server.samtal(["dead-letters", "list"], home, {**running.env, **away}, ok=False)
+    result = in_process.samtal(["dead-letters", "list"], home, {**running.env, **away}, ok=False)
     assert letter_id in result.stdout
     assert "campaign does not answer" in result.stderr
+
+
+def test_embedded_mode_has_no_broker_queue(tmp_path: Path) -> None:
+    result = in_process.samtal(
+        ["dead-letters", "broker", "show", "metrics"], tmp_path, {}, ok=False
+    )
+    assert "Embedded mode has no broker" in result.stderr

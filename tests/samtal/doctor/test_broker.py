@@ -19,9 +19,11 @@ from tests import fork_server
 from tests.databases import copied_for_all
 from tests.infra.samples import ThingHappened
 from tests.process import TOKEN_KEY, Running, eventually
+from tests.samtal import in_process
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
 
+pytestmark = pytest.mark.long
 VHOST = "doctor"
 QUEUE = "metrics.subscription"
 DEAD = f"{QUEUE}.dead"
@@ -64,7 +66,7 @@ class Site:
     def _lines(self, heads: list[str], uri: str, api: bool) -> str:
         env = {**self.addresses, **self.env, "SAMTAL_AMQP_URI": uri}
         env |= {"SAMTAL_BROKER_API": self.api} if api else {}
-        output = fork_server.samtal(["doctor"], self.home, env, ok=False).stdout.splitlines()
+        output = in_process.samtal(["doctor"], self.home, env, ok=False).stdout.splitlines()
         result = [line for line in output if line.startswith(tuple(heads))]
         return "\n".join(result) if len(result) == len(heads) else ""
 
@@ -129,7 +131,6 @@ def test_missing_and_unexpected_bindings_are_reported(site: Site, channel: Block
     site.says("metrics bindings", ok=True)
 
 
-@pytest.mark.long
 def test_low_broker_disk_space_is_reported(site: Site) -> None:
     site.says("broker disk", ok=True)
     site.broker.ctl("set_disk_free_limit", "100000GB")
@@ -141,7 +142,6 @@ def test_low_broker_disk_space_is_reported(site: Site) -> None:
         site.broker.ctl("set_disk_free_limit", "50MB")
 
 
-@pytest.mark.long
 def test_memory_alarm_is_labelled_as_memory(site: Site) -> None:
     site.broker.ctl("set_vm_memory_high_watermark", "absolute", "1MB")
     try:
@@ -157,7 +157,7 @@ def test_only_subscriber_that_needs_missing_queue_is_reported(site: Site) -> Non
     passwords = {user.name: "secret" for user in everyone}
     manage(site.broker, "POST", "definitions", users.definitions(VHOST, everyone, passwords))
     env = {**site.addresses, **site.env, "SAMTAL_BROKER_API": site.api}
-    output = fork_server.samtal(["doctor"], site.home, env, ok=False).stdout
+    output = in_process.samtal(["doctor"], site.home, env, ok=False).stdout
     for name in passwords:
         manage(site.broker, "DELETE", f"users/{name}")
     [line] = [line for line in output.splitlines() if "no queue," in line]
@@ -173,7 +173,7 @@ def test_unused_servers_get_one_line(site: Site, databases: PostgresServer) -> N
 
     def lines(env: dict[str, str], uri: str) -> list[str]:
         env = env | closed | {"SAMTAL_AMQP_URI": uri}
-        return fork_server.samtal(["doctor"], site.home, env, ok=False).stdout.splitlines()
+        return in_process.samtal(["doctor"], site.home, env, ok=False).stdout.splitlines()
 
     with virtual_host(site.broker, "unused") as uri:
         [before], [after] = lines(empty, uri), lines(migrated, uri)
@@ -187,7 +187,7 @@ def test_missing_gateway_is_reported(site: Site) -> None:
     alone = site.addresses["SAMTAL_CAMPAIGN_ADDRESS"]
     env = site.addresses | site.env | {"SAMTAL_ACCESS_ADDRESS": alone}
     env["SAMTAL_PUBLIC_ADDRESS"] = f"http://{alone}"
-    output = fork_server.samtal(["doctor"], site.home, env, ok=False).stdout
+    output = in_process.samtal(["doctor"], site.home, env, ok=False).stdout
     assert "does not pass on /campaign/, /metrics/, /access/. The pages need a gateway" in output
 
 
@@ -226,20 +226,18 @@ def test_missing_vhost_permission_is_reported_with_advice(site: Site) -> None:
     assert "no access to the vhost: rabbitmqctl set_permissions" in output
 
 
-@pytest.mark.long
 def test_recent_dead_letters_are_reported(site: Site, channel: BlockingChannel) -> None:
     channel.basic_publish("", QUEUE, b"no event at all")
     output = site.says("metrics dead letters", ok=False)
     assert "1, of which 1 are not retried automatically" in output
     assert "1 are from the last hour. List them with: samtal dead-letters list" in output
     env = {**site.addresses, **site.env}
-    fork_server.samtal(
+    in_process.samtal(
         ["dead-letters", "discard", "--subscription", "metrics", "--yes"], site.home, env
     )
     site.says("metrics dead letters", ok=True)
 
 
-@pytest.mark.long
 def test_half_full_subscriber_queue_is_reported(site: Site, channel: BlockingChannel) -> None:
     env = {**site.env, "SAMTAL_BROKER_API": site.api}
     add = [
@@ -251,7 +249,7 @@ def test_half_full_subscriber_queue_is_reported(site: Site, channel: BlockingCha
         "--max-events",
         "4",
     ]
-    fork_server.samtal(add, site.home, env)
+    in_process.samtal(add, site.home, env)
     assert "0 of 4 waiting, 0 consumers" in site.says("subscriber sleeper", ok=True)
     for _ in range(2):
         channel.basic_publish("campaign.events", "area_assigned", b"{}")
@@ -259,7 +257,7 @@ def test_half_full_subscriber_queue_is_reported(site: Site, channel: BlockingCha
         "subscriber sleeper", ok=False
     )
     channel.queue_delete("sleeper")
-    site.broker.ctl("delete_user", "sleeper")
+    manage(site.broker, "DELETE", "users/sleeper")
 
 
 def test_exchange_check_is_skipped_without_permission(site: Site) -> None:

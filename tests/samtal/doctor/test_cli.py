@@ -17,9 +17,10 @@ from infra.config import SERVICES
 from infra.formats import json
 from samtal.doctor.finding import NAME_WIDTH
 from samtal.doctor.sign_in import PASSKEY_ORIGIN
-from tests import fork_server, process
+from tests import process
 from tests.gateway import gateway
 from tests.process import DATA_KEY, Running
+from tests.samtal import in_process
 from tests.samtal.webhook.test_deliverer import certificate
 from tests.servers import free_ports
 
@@ -66,7 +67,7 @@ def says(running: Running, name: str, **env: str) -> str:
     own = ("SAMTAL_OIDC", "SAMTAL_PUBLIC", "REQUESTS_CA")
     shared = {key: value for key, value in running.env.items() if not key.startswith(own)}
     home = Path(running.env["SAMTAL_HOME"])
-    output = fork_server.samtal(["doctor"], home, shared | env, ok=False).stdout
+    output = in_process.samtal(["doctor"], home, shared | env, ok=False).stdout
     return next(line for line in output.splitlines() if f"  {name:<{NAME_WIDTH}}  " in line)
 
 
@@ -77,19 +78,21 @@ def nowhere() -> dict[str, str]:
 
 def test_unused_folder_gets_one_line(tmp_path: Path) -> None:
     def check() -> None:
-        [line] = fork_server.samtal(["doctor"], tmp_path, nowhere(), ok=False).stdout.splitlines()
+        [line] = in_process.samtal(["doctor"], tmp_path, nowhere(), ok=False).stdout.splitlines()
         assert f"Samtal has never run in {tmp_path}. Run: samtal run." in line
 
     check()
     assert not list(tmp_path.glob("*.db"))
-    fork_server.samtal(["migrate", "--service", "campaign"], tmp_path, {})
+    in_process.samtal(["migrate", "--service", "access"], tmp_path, {})
     check()
 
 
+@pytest.mark.long
 def test_stopped_installation_is_not_called_new(running: Running) -> None:
     assert says(running, "campaign live", **nowhere()).endswith("Start it with: samtal run")
 
 
+@pytest.mark.long
 def test_wrong_data_key_is_reported(running: Running) -> None:
     member = {"name": "Åsa Öberg", "unit": "1280", "joined_on": "2026-03-03", "source": "digital"}
     running.call("POST", "membership", "/members", member).raise_for_status()
@@ -99,10 +102,12 @@ def test_wrong_data_key_is_reported(running: Running) -> None:
     assert "does not decrypt the register. Set SAMTAL_DATA_KEY" in line
 
 
+@pytest.mark.long
 def test_embedded_mode_needs_no_gateway(running: Running) -> None:
     assert says(running, "gateway").endswith("built into access")
 
 
+@pytest.mark.long
 def test_public_address_must_reach_the_services(running: Running) -> None:
     closed = f"http://127.0.0.1:{free_ports(1)[0]}"
     assert f"no answer at {closed}" in says(running, "gateway", SAMTAL_PUBLIC_ADDRESS=closed)
@@ -112,6 +117,7 @@ def test_public_address_must_reach_the_services(running: Running) -> None:
     assert "does not pass on /membership/, /access/" in line
 
 
+@pytest.mark.long
 def test_certificate_is_verified_only_at_public_address(running: Running, tmp_path: Path) -> None:
     pem = certificate(tmp_path, "localhost")
     (tmp_path / "secrets").mkdir()
@@ -128,6 +134,7 @@ def test_certificate_is_verified_only_at_public_address(running: Running, tmp_pa
     assert line.endswith(f"https://{local} reaches membership, access")
 
 
+@pytest.mark.long
 def test_missing_chair_and_address_without_passkeys_are_reported(running: Running) -> None:
     assert says(running, "chair").endswith("Run: samtal setup")
     line = says(running, "public address")
@@ -150,6 +157,7 @@ def test_passkeys_need_tls_and_host_name_or_localhost(address: str, works: bool)
     assert bool(PASSKEY_ORIGIN.fullmatch(address)) == works
 
 
+@pytest.mark.long
 def test_provider_is_checked_as_access_sees_it(running: Running, tmp_path: Path) -> None:
     issuer = running.env["SAMTAL_OIDC_ISSUER"]
     port = int(issuer.rpartition(":")[2])

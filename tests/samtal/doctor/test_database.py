@@ -1,22 +1,21 @@
 """Tests that `samtal doctor` detects database, clock and disk problems."""
 
-from collections.abc import Iterator
+import re
 from datetime import timedelta
 from pathlib import Path
+from types import SimpleNamespace
 from typing import NamedTuple
 
 import click
 import pytest
 
 from infra import clock
-from infra.config import SERVICES
 from samtal.doctor import machine
 from samtal.doctor.finding import NAME_WIDTH
-from tests import fork_server, process
-from tests.chaos.clock import Clock
 from tests.databases import copied_for_all
-from tests.fixed_clock import MACHINE_CLOCK
+from tests.fixed_clock.sitecustomize import offset_seconds
 from tests.process import Running
+from tests.samtal import in_process
 from tests.servers import PostgresServer
 
 NOBODY = "amqp://nobody:nothing@127.0.0.1:1/"
@@ -28,14 +27,11 @@ class Site(NamedTuple):
     home: Path
     server: PostgresServer
 
-    def says(self, what: str, url: str = "", **env: str) -> str:
+    def says(self, what: str, url: str = "") -> str:
         """Run `samtal doctor` and return the output line of the named check."""
         url = url or self.server.url("aches_{service}")
-        variables = {"SAMTAL_AMQP_URI": NOBODY, "SAMTAL_DATABASE_URL": url, **env}
-        # A forked process inherits its parent's fake clock, so start a new process to change the
-        # clock.
-        samtal = process.samtal if MACHINE_CLOCK.keys() <= env.keys() else fork_server.samtal
-        output = samtal(["doctor"], self.home, variables, ok=False).stdout.splitlines()
+        variables = {"SAMTAL_AMQP_URI": NOBODY, "SAMTAL_DATABASE_URL": url}
+        output = in_process.samtal(["doctor"], self.home, variables, ok=False).stdout.splitlines()
         return next(line for line in output if f"  {what:<{NAME_WIDTH}}  " in line)
 
 
@@ -50,10 +46,18 @@ def site(tmp_path_factory: pytest.TempPathFactory, databases: PostgresServer) ->
     return Site(tmp_path_factory.mktemp("aches"), databases)
 
 
-def test_healthy_database_is_reported_ok(site: Site) -> None:
-    for what in ("database", "database access", "publishing", "database disk"):
+def shift_clock(monkeypatch: pytest.MonkeyPatch, seconds: int) -> None:
+    """Shift the clock that the doctor compares the others with."""
+    shifted = SimpleNamespace(now=lambda: clock.now() + timedelta(seconds=seconds))
+    monkeypatch.setattr(machine, "clock", shifted)
+
+
+@pytest.mark.long
+def test_healthy_database_is_reported_ok(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    # PostgreSQL does not share the tests' clock.
+    shift_clock(monkeypatch, -offset_seconds())
+    for what in ("database", "database access", "publishing", "database disk", "database clock"):
         assert site.says(f"metrics {what}").startswith("ok ")
-    assert site.says("metrics database clock", **MACHINE_CLOCK).startswith("ok ")
 
 
 @pytest.mark.parametrize(
@@ -70,6 +74,7 @@ def test_healthy_database_is_reported_ok(site: Site) -> None:
         ("postgresql://onlooker@127.0.0.1:{port}/aches_{service}", "Make it the owner"),
     ],
 )
+@pytest.mark.long
 def test_database_connection_error_is_reported_with_advice(site: Site, url: str, said: str) -> None:
     line = site.says("metrics database", url.replace("{port}", str(site.server.port)))
     assert line.startswith("not ok")
@@ -77,6 +82,7 @@ def test_database_connection_error_is_reported_with_advice(site: Site, url: str,
     assert "wrong@" not in line
 
 
+@pytest.mark.long
 def test_read_only_database_user_is_reported(site: Site) -> None:
     grant = "GRANT SELECT ON ALL TABLES IN SCHEMA public TO onlooker"
     site.server.execute(grant, database="aches_training")
@@ -86,6 +92,7 @@ def test_read_only_database_user_is_reported(site: Site) -> None:
     )
 
 
+@pytest.mark.long
 def test_outdated_and_newer_schemas_get_different_advice(site: Site) -> None:
     def says() -> str:
         return site.says("campaign database")
@@ -100,6 +107,7 @@ def test_outdated_and_newer_schemas_get_different_advice(site: Site) -> None:
     assert says().startswith("ok ")
 
 
+@pytest.mark.long
 def test_stalled_outbox_is_reported(site: Site) -> None:
     appended_at = clock.now() - timedelta(minutes=5)
     event = f"gen_random_uuid(), 'thing_happened', '{appended_at}', '{{}}'"
@@ -107,37 +115,23 @@ def test_stalled_outbox_is_reported(site: Site) -> None:
     site.server.execute(insert, database="aches_campaign")
     line = site.says("campaign publishing")
     assert line.startswith("not ok")
-    assert "1 events wait, the oldest for 30" in line
+    assert re.search(r"1 events wait, the oldest for 3\d\d s", line)
     assert "Check that campaign is running. Its log says under outage_started" in line
     site.server.execute("DELETE FROM outbox", database="aches_campaign")
 
 
 @pytest.mark.long
-def test_database_clock_skew_is_reported(site: Site) -> None:
-    ours = Clock(site.home)
-    with ours.moved(2):
-        line = site.says("metrics database clock", **MACHINE_CLOCK, **ours.env)
+def test_database_clock_skew_is_reported(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    shift_clock(monkeypatch, 7200 - offset_seconds())
+    line = site.says("metrics database clock")
     assert line.startswith("not ok")
     assert "s behind this machine's." in line
 
 
-@pytest.fixture
-def late(tmp_path: Path) -> Iterator[Running]:
-    """Running services whose clock is one hour behind."""
-    ours = Clock(tmp_path)
-    with ours.moved(-1):
-        # Start a new process, because a forked process would inherit its parent's clock.
-        running = process.start(SERVICES, tmp_path / "home", ours.env)
-        yield running
-        running.close()
-
-
-@pytest.mark.long
-def test_service_clock_skew_is_reported(late: Running) -> None:
-    env = {name: value for name, value in late.env.items() if name.startswith("SAMTAL_")}
-    output = fork_server.samtal(["doctor"], Path(env["SAMTAL_HOME"]), env, ok=False).stdout
-    assert "campaign live" in output
-    assert "its clock is 3600 s behind" in output.replace("3599", "3600").replace("3601", "3600")
+def test_service_clock_skew_is_reported(running: Running, monkeypatch: pytest.MonkeyPatch) -> None:
+    shift_clock(monkeypatch, 3600)
+    output = in_process.operate(running, "doctor", ok=False).stdout
+    assert re.search(r"campaign live +its clock is (359\d|360\d) s behind", output)
 
 
 def test_low_disk_space_is_reported(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:

@@ -11,6 +11,7 @@ import pytest
 from samtal.doctor.mail import check_waiting
 from tests import fork_server
 from tests.process import Running, eventually
+from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
 
@@ -19,7 +20,7 @@ def mail_lines(running: Running) -> dict[str, str]:
     """Return the doctor's lines by their word after `mail`."""
     own = ("SAMTAL_SMTP", "SAMTAL_BOUNCE", "SAMTAL_PUBLIC", "SSL_CERT")
     shared = {key: value for key, value in running.env.items() if not key.startswith(own)}
-    output = fork_server.samtal(["doctor"], Path(shared["SAMTAL_HOME"]), shared, ok=False).stdout
+    output = in_process.samtal(["doctor"], Path(shared["SAMTAL_HOME"]), shared, ok=False).stdout
     return {line[8:].split()[1]: line for line in output.splitlines() if line[8:13] == "mail "}
 
 
@@ -29,6 +30,7 @@ def started(home: Path, env: Mapping[str, str]) -> Iterator[Running]:
         yield running
 
 
+@pytest.mark.long
 def test_local_mailbox_and_held_mail_are_reported(tmp_path: Path) -> None:
     with started(tmp_path, {"SAMTAL_MAIL_RATE": "0"}) as running:
         member = {"name": "Åsa Öberg", "email": "asa@example.se", "unit": "1280"}
@@ -44,6 +46,7 @@ def test_local_mailbox_and_held_mail_are_reported(tmp_path: Path) -> None:
     assert not list(tmp_path.glob("mailbox/new/*"))
 
 
+@pytest.mark.long
 def test_unreachable_servers_and_refused_login_are_reported(tmp_path: Path) -> None:
     smtp_port, imap_port = free_ports(2)
     server = SmtpServer(tmp_path / "smtp", smtp_port, "starttls")

@@ -15,6 +15,7 @@ from samtal.management_api import ManagementApi
 from tests.process import DATA_KEY, TOKEN_KEY
 from tests.servers import RabbitServer
 
+pytestmark = pytest.mark.long
 VHOST = "drifting"
 RIGHT = {f"{service} permissions": "correct" for service in SERVICES}
 HELP = (

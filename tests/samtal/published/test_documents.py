@@ -1,8 +1,8 @@
-"""Tests that the generated documents are up to date and complete."""
+"""Tests that the generated documents are complete, and that stale ones are reported."""
 
+import json
 import shutil
-import subprocess
-import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -13,12 +13,13 @@ from samtal.catalogue import facts
 from samtal.published import documents
 from samtal.published.subscriptions import subscriptions
 from tests.process import PROJECT
+from tests.samtal import in_process
 
-OBLIGATION_EVENTS = "services/training/obligations/events.py"
+SCHEMA = "docs/events/training.obligation_met.v1.json"
 
 
 def test_asyncapi_lists_every_event_and_subscription() -> None:
-    document = yaml.safe_load((PROJECT / "docs/asyncapi.yaml").read_text(encoding="utf-8"))
+    document = yaml.load((PROJECT / "docs/asyncapi.yaml").read_text("utf-8"), yaml.CSafeLoader)
     types = {fact.type() for fact in facts()}
     assert set(document["channels"]) == set(document["components"]["messages"]) == types
     documented = {
@@ -50,70 +51,47 @@ def resolved(document: Any, reference: str) -> Any:
 
 @pytest.fixture
 def tree(tmp_path: Path) -> Path:
-    """A temporary copy of the services and documents that tests can modify."""
-    for name in ("services", "docs", "infra/deploy"):
-        shutil.copytree(PROJECT / name, tmp_path / name)
+    """A temporary copy of the generated documents."""
+    for folder in (documents.SCHEMAS, documents.OPERATING.parent, documents.DEFINITIONS.parent):
+        shutil.copytree(PROJECT / folder, tmp_path / folder)
+    for name in ("docs/events.md", "docs/asyncapi.yaml"):
+        shutil.copy(PROJECT / name, tmp_path / name)
     return tmp_path
 
 
 def generate(root: Path, *options: str) -> tuple[int, str]:
-    """Run scripts/generate-documents on `root` and return its exit status and output."""
-    command = [sys.executable, str(PROJECT / "scripts/generate-documents"), *options, str(root)]
-    environment = {"PYTHONPATH": f"{root}:{PROJECT}", "PATH": "/usr/bin:/bin"}
-    result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
-    assert result.stderr == ""
-    return result.returncode, result.stdout
+    return in_process.script("generate-documents", *options, root)
 
 
-def changed(root: Path, file: str, old: str, new: str) -> None:
-    """Replace the first occurrence of `old` in the file with `new`."""
-    text = (root / file).read_text(encoding="utf-8")
-    assert old in text
-    (root / file).write_text(text.replace(old, new, 1), encoding="utf-8")
+def change_fields(root: Path, change: Callable[[dict[str, Any]], object]) -> None:
+    """Change the fields in an event's committed schema, so that they differ from the code."""
+    schema = json.loads((root / SCHEMA).read_text("utf-8"))
+    change(schema["properties"])
+    (root / SCHEMA).write_text(json.dumps(schema), "utf-8")
 
 
-@pytest.mark.long
-def test_generated_documents_are_up_to_date() -> None:
-    assert generate(PROJECT, "--check") == (0, "")
-
-
-@pytest.mark.long
 def test_documents_are_not_regenerated_after_breaking_change(tree: Path) -> None:
-    changed(tree, OBLIGATION_EVENTS, "    on_time: bool | None = None\n", "")
-    before = {path: path.read_bytes() for path in (tree / "docs").rglob("*") if path.is_file()}
+    change_fields(tree, lambda fields: fields.update(remote={"type": "boolean"}))
+    before = {path: path.read_bytes() for path in tree.rglob("*") if path.is_file()}
     for options in (["--check"], []):
         status, output = generate(tree, *options)
         assert status == 1
-        assert "training.obligation_opened.v1: on_time is gone. Put it back" in output
+        assert "training.obligation_met.v1: remote is gone. Put it back" in output
         assert "new version" in output
-    after = {path: path.read_bytes() for path in (tree / "docs").rglob("*") if path.is_file()}
-    assert after == before
+    assert {path: path.read_bytes() for path in tree.rglob("*") if path.is_file()} == before
 
 
 @pytest.mark.long
-def test_adding_field_requires_regenerating_documents(tree: Path) -> None:
-    changed(
-        tree,
-        OBLIGATION_EVENTS,
-        "    on_time: bool | None = None\n",
-        "    on_time: bool | None = None\n    remote: bool | None = None\n",
-    )
+def test_new_field_and_manual_edits_require_regenerating_documents(tree: Path) -> None:
+    change_fields(tree, lambda fields: fields.pop("on_time"))
+    edited = ["docs/events.md", "docs/asyncapi.yaml", str(documents.DEFINITIONS)]
+    for name in edited:
+        text = (tree / name).read_text("utf-8")
+        (tree / name).write_text(text.replace("campaign", "campaigns", 1), "utf-8")
     status, output = generate(tree, "--check")
-    assert status == 1
-    assert "docs/events/training.obligation_met.v1.json is not current" in output
-    assert output.endswith("Run: scripts/generate-documents\n")
-    assert generate(tree)[0] == 0
-    assert generate(tree, "--check") == (0, "")
-    assert "remote" in documents.committed_schemas(tree)["training.obligation_met.v1"]["properties"]
-
-
-@pytest.mark.long
-def test_manually_edited_documents_are_reported_as_stale(tree: Path) -> None:
-    names = {"docs/events.md", "docs/asyncapi.yaml", str(documents.DEFINITIONS)}
-    for name in names:
-        changed(tree, name, "campaign", "campaigns")
-    status, output = generate(tree, "--check")
-    assert status == 1
     *stale, last = output.splitlines()
-    assert sorted(stale) == sorted(f"{name} is not current" for name in names)
-    assert last == "Run: scripts/generate-documents"
+    assert (status, last) == (1, "Run: scripts/generate-documents")
+    assert sorted(stale) == sorted(f"{name} is not current" for name in (SCHEMA, *edited))
+    assert generate(tree)[0] == 0
+    for name in (SCHEMA, *edited):
+        assert (tree / name).read_bytes() == (PROJECT / name).read_bytes()

@@ -1,21 +1,18 @@
 """`scripts/release` records the published names, and refuses a change that removes one."""
 
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
 
 from tests.process import PROJECT
+from tests.samtal import in_process
 
 pytestmark = pytest.mark.long
 
 
 def release(root: Path, version: str, *options: str) -> tuple[int, str]:
     (root / "pyproject.toml").write_text(f'[project]\nversion = "{version}"\n', encoding="utf-8")
-    command = [sys.executable, str(PROJECT / "scripts" / "release"), *options, str(root)]
-    result = subprocess.run(command, capture_output=True, text=True, check=False)
-    return result.returncode, result.stdout
+    return in_process.script("release", *options, root)
 
 
 def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:

@@ -10,6 +10,7 @@ import pytest
 from tests import fork_server, process
 from tests.conftest import System
 from tests.process import eventually
+from tests.samtal import in_process
 from tests.samtal.webhook.sample_site import Site, site
 
 __all__ = ["site"]
@@ -39,13 +40,14 @@ def delivering(env: dict[str, str], tmp_path: Path) -> Iterator[None]:
     assert running.wait(90) == 0, (tmp_path / "log").read_text("utf-8")
 
 
+@pytest.mark.long
 def test_replay_delivers_event_to_webhook_again(
     embedded: System, env: dict[str, str], delivering: None, site: Site
 ) -> None:
     home = Path(env["SAMTAL_HOME"])
 
     def webhook(*arguments: str, ok: bool = True) -> str:
-        result = fork_server.samtal(["webhook", *arguments], home, env, ok=ok)
+        result = in_process.samtal(["webhook", *arguments], home, env, ok=ok)
         return result.stdout + result.stderr
 
     def told() -> list[str]:

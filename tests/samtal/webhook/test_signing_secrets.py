@@ -13,8 +13,9 @@ from infra.security.encryption import Cipher
 from samtal.webhook import signing_secrets
 from samtal.webhook.deliverer import Deliverer
 from samtal.webhook.store import Webhook
-from tests import fork_server
+from tests.databases import copy_empty_file
 from tests.process import DATA_KEY
+from tests.samtal import in_process
 from tests.samtal.webhook.sample_site import SECRET, Site, site, with_atlas
 from tests.samtal.webhook.test_deliverer import FEED, HERE, Feed, event
 
@@ -30,7 +31,7 @@ def database(tmp_path: Path, site: Site) -> Iterator[Database]:
 
 
 def rotate(home: Path, *options: str) -> str:
-    result = fork_server.samtal(["webhook", "rotate-secret", "atlas", *options], home, {})
+    result = in_process.samtal(["webhook", "rotate-secret", "atlas", *options], home, {})
     assert "The old one stops signing at" in result.stderr
     return result.stdout.strip()
 
@@ -57,10 +58,10 @@ def test_overlap_survives_rotation_of_data_key(
     site: Site, database: Database, tmp_path: Path
 ) -> None:
     second, key = rotate(tmp_path), Fernet.generate_key().decode()
-    for command in ("migrate", "rotate-keys"):
-        fork_server.samtal([command], tmp_path, {"SAMTAL_DATA_KEY": f"{key},{DATA_KEY}"})
+    copy_empty_file("membership", tmp_path / "membership.db")
+    in_process.samtal(["rotate-keys"], tmp_path, {"SAMTAL_DATA_KEY": f"{key},{DATA_KEY}"})
     assert [accepts(site, database, each, key) for each in (SECRET, second)] == [True, True]
-    refused = fork_server.samtal(["webhook", "rotate-secret", "atlas"], tmp_path, {}, ok=False)
+    refused = in_process.samtal(["webhook", "rotate-secret", "atlas"], tmp_path, {}, ok=False)
     assert "Add its key to SAMTAL_DATA_KEY" in refused.stderr
 
 

@@ -1,0 +1,50 @@
+"""One pass through real RabbitMQ and PostgreSQL, with one process per service."""
+
+from collections import Counter
+from typing import Any
+from uuid import uuid4
+
+import pytest
+
+from infra import clock
+from tests.conftest import System
+
+BRANCH = "2513"
+
+
+def post_twice(system: System, service: str, path: str, body: dict[str, Any]) -> str:
+    """Create something and replay the request, as a client does that got no response."""
+    body = {"id": str(uuid4()), **body}
+    responses = [system.call("POST", service, path, body) for _ in range(2)]
+    assert [response.status_code for response in responses] == [201, 200], responses[0].text
+    return body["id"]
+
+
+def counters(system: System) -> Counter[str]:
+    system.settle()
+    counts: Counter[str] = Counter()
+    # An offer counts in the year of its deadline.
+    for year in (clock.today().year, clock.today().year + 1):
+        board = system.call("GET", "metrics", f"/goals?unit={BRANCH}&year={year}").json()
+        goals = {goal["key"]: goal for goal in board["goals"]}
+        counts.update(
+            recruited=goals["members_recruited"]["value"],
+            conversations=goals["conversations"]["value"],
+            offered=goals["member_education_offered"]["split"].get("on_time", 0),
+        )
+    return counts
+
+
+@pytest.mark.smoke
+def test_writes_to_three_services_are_counted_exactly_once(real: System) -> None:
+    before, today = counters(real), str(clock.today())
+    member = {"unit": BRANCH, "joined_on": today, "source": "digital", "name": "Kim Öst"}
+    member_id = post_twice(real, "membership", "/members", member)
+    report = {"unit": BRANCH, "arena": "door", "held_on": today, "count": 3}
+    post_twice(real, "campaign", "/conversations", report)
+    course = {"kind": "member_education", "title": "Grundkurs", "always_open": True}
+    offer = {"session_id": post_twice(real, "training", "/courses", course), "offered_on": today}
+    real.settle()
+    post_twice(real, "training", "/offers", {"member_id": member_id, **offer})
+
+    assert counters(real) == before + Counter(recruited=1, conversations=3, offered=1)

@@ -21,8 +21,11 @@ def read_templates() -> list[Template]:
 
 
 def material_of(template: Template) -> str:
-    """Return the template's Swedish material, followed by the English version."""
-    texts = (template["material"], f"## {template['title_en']}", template["material_en"])
+    """Return the template's Swedish material, followed by the English version.
+
+    The pages know the heading between them, and show only the reader's language.
+    """
+    texts = (template["material"], "## In English", template["material_en"])
     return "\n\n".join(text.strip() for text in texts)
 
 

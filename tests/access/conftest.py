@@ -1,5 +1,6 @@
 """Fixtures for the access service tests: sign-in links and simulated browsers."""
 
+import json
 import os
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
@@ -12,6 +13,7 @@ import pytest
 import requests
 from sqlalchemy.orm import Session
 
+from infra.config import DEMO_FILE
 from tests import process
 from tests.conftest import System
 from tests.databases import new_database
@@ -60,6 +62,21 @@ def session(tmp_path: Path) -> Iterator[Session]:
 @pytest.fixture
 def device(embedded: System) -> Device:
     return Device(embedded)
+
+
+@pytest.fixture
+def set_progress(embedded: System) -> Iterator[Callable[[float], None]]:
+    """Make the shared system a demo for one test. Returns a function that sets its progress."""
+    state = Path(embedded.running["access"].env["SAMTAL_HOME"]) / DEMO_FILE
+
+    def write(progress: float) -> None:
+        draft = state.with_suffix(".draft")
+        draft.write_text(json.dumps({"progress": progress}))
+        draft.replace(state)
+
+    write(1)
+    yield write
+    state.unlink()
 
 
 @pytest.fixture

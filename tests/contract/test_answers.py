@@ -380,7 +380,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
         check(op, response)
         if op.path == "/conversations/topics":
             continue  # Topics reported today are not listed until tomorrow.
-        if op.path not in ("/dead-letters", "/areas/held", "/me/harassment-reports", "/trials"):
+        if op.path not in ("/dead-letters", "/areas/held", "/me/harassment-reports"):
             assert response.json()["items"], f"{op} has something to show"
 
 

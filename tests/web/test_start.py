@@ -28,10 +28,8 @@ def test_way_from_link_to_report_is_accessible(
     titles: tuple[str, str],
 ) -> None:
     with new_page(browser, embedded, locale=locale, color_scheme=scheme) as page:
-        trials = {"items": [{"role": "chair", "unit": "SE", "unit_name": "Partiet"}]}
-        page.route("**/access/trials", lambda route: route.fulfill(json=trials))
         page.goto("/start")
-        expect(page.locator(".roles button")).to_be_visible()
+        expect(page.locator(".sign-in")).to_be_visible()
         expect(page).to_have_title(f"{titles[0]} – Samtal")
         check(page)
         page.goto(f"/start?next=/goals#k={new_link()['key']}")

@@ -7,7 +7,8 @@
 
 /** @import { Call, Extras, Item, Options, Path } from "./types.js" */
 import { confirmIdentity } from "../frame/confirmation.js";
-import { ApiError, readAll, request, unreachable } from "./requests.js";
+import { toStored } from "./demo.js";
+import { ApiError, readAll, readJson, request, unreachable } from "./requests.js";
 import { requestAsPerson } from "./token.js";
 
 /** @typedef {Extras & { path?: object, query?: object, body?: unknown }} AnyOptions */
@@ -17,7 +18,8 @@ import { requestAsPerson } from "./token.js";
  * @param {string} template
  * @param {AnyOptions} options
  */
-function addressOf(template, { path = {}, query = {} }) {
+async function addressOf(template, options) {
+  const { path = {}, query = {} } = await toStored({ path: options.path, query: options.query });
   const values = new Map(Object.entries(path));
   const address = template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(values.get(name)));
   const pairs = Object.entries(query).filter(([, value]) => (value ?? "") !== "");
@@ -44,10 +46,10 @@ async function fetchResponse(method, address, { body, purpose, token }) {
 }
 
 /** @param {Parameters<typeof fetchResponse>} parts */
-const fetchJson = async (...parts) => (await fetchResponse(...parts)).json().catch(unreachable);
+const fetchJson = async (...parts) => readJson(await fetchResponse(...parts));
 
 /** @type {(method: string) => (template: string, options: any) => Promise<any>} */
-const call = (method) => (template, options) => fetchJson(method, addressOf(template, options), options);
+const call = (method) => async (template, options) => fetchJson(method, await addressOf(template, options), options);
 
 /** @type {Call<"get">} */
 export const get = call("GET");
@@ -68,7 +70,7 @@ export const remove = call("DELETE");
  * @returns {Promise<Item<P>[]>}
  */
 export async function getAll(template, options) {
-  const list = await readAll(addressOf(template, options), (address) => fetchJson("GET", address, options));
+  const list = await readAll(await addressOf(template, options), (address) => fetchJson("GET", address, options));
   return list.items;
 }
 
@@ -79,7 +81,7 @@ export async function getAll(template, options) {
  * @param {Options<"get", P>} options
  */
 export async function getBlob(template, options) {
-  return (await fetchResponse("GET", addressOf(template, options), options)).blob().catch(unreachable);
+  return (await fetchResponse("GET", await addressOf(template, options), options)).blob().catch(unreachable);
 }
 
 /**
@@ -90,7 +92,7 @@ export async function getBlob(template, options) {
  * @param {string} fileName
  */
 export async function download(template, options, fileName) {
-  const response = await fetchResponse("GET", addressOf(template, options), options);
+  const response = await fetchResponse("GET", await addressOf(template, options), options);
   saveFile(await response.blob().catch(unreachable), fileName);
 }
 

@@ -1,5 +1,7 @@
 /** Requests to the services, untyped, and the token of an evening's phone. Screens use `client.js`. */
 
+import { toEnglish, toStored } from "./demo.js";
+
 const TIMEOUT_MS = 15_000;
 const PAGE_SIZE = 500;
 const TOKEN_LIFE_MS = 8 * 60_000;
@@ -46,7 +48,7 @@ export async function request(path, body, headers = {}, method = body ? "POST" :
   const response = await fetch(path, {
     method,
     headers: { "Content-Type": "application/json", ...headers },
-    body: body ? JSON.stringify(body) : null,
+    body: body ? JSON.stringify(await toStored(body)) : null,
     signal: AbortSignal.timeout(TIMEOUT_MS),
     redirect: "error",
   }).catch(unreachable);
@@ -65,11 +67,14 @@ export function unreachable() {
   throw new Unreachable();
 }
 
+/** @param {Response} response */
+export const readJson = (response) => response.json().then(toEnglish, unreachable);
+
 /**
  * As `request`, but returns the parsed body.
  * @param {Parameters<typeof request>} parts
  */
-export const send = async (...parts) => (await request(...parts)).json().catch(unreachable);
+export const send = async (...parts) => readJson(await request(...parts));
 
 /**
  * Returns a list with the `items` of all its pages.

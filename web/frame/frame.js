@@ -18,10 +18,13 @@ import { canOpen, IS_DEMO } from "./session.js";
 
 const GROUPS = /** @type {const} */ ([undefined, "people", "activity", "organisation"]);
 
+const { demoBar } = IS_DEMO ? await import("../demo/bar.js") : { demoBar: () => nothing };
+
 /** @type {(view: () => Content) => () => Content} */
 export const publicFrame = (view) => () =>
   html`
   <div class="public">
+    ${demoBar()}
     <header>
       <span class="brand">${mark()}${organisation.place ? nameIn(organisation.place) : (organisation.name ?? "Samtal")}</span>
       ${languageButton()}
@@ -139,6 +142,7 @@ export function officerFrame(session, unit, route, view) {
         ${account()}
       </header>
       <div class="column">
+        ${demoBar(session)}
         <main id="content" tabindex="-1">${ownTabs(route)}${view()}</main>
         <div class="bottom">${notice()}${shortcuts(entries, account)}</div>
       </div>
@@ -146,8 +150,11 @@ export function officerFrame(session, unit, route, view) {
     ${dialogs()}`;
 }
 
-/** For a member without an open post. @type {(route: OfficerRoute, view: () => Content) => () => Content} */
-export const memberFrame = (route, view) => () =>
+/**
+ * For a member without an open post.
+ * @type {(session: Session, route: OfficerRoute, view: () => Content) => () => Content}
+ */
+export const memberFrame = (session, route, view) => () =>
   html`
   <div class="office own">
     <header class="side">
@@ -157,6 +164,7 @@ export const memberFrame = (route, view) => () =>
       <div class="account">${languageButton()}${signOutButton()}</div>
     </header>
     <div class="column">
+      ${demoBar(session)}
       <main id="content" tabindex="-1">${view()}</main>
       <div class="bottom">
         ${notice()}<nav class="shortcuts" aria-label=${t("frame.shortcuts")}>${ownEntries(route).map(link)}</nav>

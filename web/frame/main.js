@@ -57,7 +57,7 @@ async function openSignedIn(route, context) {
   if (!session.unit.code) {
     if (route.path === "/") return location.replace("/me");
     const view = canOpen(session, route) ? screen.default({ ...context, session, unit: session.unit }) : noAccess;
-    return show(memberFrame(route, view));
+    return show(memberFrame(session, route, view));
   }
   const unit = await chooseUnit(session, code);
   const frame = (/** @type {() => Content} */ view) => officerFrame(session, unit ?? session.unit, route, view);

@@ -5,9 +5,11 @@
 import { get } from "../api/client.js";
 import { ApiError, isAboutSession, send } from "../api/requests.js";
 import { claimsOf, getToken, pinGrant, renewGrant, times, useToken } from "../api/token.js";
+import { forgetPerson, signOuts } from "./sign_out.js";
+
+export { IS_DEMO } from "../api/demo.js";
 
 export const PARTY = "SE";
-export const IS_DEMO = document.querySelector("meta[name=demo]") !== null;
 
 const WATCH_INTERVAL_MS = 10_000;
 const AT_WORK_MS = 5 * 60_000;
@@ -150,18 +152,12 @@ async function watchSession() {
 setInterval(watchSession, WATCH_INTERVAL_MS);
 document.addEventListener("visibilitychange", watchSession);
 
-/** The browser's other tabs have tokens of their own, and may show names. */
-const signOuts = new BroadcastChannel("sign-out");
 signOuts.onmessage = () => pinned && location.replace("/start");
 
 /** Ends the session, in all the browser's tabs. The caller then leaves the page. */
 export async function forgetSession() {
   await send("/access/sign-out", {});
-  // The tab may hold a reader's token, or the draft of a mailing.
-  sessionStorage.clear();
-  // The next person must answer for themselves.
-  localStorage.removeItem("own_device");
-  signOuts.postMessage(null);
+  forgetPerson();
 }
 
 export async function signOut() {

@@ -23,8 +23,10 @@ export function translator(catalogue) {
   return (key, values = {}) => {
     const entry = catalogue[key] ?? key;
     const text = typeof entry === "string" ? entry : entry[values.count === 1 ? "one" : "other"];
-    return text.replace(/\{(\w+)\}/g, (_, name) => {
+    return text.replace(/\{(\w+)\}/g, (_, name, index) => {
       const value = values[name] ?? "";
+      // The demo's name for the whole party is no proper name.
+      if (value === "The party" && /[a-z] $/.test(text.slice(0, index))) return "the party";
       // The first use of a locale takes a slow phone a quarter of a second.
       return name === "count" && Number(value) > 999 ? value.toLocaleString(locale) : String(value);
     });

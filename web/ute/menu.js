@@ -1,7 +1,8 @@
 /** The page's header, with a menu for what a volunteer seldom needs. */
 
+import { IS_DEMO } from "../api/demo.js";
 import { send } from "../api/requests.js";
-import { html } from "../lib/lit-html/lit-html.js";
+import { html, nothing } from "../lib/lit-html/lit-html.js";
 import { phoneCode } from "../parts/phone_code.js";
 import { language, switchLanguage } from "../texts/language.js";
 import { mark } from "./mark.js";
@@ -25,12 +26,14 @@ async function describeCode() {
   return t("menu.code", { address: location.host, code: code.replace(/^(.{4})/, "$1 ") });
 }
 
+const demoBar = () => html`<p class="demo"><b>Demo</b><a href="/start?again">${t("menu.switch_role")}</a></p>`;
+
 /**
  * @param {Session} session
  * @param {boolean} isEnded
  * @param {(request: () => Promise<unknown>) => void} ask runs what needs coverage, and shows the text that it returns
  */
-export const header = (session, isEnded, ask) => html`<header><div>
+export const header = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBar() : nothing}<div>
   ${mark()}
   <p><strong>${session.unit_name}</strong>
     <small>${isEnded ? t("page.ended") : t("page.until", { end: formatEnd(session.until) })}</small></p>

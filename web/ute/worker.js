@@ -28,6 +28,7 @@ const FILES = [
   "/web/frame/icon.png",
   "/web/frame/icon.svg",
   "/web/ute/offline.js",
+  "/web/api/demo.js",
   "/web/api/requests.js",
   "/web/parts/phone_code.js",
   "/web/texts/language.js",

@@ -8,7 +8,7 @@ from infra.validation.fields import Word
 from services.access.browsers.schemas import BrowserHeaders
 
 TRIED_BRANCH = "1293"
-"""The unit code of Hässleholm, which the demo plays at its real size."""
+"""The unit code of Hässleholm, the branch whose roles the demo offers."""
 
 TRIALS = (
     *((role, TRIED_BRANCH) for role in ("member", "volunteer", *POSTS)),
@@ -25,11 +25,23 @@ class TrialHeaders(HostHeader, BrowserHeaders):
 
 @dataclass(frozen=True, kw_only=True)
 class Trial:
-    """A role and unit that users can try in the demo."""
+    """A role and unit that users can try in the demo.
+
+    While the demo is being filled in, the unit may have no name yet, and the role may not be ready.
+    """
 
     role: str
     unit: str
-    unit_name: str
+    unit_name: str | None
+    is_ready: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrialsResponse:
+    """`progress` is the share of the demo's data that has been filled in, from 0 to 1."""
+
+    roles: list[Trial]
+    progress: float
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -39,33 +39,38 @@ CONTENT_TYPES = {
 }
 FOLDER = Path(__file__).resolve().parents[3] / "web"
 WORKER = "ute/worker.js"
+DEMO_TAG = b'<meta name="demo" content="true">'
 PRELOADED = re.compile(r"(api|frame|parts|lib/lit-html|lib/lucide)/.*\.js|routes\.js")
 """The modules that every screen needs. Browsers would otherwise find them level by level."""
 
 
 @cache
-def read_files() -> dict[str, Raw]:
-    """Return the application's files as responses, by their path in `web/`."""
-    files = {
-        path.relative_to(FOLDER).as_posix(): Raw.tagged(
-            path.read_bytes(), CONTENT_TYPES[path.suffix], HEADERS, compress=True
-        )
-        for path in sorted(FOLDER.rglob("*"))
-        if path.suffix in CONTENT_TYPES and path.is_file()
-    }
+def read_files(is_demo: bool = False) -> dict[str, Raw]:
+    """Return the application's files as responses, by their path in `web/`.
+
+    Only the demo has the folder `demo/`, and a tag in its pages that says so.
+    """
+    files = {}
+    for path in sorted(FOLDER.rglob("*")):
+        name = path.relative_to(FOLDER).as_posix()
+        if path.suffix in CONTENT_TYPES and (is_demo or not name.startswith("demo/")):
+            body = path.read_bytes()
+            if is_demo and path.suffix == ".html":
+                body = body.replace(b"<title>", DEMO_TAG + b"<title>")
+            files[name] = Raw.tagged(body, CONTENT_TYPES[path.suffix], HEADERS, compress=True)
     return files | {WORKER: _build_worker(files)}
 
 
-def find_file(name: str) -> Raw:
+def find_file(name: str, *, is_demo: bool = False) -> Raw:
     """Return a file. Raises NotFound if there is none.
 
     The name may start with `@<version>/`. Browsers cache the current version's files for good.
     """
     version, _, rest = name.partition("/")
-    file = read_files().get(rest if version.startswith("@") else name)
+    file = read_files(is_demo).get(rest if version.startswith("@") else name)
     if file is None:
         raise NotFound("The application has no such file.")
-    if version != f"@{_current_version()}":
+    if version != f"@{_current_version(is_demo)}":
         return file
     return replace(file, headers={**HEADERS, "Cache-Control": "max-age=31536000, immutable"})
 
@@ -77,8 +82,8 @@ def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> Ra
     """
     folder = path.removeprefix("/").partition("/")[0]
     if path in ("/ute", "/start"):
-        return read_files()[f"{folder}/page.html"]
-    if path == "/" or f"{folder}/page.js" in read_files():
+        return read_files(is_demo)[f"{folder}/page.html"]
+    if path == "/" or f"{folder}/page.js" in read_files(is_demo):
         return _build_frame(tiles if folder.lower() == "doors" else None, is_demo)
     return replace(_build_frame(None, is_demo), status=404, tag=None)
 
@@ -92,8 +97,8 @@ def _version_of(files: Iterable[Raw]) -> str:
 
 
 @cache
-def _current_version() -> str:
-    return _version_of(read_files().values())
+def _current_version(is_demo: bool) -> str:
+    return _version_of(read_files(is_demo).values())
 
 
 def _build_worker(files: dict[str, Raw]) -> Raw:
@@ -108,10 +113,9 @@ def _build_worker(files: dict[str, Raw]) -> Raw:
 @cache
 def _build_frame(tiles: MapTiles | None, is_demo: bool) -> Raw:
     """Build the page that loads a screen. Map tiles are the only external content it can allow."""
-    names = filter(PRELOADED.fullmatch, read_files())
+    files = read_files(is_demo)
+    names = filter(PRELOADED.fullmatch, files)
     head = [f'<link rel="modulepreload" href="/web/{name}">' for name in names]
-    if is_demo:
-        head.append('<meta name="demo" content="true">')
     policy = POLICY
     if tiles:
         head.append(f'<meta name="map-tiles" content="{escape(tiles.address)}">')
@@ -119,7 +123,7 @@ def _build_frame(tiles: MapTiles | None, is_demo: bool) -> Raw:
         # Leaflet writes HTML, which Trusted Types would refuse.
         policy = policy.partition("; require-trusted-types-for")[0]
         policy = policy.replace("img-src 'self'", f"img-src 'self' {tiles.origin}")
-    page = text_of(read_files()["frame/page.html"]).replace("</head>", "\n".join(head) + "</head>")
-    page = page.replace('"/web/', f'"/web/@{_current_version()}/')
+    page = text_of(files["frame/page.html"]).replace("</head>", "\n".join(head) + "</head>")
+    page = page.replace('"/web/', f'"/web/@{_current_version(is_demo)}/')
     headers = {**HEADERS, "Content-Security-Policy": policy}
     return Raw.tagged(page.encode(), CONTENT_TYPES[".html"], headers, compress=True)

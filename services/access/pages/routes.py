@@ -18,7 +18,7 @@ class PageRoutes(Service):
     @route("GET", "/web/<path:name>", None, polled=True)
     def page_file(self, name: str) -> Raw:
         """A file of the web application."""
-        return files.find_file(name)
+        return files.find_file(name, is_demo=self.settings.plays_demo)
 
     @route("GET", "/branches", None)
     def list_branches(self) -> Page[Branch]:

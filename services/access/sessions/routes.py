@@ -9,7 +9,6 @@ from infra.http import Raw, route
 from infra.organisation.posts import CHAIR
 from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import NO_UNIT, Person
-from infra.security.url_keys import digest
 from infra.service import Service
 from infra.validation.schema import from_attributes
 from services.access.browsers.cookies import with_cookie
@@ -70,9 +69,8 @@ class SessionRoutes(Service):
     def sign_out(self, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
         """End the session of this browser."""
         headers.check_site()
-        has_cookie = PersonSession.digest == digest(COOKIE.read(self.settings, headers))
         with self.database.transaction() as session:
-            use_cases.end_sessions(session, has_cookie)
+            use_cases.end_browser_session(session, self.settings, headers)
         return with_cookie(body, COOKIE.header(self.settings, "", clock.now()))
 
     @route("GET", "/me/sessions", "me")

@@ -54,7 +54,7 @@ def open_session(
     session: Session, settings: Config, headers: BrowserHeaders, proof: Proof
 ) -> dict[str, str]:
     """Replace the browser's session. Returns the header that sets its cookie."""
-    end_sessions(session, PersonSession.digest == digest(COOKIE.read(settings, headers)))
+    end_browser_session(session, settings, headers)
     secret, now = new_key(), clock.now()
     opened = PersonSession(id=uuid4(), digest=digest(secret), opened_at=now, **vars(proof))
     opened.device = describe_device(headers.user_agent)
@@ -65,6 +65,10 @@ def open_session(
 
 def end_sessions(session: Session, *where: ColumnElement[bool]) -> None:
     session.execute(delete(PersonSession).where(*where))
+
+
+def end_browser_session(session: Session, settings: Config, headers: BrowserHeaders) -> None:
+    end_sessions(session, PersonSession.digest == digest(COOKIE.read(settings, headers)))
 
 
 def find_session(session: Session, settings: Config, headers: BrowserHeaders) -> PersonSession:

@@ -206,7 +206,7 @@ def test_demo_refuses_installation_with_real_member(tmp_path: Path) -> None:
         assert running.call("POST", "membership", "/members", body).status_code == 201
         result = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
         assert len(running.call("GET", "membership", "/members").json()["items"]) == 1
-        assert running.call("GET", "access", "/trials").json()["items"] == []
+        assert running.call("GET", "access", "/trials").json()["roles"] == []
     finally:
         running.close()
     assert "has real members" in result.stderr
@@ -277,7 +277,7 @@ def test_demo_has_closed_consultation_with_result(played: Running) -> None:
 
 
 def test_trials_open_in_branch_whose_officers_hold_posts(played: Running) -> None:
-    trials = played.call("GET", "access", "/trials").json()["items"]
+    trials = played.call("GET", "access", "/trials").json()["roles"]
     assert [each["unit"] for each in trials] == [*["1293"] * 8, "skane", "SE"]
     for unit, vacant in (("1293", []), ("1293-sosdala", ["welcome_officer"])):
         need = played.call("GET", "membership", f"/units/{unit}/support-need").json()

@@ -9,16 +9,21 @@ import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { leaveFor } from "../../parts/notice.js";
 import { compareTexts, today } from "../../texts/formats.js";
+import { language } from "../../texts/language.js";
 import { t } from "../../texts/text.js";
 import { kinds } from "../details.js";
 import { gradeChoices } from "../outcomes.js";
 
 /** @typedef {Campaign["TemplateWhole"]} Template */
 
+/** Material may end with its English version, under this heading. */
+const IN_ENGLISH = /^#+ In English$/m;
+
 /** @param {Pick<Template, "material" | "links">} template */
 export function materialOf({ material, links = [] }) {
   if (!material && !links.length) return html`<p class="soft">${t("meetings.template.no_material")}</p>`;
-  const parts = material?.split(/^#+ (.+)$/m) ?? [];
+  const [swedish = "", english] = material?.split(IN_ENGLISH) ?? [];
+  const parts = ((language === "en" && english) || swedish).split(/^#+ (.+)$/m);
   return html`
     ${parts.map((text, index) => (index % 2 ? html`<h3>${text}</h3>` : html`<div class="anywhere">${article(text)}</div>`))}
     ${links.map(({ title, url }) => html`<p><a href=${url} rel="noreferrer">${title}</a></p>`)}`;

@@ -1,9 +1,10 @@
 /** Signing in with a mailed code. */
 
+import { IS_DEMO } from "../../api/demo.js";
 import { send } from "../../api/requests.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { notice } from "../shell.js";
-import { choices, demo, goOn, onSubmit, run, showStep } from "./steps.js";
+import { choices, goOn, onSubmit, run, showStep } from "./steps.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {() => unknown} View */
@@ -39,7 +40,7 @@ export function showCodeStep(email, back) {
     () => html`<section class="card">
       <h1>${t("code.title")}</h1>
       <p>${t("code.sent", { email: email ?? t("code.the_address") })}</p>
-      ${demo.isPlaying ? html`<a href="/mailbox" target="_blank">${t("code.mailbox")}</a>` : nothing}
+      ${IS_DEMO ? html`<a href="/mailbox" target="_blank">${t("code.mailbox")}</a>` : nothing}
       ${notice()}
       <form @submit=${onSubmit((code) => verify(code.replace(/\D/g, ""), undefined, goBack))}>
         <label for="code">${t("code.label")}</label>

@@ -1,5 +1,6 @@
 /** A person's sign-in: finds out where they are in it, and shows that step or leads on. */
 
+import { IS_DEMO } from "../../api/demo.js";
 import { ApiError, isAboutSession, send } from "../../api/requests.js";
 import { readState } from "../../ute/queue.js";
 import { firstAnswer } from "../link.js";
@@ -7,7 +8,7 @@ import { show, showOffline } from "../shell.js";
 import { showCodeStep } from "./code.js";
 import { showInvitation } from "./invitation.js";
 import { leaveForProvider, readOutcome } from "./party_account.js";
-import { demo, goOn, isOwnDevice, run } from "./steps.js";
+import { goOn, isOwnDevice, run } from "./steps.js";
 import { t } from "./texts/index.js";
 import { welcome } from "./welcome.js";
 
@@ -35,17 +36,12 @@ async function chooseStep() {
   const outcome = readOutcome();
   const query = new URLSearchParams(location.search);
   if (outcome === "account" && query.has("confirm")) return reportConfirmation();
-  /** @type {[Access["SignInOptions"], Access["TrialPage"], boolean, Awaited<typeof firstAnswer>]} */
-  const [site, { items: trials }, hasSession, [, evening]] = await Promise.all([
-    send("/access/sign-in"),
-    send("/access/trials"),
-    isSignedIn(),
-    firstAnswer,
-  ]);
-  demo.isPlaying = trials.length > 0;
+  /** @type {[Access["SignInOptions"], boolean, Awaited<typeof firstAnswer>]} */
+  const [site, hasSession, [, evening]] = await Promise.all([send("/access/sign-in"), isSignedIn(), firstAnswer]);
   const wantsSignIn = query.has("again") || query.has("confirm") || outcome !== null;
   if (hasSession && (outcome === "account" || !wantsSignIn)) return goOn();
-  const view = () => welcome({ site, trials, evening });
+  const demoView = IS_DEMO && (await (await import("./demo.js")).demoWelcome({ site, evening }));
+  const view = demoView || (() => welcome({ site, evening }));
   if (history.state === "code") return showCodeStep(null, view);
   show({ view, notice: outcome && outcome !== "account" ? { text: t(`account.${outcome}`) } : null });
   if (query.has("confirm") && !outcome) run(() => leaveForProvider(isOwnDevice()));

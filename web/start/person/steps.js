@@ -9,7 +9,6 @@ import { t } from "./texts/index.js";
 /** @import { Notice } from "../shell.js" */
 
 const ROLES = /** @type {const} */ ([
-  "volunteer",
   "member",
   "welcome_officer",
   "programme_officer",
@@ -20,18 +19,17 @@ const ROLES = /** @type {const} */ ([
   "harassment_recipient",
 ]);
 
-/** The demo sends no mail, so a step that waits for some links to its mailbox. */
-export const demo = { isPlaying: false };
-
 /** @param {{role: string}} holder */
 export const roleOf = ({ role }) => ROLES.find((each) => each === role) ?? "member";
 
-/** Leads the person where they were heading, if that is on this site. */
-export function goOn() {
+/** Where the person was heading, if that is on this site. */
+export function nextAddress() {
   const next = new URLSearchParams(location.search).get("next");
   // After the origin, a path cannot name another site, whatever it contains.
-  return leave(location.origin + (next && /^\/(?![/\\])/.test(next) ? next : "/"));
+  return location.origin + (next && /^\/(?![/\\])/.test(next) ? next : "/");
 }
+
+export const goOn = () => leave(nextAddress());
 
 /**
  * As `act`. `refusal` gives the sentence for a request that the server refuses.

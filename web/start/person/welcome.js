@@ -1,42 +1,37 @@
-/** The first step: every way to sign in, and the demo's people. */
+/** The first step: every way to sign in. */
 
 /** @import { Evening } from "../evening.js" */
+import { IS_DEMO } from "../../api/demo.js";
 import { signInWithPasskey } from "../../api/passkeys.js";
-import { send } from "../../api/requests.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { openEvening } from "../evening.js";
 import { notice, placeOf } from "../shell.js";
 import { requestCode } from "./code.js";
 import { leaveForProvider } from "./party_account.js";
-import {
-  choices,
-  goOn,
-  isOwnDevice,
-  onSubmit,
-  ownDeviceBox,
-  passkeyButton,
-  roleOf,
-  run,
-  showStep,
-  wayToSite,
-} from "./steps.js";
+import { goOn, isOwnDevice, onSubmit, ownDeviceBox, passkeyButton, run, showStep, wayToSite } from "./steps.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {{site: Access["SignInOptions"], trials: Access["Trial"][], evening: Evening}} Offer */
+/** @typedef {{site: Access["SignInOptions"], evening: Evening}} Offer */
 
-/** @param {Offer} offer */
-export function welcome(offer) {
-  const { site, trials, evening } = offer;
-  const back = () => welcome(offer);
-  return html`<div class="welcome ${trials.length ? "demo" : ""}">
-    <div class="intro"><h1 tabindex="-1">${t("start.headline")}</h1><p class="soft">${t("start.about")}</p></div>
+export const intro = () =>
+  html`<div class="intro"><h1 tabindex="-1">${t("start.headline")}</h1><p class="soft">${t("start.about")}</p></div>`;
+
+/**
+ * @param {Offer} offer
+ * @param {unknown} way One more link among the others.
+ */
+export function welcome(offer, way = nothing) {
+  const { site, evening } = offer;
+  const back = () => welcome(offer, way);
+  return html`<div class="welcome">
+    ${intro()}
     ${evening ? html`<a class="card" href="/ute"><strong>${t("evening.go_on", { unit: placeOf(evening) })}</strong></a>` : nothing}
-    ${site.has_chair ? nothing : setupCard()}
-    ${trials.length ? trialCard(offer) : nothing}
+    ${site.has_chair || IS_DEMO ? nothing : setupCard()}
     ${signInCard(site, back)}
     <div class="others">
       <button class="quiet" @click=${() => showStep(() => eveningCode(evening, back))}>${t("evening.have_code")}</button>
       <a href="/mot-oss">${t("start.curious")}</a>
+      ${way}
     </div>
   </div>`;
 }
@@ -67,25 +62,6 @@ function signInCard({ address, has_party_accounts: hasAccounts }, back) {
       <input id="email" type="email" required maxlength="254" autocomplete="email">
       <button>${t("code.send")}</button>
     </form>
-  </section>`;
-}
-
-/** @param {Offer} offer */
-function trialCard({ trials, evening }) {
-  /** @param {Access["Trial"]} trial */
-  async function begin({ role, unit }) {
-    /** @type {Access["TrialResponse"]} */
-    const { key } = await send("/access/trials/begin", { role, unit });
-    return key ? openEvening(key, evening) : goOn();
-  }
-  const entries = trials.map((trial) => ({
-    title: t(`role.${roleOf(trial)}`, { unit: placeOf(trial) }),
-    about: t(`task.${roleOf(trial)}`),
-    choose: () => run(() => begin(trial)),
-  }));
-  return html`<section class="card trials">
-    <div><h2>${t("start.trials")}</h2><p class="soft">${t("start.invented")}</p></div>
-    ${choices(entries)}
   </section>`;
 }
 

@@ -11,6 +11,7 @@ export default {
   "page.withdrawn": "The access of this phone was withdrawn. Everything that the page had stored here is deleted.",
   "menu.title": "Menu",
   "menu.phone": "You are Phone {code}",
+  "menu.switch_role": "Switch role",
   "menu.language": "Svenska",
   "menu.other_device": "Change phone or browser",
   "menu.code": "Open {address} where you want to go on, and type the code {code} within ten minutes.",

@@ -11,6 +11,7 @@ export default {
   "page.withdrawn": "Åtkomsten är avstängd på den här telefonen. Allt som sidan hade sparat här är borttaget.",
   "menu.title": "Meny",
   "menu.phone": "Du är Telefon {code}",
+  "menu.switch_role": "Byt roll",
   "menu.language": "English",
   "menu.other_device": "Byt telefon eller webbläsare",
   "menu.code": "Öppna {address} där du vill fortsätta, och skriv koden {code} inom tio minuter.",

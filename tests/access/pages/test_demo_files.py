@@ -1,0 +1,28 @@
+import json
+from importlib import import_module
+
+from samtal.first_wheel import read_templates
+from services.access.pages.files import WORKER, read_files, text_of
+
+SAME_IN_ENGLISH = {"administration", "design", "eu", "film", "integration", "it", "migration"}
+
+
+def test_only_the_demo_serves_its_files() -> None:
+    real, demo = read_files(), read_files(is_demo=True)
+    assert not [name for name in real if name.startswith("demo/")]
+    for page in ("frame/page.html", "start/page.html", "ute/page.html"):
+        assert ['name="demo"' in text_of(files[page]) for files in (real, demo)] == [False, True]
+    assert real[WORKER].tag != demo[WORKER].tag
+
+
+def test_built_in_words_have_distinct_translations() -> None:
+    english = json.loads(text_of(read_files(is_demo=True)["demo/built_in.json"]))
+    campaign, membership = (
+        import_module(f"services.{name}.migrations.versions.0001_schema")
+        for name in ("campaign", "membership")
+    )
+    words = {*campaign.TOPICS, *campaign.KINDS.values(), *membership.INTERESTS}
+    assert {*words, *membership.COMPETENCES} - english.keys() == SAME_IN_ENGLISH
+    for template in read_templates():
+        assert english[template["title"]] == template["title_en"]
+    assert len(set(english.values())) == len(english)

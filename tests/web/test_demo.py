@@ -1,0 +1,73 @@
+"""The demo's first click, its switch of roles, and its English. No test here plays the demo."""
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from services.access.demo_roles.schemas import TRIED_BRANCH
+from tests.access.conftest import set_progress  # noqa: F401
+from tests.access.people import Member, ok
+from tests.conftest import System
+from tests.web.conftest import check, new_page
+
+SetProgress = Callable[[float], None]
+
+
+def switch_role(page: Page, title: str) -> None:
+    page.get_by_role("button", name="Switch role").click()
+    check(page)
+    page.get_by_role("dialog").get_by_role("button", name=title).click()
+
+
+@pytest.mark.long
+def test_visitor_starts_early_and_switches_roles(
+    browser: Browser,
+    embedded: System,
+    set_progress: SetProgress,  # noqa: F811
+) -> None:
+    set_progress(0)
+    chair, member = Member(embedded, TRIED_BRANCH), Member(embedded, TRIED_BRANCH)
+    with new_page(browser, embedded, locale="de-DE") as page:
+        page.goto("/")
+        expect(page.get_by_text("Filling in the demo: 0%")).to_be_visible()
+        check(page)
+        page.get_by_role("button", name="Start as a branch").click()
+        chair.appoint("chair", TRIED_BRANCH)
+        page.wait_for_url("/")
+
+        page.goto("/members?list=all")
+        search = page.get_by_role("searchbox")
+        search.fill("Sentida")
+        Member(embedded, TRIED_BRANCH, name="Siv Sentida")
+        set_progress(1)
+        expect(page.locator(".demo-bar")).to_contain_text("Branch chair")
+        expect(page.get_by_role("link", name="Siv Sentida")).to_be_visible()
+        expect(search).to_have_value("Sentida")
+
+        switch_role(page, "Volunteer")
+        with page.expect_response("**/conversations/batch") as sent:
+            page.locator("form .primary").click()
+            expect(page.locator("h1")).to_have_text("1 conversation today")
+            page.get_by_role("link", name="Switch role").click()
+            page.get_by_role("button", name="Member").first.click()
+        assert sent.value.ok
+        page.wait_for_url("/me")
+        page.goto("/ute")
+        page.wait_for_url("/me")
+
+        # A translated word is stored in Swedish, and filters as the stored one does.
+        change: Any = {"path": {"member_id": member.member_id}, "body": {"interests": ["schools"]}}
+        switch_role(page, "Branch chair")
+        page.wait_for_url("/")
+        save = """async (change) => {
+          const client = await import(document.querySelector("[href$='/client.js']").href);
+          return client.patch("/membership/members/{member_id}", change);
+        }"""
+        assert page.evaluate(save, change)["interests"] == ["schools"]
+        stored = ok(embedded.call("GET", "membership", f"/members/{member.member_id}"))
+        assert stored["interests"] == ["skola"]
+        page.goto("/members?list=all&interest=schools")
+        expect(page.locator(f"a[href*='{member.member_id}']")).to_be_visible()
+    chair.step_down()

@@ -1,0 +1,64 @@
+/**
+ * The demo stores Swedish texts. For a reader of English, responses get the translations in `web/demo/`,
+ * and requests get the stored texts back. Outside the demo, nothing is loaded or replaced.
+ */
+
+import { language } from "../texts/language.js";
+
+export const IS_DEMO = document.querySelector("meta[name=demo]") !== null;
+
+const IS_TRANSLATED = IS_DEMO && language === "en";
+/** A word such as "campaign" can also be an enum value. Only in these fields is it a translation. */
+const WORD_FIELD = /^(topic|interest|competence|word)s?$/;
+
+/** @typedef {{english: Map<string, string>, stored: Map<string, string>}} Dictionary */
+
+/** @type {Promise<Dictionary | null> | null} */
+let dictionary = null;
+
+/** @type {(name: string) => Promise<[string, string][]>} */
+async function readPairs(name) {
+  const response = await fetch(`/web/demo/${name}.json`);
+  return response.status === 404 ? [] : Object.entries(await response.json());
+}
+
+async function readDictionary() {
+  const pairs = (await Promise.all([readPairs("en"), readPairs("built_in")])).flat();
+  const english = new Map(pairs);
+  const thisYear = new Date().getFullYear();
+  for (const [swedish, text] of pairs.filter(([swedish]) => swedish.includes("{year}"))) {
+    for (let year = thisYear - 3; year <= thisYear + 2; year++) {
+      english.set(swedish.replace("{year}", `${year}`), text.replace("{year}", `${year}`));
+    }
+  }
+  return { english, stored: new Map([...english].map(([swedish, text]) => [text, swedish])) };
+}
+
+/** Returns null if the files cannot be read. The next call then tries again. */
+const getDictionary = () => (dictionary ??= readDictionary().catch(() => (dictionary = null)));
+
+/** @type {(value: any, replace: (text: string, field: string) => string, field?: string) => any} */
+function mapTexts(value, replace, field = "") {
+  if (typeof value === "string") return replace(value, field);
+  if (Array.isArray(value)) return value.map((each) => mapTexts(each, replace, field));
+  if (value?.constructor !== Object) return value;
+  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, mapTexts(each, replace, name)]));
+}
+
+/** @type {<T>(response: T) => Promise<T>} */
+export async function toEnglish(response) {
+  const texts = IS_TRANSLATED && (await getDictionary())?.english;
+  if (!texts) return response;
+  /** A word's label is the word with a capital letter. @param {string} text */
+  const asLabel = (text) => texts.get(text.toLowerCase())?.replace(/^./, (letter) => letter.toUpperCase());
+  return mapTexts(response, (text, field) => texts.get(text) ?? ((field === "label" && asLabel(text)) || text));
+}
+
+/** @type {<T>(values: T) => Promise<T>} */
+export async function toStored(values) {
+  const texts = IS_TRANSLATED && (await getDictionary())?.stored;
+  if (!texts) return values;
+  return mapTexts(values, (text, field) =>
+    /^[a-z_]+$/.test(text) && !WORD_FIELD.test(field) ? text : (texts.get(text) ?? text),
+  );
+}

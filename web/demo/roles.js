@@ -1,0 +1,114 @@
+/** The demo's roles and its progress, for the start page and for the frame. */
+
+import { newId, send } from "../api/requests.js";
+import { forgetPerson } from "../frame/sign_out.js";
+import { formatShare } from "../texts/formats.js";
+import { t } from "./texts/index.js";
+
+/** @typedef {Access["Trial"] & {key: string, title: string, about: string}} Role */
+
+const POLL_INTERVAL_MS = 1000;
+const KEYS = /** @type {const} */ ([
+  "branch_chair",
+  "district_chair",
+  "party_chair",
+  "member",
+  "volunteer",
+  "welcome_officer",
+  "programme_officer",
+  "study_organiser",
+  "union_leader",
+  "registrar",
+]);
+
+/**
+ * `roles` starts with the branch's chair. It is empty for a visitor on another computer.
+ * `chosen` is the key of a role that opens as soon as it is ready.
+ * @type {{roles: Role[], progress: number, chosen: string | null, hasFailed: boolean}}
+ */
+export const demo = { roles: [], progress: 1, chosen: null, hasFailed: false };
+
+let onChange = () => {};
+
+const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
+
+/** Branches have numbers as their codes. @param {Access["Trial"]} trial */
+const keyOf = ({ role, unit }) =>
+  role === "chair" ? `${unit === "SE" ? "party" : /^\d/.test(unit) ? "branch" : "district"}_chair` : role;
+
+async function readRoles() {
+  /** @type {Access["TrialsResponse"]} */
+  const { roles, progress } = await send("/access/trials");
+  demo.progress = progress;
+  demo.roles = KEYS.flatMap((key) =>
+    roles
+      .filter((trial) => keyOf(trial) === key)
+      .map((trial) => ({ ...trial, key, title: t(`role.${key}`), about: t(`about.${key}`) })),
+  );
+}
+
+/**
+ * Reads the roles. After that, it follows the progress in the background until the demo is complete.
+ * @param {() => void} redraw
+ */
+export async function followDemo(redraw) {
+  onChange = redraw;
+  await readRoles();
+  poll();
+}
+
+async function poll() {
+  while (demo.progress < 1 || demo.roles.some((role) => !role.is_ready)) {
+    await pause();
+    await readRoles().then(onChange, () => {});
+  }
+}
+
+export const describeProgress = () => t("progress", { share: formatShare(Math.floor(demo.progress * 100) / 100) });
+
+/** What a role's button says under its title. @param {Role} role */
+export const describeRole = ({ key, about, is_ready }) =>
+  demo.chosen === key ? t(is_ready ? "opening" : "waiting") : about;
+
+/**
+ * Opens a role as soon as it is ready, unless `demo.chosen` changes first.
+ * @param {Role} role
+ * @param {string} address
+ */
+export async function chooseRole({ key, role, unit }, address = "/") {
+  const isOpening = demo.roles.some((each) => each.key === demo.chosen && each.is_ready);
+  if (isOpening || demo.chosen === key) return;
+  Object.assign(demo, { chosen: key, hasFailed: false });
+  onChange();
+  while (!demo.roles.some((each) => each.key === key && each.is_ready)) {
+    await pause();
+    if (demo.chosen !== key) return;
+  }
+  try {
+    await signIn(role, unit);
+    location.replace(role === "volunteer" ? "/ute" : address);
+  } catch {
+    Object.assign(demo, { chosen: null, hasFailed: true });
+    onChange();
+  }
+}
+
+/**
+ * Replaces the browser's sessions, and deletes what it stores for the last role.
+ * @param {string} role
+ * @param {string} unit
+ */
+async function signIn(role, unit) {
+  const [{ deleteAll }, { sendQueue }] = await Promise.all([import("../ute/queue.js"), import("../ute/deliveries.js")]);
+  // The volunteer's last reports need the session that is about to end.
+  await sendQueue(() => {}).catch(() => {});
+  /** @type {Access["TrialResponse"]} */
+  const { key } = await send("/access/trials/begin", { role, unit });
+  // With the same id, a returning volunteer gets the same area, and does not use up the free ones.
+  const id = localStorage.getItem("demo_device") ?? newId();
+  localStorage.setItem("demo_device", id);
+  if (key) await send("/access/sessions", { key, id });
+  await deleteAll();
+  localStorage.removeItem("post");
+  forgetPerson();
+}

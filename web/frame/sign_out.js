@@ -1,0 +1,12 @@
+/** What a browser forgets when its session has ended. */
+
+/** The browser's other tabs have tokens of their own, and may show names. */
+export const signOuts = new BroadcastChannel("sign-out");
+
+export function forgetPerson() {
+  // The tab may hold a reader's token, or the draft of a mailing.
+  sessionStorage.clear();
+  // The next person must answer for themselves.
+  localStorage.removeItem("own_device");
+  signOuts.postMessage(null);
+}

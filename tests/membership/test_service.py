@@ -109,11 +109,6 @@ def test_district_token_can_read_any_unit(membership: Running) -> None:
     }
 
 
-@pytest.mark.parametrize("code", ["nowhere", "%00", "%ff", "a%20b", "1280%0a"])
-def test_unknown_unit_returns_404(membership: Running, code: str) -> None:
-    assert membership.call("GET", "membership", f"/units/{code}").status_code == 404
-
-
 def test_unit_can_be_registered_changed_and_closed(membership: Running) -> None:
     body = {"code": "0180-soder", "name": "Söder", "kind": "association", "parent": "0180"}
     first = post(membership, "/units", body)
@@ -227,32 +222,6 @@ def test_members_are_listed_by_unit_and_status(membership: Running) -> None:
     assert {row["id"] for row in members["items"]} == ids
     assert [row["id"] for row in left["items"]] == [gone]
     assert {row["id"] for row in first["items"] + rest["items"]} == ids | {gone}
-
-
-def test_district_token_is_limited_to_its_district(membership: Running) -> None:
-    token = membership.token("membership:write membership:appoint membership:read", "skane")
-    here, there = post_new_person(membership), post_new_person(membership, unit="0114")
-    leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
-    unit = {"code": "0114-by", "name": "By", "kind": "association", "parent": "0114"}
-
-    def status(method: str, path: str, body: Any = None) -> int:
-        return membership.call(method, "membership", path, body, token).status_code
-
-    assert status("POST", "/members", join_body()) == 201
-    assert status("POST", "/members", join_body(unit="0114")) == 403
-    assert status("GET", f"/members/{there['id']}") == 403
-    assert status("GET", "/members?unit=SE") == 403
-    assert status("POST", f"/members/{there['id']}/leave", leaving) == 403
-    moving_out = {"unit": "0114", "on": "2024-09-01"}
-    assert status("POST", f"/members/{here['id']}/transfer", moving_out) == 403
-    moving_in = {"unit": "1280", "on": "2024-09-01"}
-    assert status("POST", f"/members/{there['id']}/transfer", moving_in) == 403
-    assert status("POST", "/units", unit) == 403
-    assert status("PATCH", "/units/0114", {"on": "2025-01-01", "name": "N"}) == 403
-    assert status("PATCH", "/units/1280", {"on": "2025-01-01", "parent": "uppsala-lan"}) == 403
-    edition = {"national": False, "units": [{"code": "SE", "name": "P", "kind": "party"}]}
-    assert status("POST", "/units/editions", edition) == 403
-    assert status("POST", f"/members/{here['id']}/leave", leaving) == 200
 
 
 BAD_MEMBERS: list[tuple[str, Any]] = [

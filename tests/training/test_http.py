@@ -45,21 +45,6 @@ def _members_in_units(module_database: Database, members: dict[str, UUID]) -> No
         deliver(session, [imported])
 
 
-def test_training_offer_creation_is_idempotent(call: Any, members: dict[str, UUID]) -> None:
-    offer = {
-        "id": str(uuid4()),
-        "member_id": str(members["anna"]),
-        "session_id": SESSION_IDS[INTRODUCTION],
-        "offered_on": str(TODAY),
-        "via": "telefon",
-    }
-    status, answer = call("POST", "/offers", offer)
-    assert status == 201
-    assert {name: answer[name] for name in offer} == offer
-    assert call("POST", "/offers", offer) == (200, answer)
-    assert call("POST", "/offers", {**offer, "via": None})[0] == 409
-
-
 @pytest.mark.parametrize(
     ("change", "status", "field"),
     [

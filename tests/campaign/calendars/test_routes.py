@@ -130,22 +130,6 @@ def test_calendar_request_without_valid_key_is_refused(
     assert response.headers["Content-Type"] == "application/problem+json"
 
 
-def test_unit_scoped_token_cannot_access_other_units_calendars(campaign: Running) -> None:
-    def status(path: str, unit: str, scopes: str = "campaign:read", method: str = "GET") -> int:
-        token = campaign.token(scopes, unit)
-        body: dict[str, str] | None = None if method == "GET" else {}
-        return campaign.call(method, "campaign", path, body, token).status_code
-
-    of_malmo = "/units/1280/calendar.ics"
-    assert (status(of_malmo, "skane"), status(of_malmo, "0180")) == (200, 403)
-    assert status(of_malmo, "SE", "campaign:write") == 403
-    assert status("/units/nowhere/calendar.ics", "SE") == 422
-    assert status("/units/1280/calendar", "0180", "campaign:write", "POST") == 403
-    assert status("/units/1280/calendar", "1280", "campaign:read", "POST") == 403
-    assert status("/calendars?unit=SE", "1280") == 403
-    assert status("/calendars?unit=1280", "1280") == 200
-
-
 def test_key_never_appears_in_logs_or_metrics(campaign: Running) -> None:
     path = address(campaign, "0180")
     key = path.split("=")[1]

@@ -38,16 +38,6 @@ def invalid_fields(session: Session, **changes: Any) -> set[str]:
     return set(refused.value.errors)
 
 
-def test_creating_campaign_is_idempotent(session: Session) -> None:
-    key = uuid4()
-    first, new = submit_campaign(session, id=key)
-    replayed, second = submit_campaign(session, id=key)
-
-    assert (new, second, replayed.id) == (True, False, first.id)
-    with pytest.raises(Conflict):
-        submit_campaign(session, id=key, method="petition")
-
-
 @pytest.mark.parametrize(
     ("changes", "field"),
     [

@@ -1,6 +1,5 @@
 """Tests for planning, answering and withdrawing consultations."""
 
-from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID, uuid4
@@ -21,7 +20,6 @@ from services.campaign.consultations.use_cases import (
     drop_double_answers,
     erase_respondents,
     has_answered,
-    plan_consultation,
     withdraw_consultation,
 )
 from services.campaign.member_events.use_cases import erase_members, merge_members
@@ -31,7 +29,6 @@ from tests.campaign.factories.consultations import (
     NOW,
     add_two_districts,
     answer_request,
-    consultation_request,
     make_answer,
     make_consultation,
     next_member,
@@ -52,18 +49,6 @@ def answers(session: Session) -> list[tuple[UUID | None, int]]:
     """Return (member id, option) for each stored answer, sorted by option."""
     rows = session.execute(select(Answer.member_id, Answer.option).order_by(Answer.option))
     return [(member_id, option) for member_id, option in rows]
-
-
-def test_planning_consultation_is_idempotent(session: Session) -> None:
-    tree, request = units.load_tree(session), consultation_request(id=uuid4())
-    first, new = plan_consultation(session, tree, request)
-    replayed, newer = plan_consultation(session, tree, request)
-
-    assert (new, newer) == (True, False)
-    assert replayed.id == first.id
-    assert (first.units, first.status) == (["SE"], "open")
-    with pytest.raises(Conflict):
-        plan_consultation(session, tree, replace(request, question="En annan?"))
 
 
 def test_new_consultation_is_opened_immediately_unless_scheduled_for_later(

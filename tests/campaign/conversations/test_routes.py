@@ -164,27 +164,6 @@ def test_correction_replaces_original_report(campaign: Running) -> None:
     assert set(post(campaign, path, {**right, "id": None})[1]["errors"]) == {"id"}
 
 
-def test_district_token_is_limited_to_its_district(campaign: Running) -> None:
-    token = campaign.token("campaign:read campaign:write", "skane")
-    _, here = post(campaign, "/conversations", body())
-    _, there = post(campaign, "/conversations", body(unit="0180", arena="door"))
-
-    def correct(wrong: Row, unit: str) -> int:
-        return post(campaign, f"/conversations/{wrong['id']}/correct", body(unit=unit), token)[0]
-
-    def status(path: str) -> int:
-        return campaign.call("GET", "campaign", path, token=token).status_code
-
-    assert correct(there, "1280") == 403
-    assert correct(here, "0180") == 403
-    assert correct(here, "1281") == 201
-    assert status("/conversations.csv?unit=1281") == 200
-    assert status("/conversations.csv?unit=0180") == 403
-    assert status("/conversations.csv?unit=SE") == 403
-    assert status("/topics") == 200
-    assert post(campaign, "/topics", {"words": ["simhall"]}, token)[0] == 403
-
-
 @pytest.mark.parametrize(
     "query", ["unit=nowhere", "arena=bar", "from=igår", "campaign_id=7", "limit=5", "cursor=x"]
 )

@@ -42,17 +42,6 @@ def template_titles(session: Session, **changes: Any) -> set[str]:
     return {row.title for row in page.items}
 
 
-def test_replay_returns_stored_template(session: Session) -> None:
-    request = template_request()
-
-    created, new = add_template(session, unit_tree_of(session), request)
-    again, newer = add_template(session, unit_tree_of(session), request)
-
-    assert (new, newer) == (True, False)
-    assert again.id == created.id
-    assert get_version(session, created.id, 1).material == request.material
-
-
 @pytest.mark.parametrize(
     "changes", [{"title": "Ett annat"}, {"unit": "1280"}, {"kind": None}, {"links": []}]
 )

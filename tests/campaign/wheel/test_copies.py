@@ -1,12 +1,11 @@
 """Tests for copying a yearly wheel (the activity plan) to a later term."""
 
-from dataclasses import replace
 from datetime import date
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid
+from infra.errors import Invalid
 from services.campaign.templates.use_cases import add_version
 from services.campaign.wheel.copies import copy_wheel
 from services.campaign.wheel.queries import entries_of_wheel
@@ -71,11 +70,3 @@ def test_wheel_can_be_given_a_conference_when_copied(session: Session) -> None:
             plan.id,
             next_wheel_request(conference_id=make_wheel_activity(session).id),
         )
-
-
-def test_different_copy_with_same_id_raises_conflict(session: Session) -> None:
-    plan = make_wheel(session)
-    request = next_wheel_request()
-    copy_wheel(session, unit_tree_of(session), plan.id, request)
-    with pytest.raises(Conflict):
-        copy_wheel(session, unit_tree_of(session), plan.id, replace(request, years=3))

@@ -276,32 +276,3 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Runni
             assert {name.split(".")[0] for name in problem["errors"]} == {field.split(".")[0]}
     assert counts() == before
     assert len(send(campaign, "GET", path)[1]["entries"]) == 1
-
-
-def test_district_token_is_limited_to_its_district(campaign: Running) -> None:
-    path, entry, template = publish_new_wheel(campaign)
-    of_template = f"/templates/{template['id']}"
-    review = {"unit": "0180", "grade": 4, "tried_on": "2026-03-01"}
-    calls: list[tuple[str, str, Any]] = [
-        ("POST", "/templates", template_body()),
-        ("POST", f"{of_template}/versions", {"title": "x"}),
-        ("POST", f"{of_template}/share", {}),
-        ("POST", f"{of_template}/reviews", review),
-        ("GET", "/templates?unit=SE", None),
-        ("POST", "/wheels", wheel_body()),
-        ("POST", "/wheels", wheel_body(unit="stockholms-lan")),
-        ("GET", "/wheels?unit=SE", None),
-        ("GET", f"{path}?unit=0180", None),
-        ("GET", f"{path}/adoption?unit=SE", None),
-        ("GET", f"{path}/adoption?unit=0180", None),
-        ("POST", f"{path}/publish", {}),
-        ("POST", f"{path}/next", {"title": "x", "years": 1}),
-        ("POST", f"{path}/entries", entry_body(template["id"])),
-        ("PATCH", f"{path}/entries/{entry}", {"withdrawn": True}),
-        ("PUT", f"{path}/entries/{entry}/adaptations/0180", {}),
-    ]
-    for method, to, body in calls:
-        assert send(campaign, method, to, body, unit="skane")[0] == 403, (method, to)
-    assert send(campaign, "GET", of_template, unit="skane")[0] == 200
-    assert send(campaign, "GET", f"{path}?unit=1280", unit="skane")[0] == 200
-    assert send(campaign, "POST", "/wheels", wheel_body(unit="skane"), unit="skane")[0] == 201

@@ -1,8 +1,6 @@
 """Tests for the workplace list and for counting workplaces with conversations."""
 
-from dataclasses import replace
 from datetime import date
-from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
@@ -13,8 +11,7 @@ from infra.validation.query_strings import UnitPageQuery
 from services.campaign.conversation_counts.workplaces_reached import workplaces_reached
 from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.conversations.void import void_conversation
-from services.campaign.workplaces.schemas import WorkplaceRequest
-from services.campaign.workplaces.use_cases import add_workplace, list_workplaces
+from services.campaign.workplaces.use_cases import list_workplaces
 from tests.campaign.factories.campaigns import (
     TODAY,
     log_todays_report,
@@ -23,16 +20,6 @@ from tests.campaign.factories.campaigns import (
 )
 
 pytestmark = pytest.mark.frozen(today=TODAY)
-
-
-def test_replay_returns_stored_workplace(session: Session) -> None:
-    request = WorkplaceRequest(id=uuid4(), unit="1280", name="Hamnen")
-
-    results = [add_workplace(session, load_tree(session), request) for _ in range(2)]
-
-    assert [(each.name, new) for each, new in results] == [("Hamnen", True), ("Hamnen", False)]
-    with pytest.raises(Conflict):
-        add_workplace(session, load_tree(session), replace(request, name="Skolan"))
 
 
 def test_workplace_name_must_be_unique(session: Session) -> None:

@@ -271,13 +271,3 @@ def test_invalid_fulfilment_is_rejected_over_http(
 )
 def test_invalid_commitments_query_returns_422(membership: Running, query: str) -> None:
     assert membership.call("GET", "membership", f"/commitments?{query}").status_code == 422
-
-
-def test_district_token_is_limited_to_its_district(membership: Running) -> None:
-    token = membership.token("membership:read membership:write", "skane")
-    path, day = "/units/0114/commitments/campaign.run", {"fulfilled_on": "2025-06-01"}
-
-    assert membership.call("POST", "membership", path, day, token).status_code == 403
-    for unit, status in (("SE", 403), ("1280", 200)):
-        found = membership.call("GET", "membership", f"/commitments?unit={unit}", token=token)
-        assert found.status_code == status

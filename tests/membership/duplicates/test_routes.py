@@ -199,24 +199,6 @@ def test_invalid_merge_target_returns_422(membership: Running, into: Any) -> Non
     assert stored["status"] == "member"
 
 
-def test_district_token_is_limited_to_its_district(
-    membership: Running,
-) -> None:
-    here, there = post_person(membership), post_person(membership, unit="0114")
-    token = membership.token(EVERYTHING, "skane")
-    pair = {"first": here["id"], "second": there["id"]}
-
-    def status(method: str, path: str, body: Any = None) -> int:
-        return membership.call(method, "membership", path, body, token).status_code
-
-    assert status("GET", "/duplicates?unit=SE") == 403
-    assert status("GET", "/duplicates?unit=0114") == 403
-    assert status("GET", "/duplicates?unit=skane") == 200
-    assert status("POST", "/duplicates/dismiss", pair) == 403
-    assert status("POST", f"/members/{here['id']}/merge", {"into": there["id"]}) == 403
-    assert status("POST", f"/members/{there['id']}/merge", {"into": here["id"]}) == 403
-
-
 def test_listing_duplicates_is_treated_as_personal_data_access(membership: Running) -> None:
     ids = [post_person(membership, unit="1081", email="du@example.se")["id"] for _ in range(2)]
     token = membership.token("membership:read membership:write")

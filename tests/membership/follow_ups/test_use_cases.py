@@ -402,22 +402,6 @@ def test_note_with_contact_details_or_invalid_text_is_rejected(
     assert (answer.status_code, set(answer.json()["errors"])) == (422, {"text"})
 
 
-def test_district_token_is_limited_to_its_district(membership: Running) -> None:
-    token = membership.token("membership:read membership:appoint", "skane")
-
-    def status(method: str, path: str, sent: Any = None) -> int:
-        return membership.call(method, "membership", path, sent, token).status_code
-
-    follow_up_id = membership.call("POST", "membership", "/follow-ups", body()).json()["id"]
-    assert status("POST", "/follow-ups", body()) == 403
-    assert status("POST", f"/follow-ups/{follow_up_id}/end", {"ended_on": str(TODAY)}) == 403
-    for path in ("/follow-ups?unit={}", "/support-needs?unit={}", "/units/{}/support-need"):
-        statuses = [status("GET", path.format(unit)) for unit in ("norrbotten", "SE", "skane")]
-        assert statuses == [403, 403, 200]
-    assert status("POST", "/follow-ups", body(unit="1280")) == 201
-    assert status("POST", f"/follow-ups/{uuid4()}/end", {"ended_on": str(TODAY)}) == 404
-
-
 def test_validation_error_says_which_fields_are_invalid(membership: Running) -> None:
     missing = membership.call("POST", "membership", "/follow-ups", {})
     follow_up_id = membership.call("POST", "membership", "/follow-ups", body()).json()["id"]

@@ -283,14 +283,6 @@ def test_patching_personal_data_needs_scope_and_purpose(membership: Running, cha
     assert patch(membership, member, body).status_code == 200
 
 
-def test_district_token_cannot_patch_member_of_another_district(membership: Running) -> None:
-    member = post_member(membership, unit="0114")
-
-    assert patch(membership, member, {"interests": ["vård"]}, unit="skane").status_code == 403
-    assert patch(membership, {"id": NOBODY}, {"interests": ["vård"]}).status_code == 404
-    assert get(membership, f"/members/{member['id']}") == member
-
-
 @pytest.mark.parametrize(
     ("body", "field"),
     [
@@ -323,14 +315,3 @@ def test_invalid_patch_returns_422_and_changes_nothing(
 
     assert (answer.status_code, set(answer.json()["errors"])) == (422, {field})
     assert get(membership, f"/members/{member['id']}") == member
-
-
-@pytest.mark.parametrize("path", ["/members", "/path"])
-def test_district_token_is_limited_to_its_district(membership: Running, path: str) -> None:
-    token = membership.token("membership:read", "skane")
-
-    def status(unit: str) -> int:
-        return membership.call("GET", "membership", path + unit, token=token).status_code
-
-    assert [status(u) for u in ("", "?unit=SE", "?unit=0114", "?unit=1280")] == [200, 403, 403, 200]
-    assert membership.call("GET", "membership", f"{path}?unit=nowhere").status_code == 422

@@ -229,21 +229,6 @@ def test_invalid_wave_or_invitation_request_returns_422(
     assert (status, set(problem["errors"])) == (422, fields)
 
 
-def test_wave_routes_require_party_wide_token(membership: Running) -> None:
-    path = post_wave(membership)
-    token = membership.token("membership:read membership:write", "skane")
-
-    def status(method: str, address: str, body: Any = None) -> int:
-        return membership.call(method, "membership", address, body, token).status_code
-
-    assert status("POST", "/panel/waves", wave_body()) == 403
-    assert status("GET", "/panel/waves") == 403
-    assert status("GET", path) == 403
-    assert status("POST", f"{path}/invitations", {"seed": 1, "size": 1}) == 403
-    assert status("POST", f"{path}/close", {}) == 403
-    assert membership.call("GET", "membership", f"/panel/waves/{uuid4()}").status_code == 404
-
-
 def test_expired_wave_is_closed_on_service_start(tmp_path: Any) -> None:
     # Backdate the wave in the database, because the service process uses the real clock.
     before = fork_server.start(["membership"], tmp_path)

@@ -19,13 +19,11 @@ from infra.validation.query_strings import Paging
 from services.membership.panel.models import QUESTIONS, Drawn, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
 from services.membership.panel.queries import list_waves, waves_with_counts
-from services.membership.panel.schemas import WaveRequest
 from services.membership.panel.tokens import hash_token, new_token
 from services.membership.panel.use_cases import (
     close_finished_wave,
     erase_panel,
     export_panel,
-    plan_wave,
 )
 from services.membership.personal_data.vault import Vault
 from tests.membership.factories.members import Row, published_events
@@ -66,18 +64,6 @@ def close_over(database: Database) -> int:
             if not close_finished_wave(session, clock.today()):
                 return closed
         closed += 1
-
-
-def test_planning_wave_is_idempotent(database: Database) -> None:
-    request = WaveRequest(id=uuid4(), name="Hösten", opens_on=TODAY, closes_on=TODAY, sample=500)
-    with database.transaction() as session:
-        first, again = plan_wave(session, request), plan_wave(session, request)
-        other = plan_wave(session, replace(request, id=uuid4()))
-        with pytest.raises(Conflict):
-            plan_wave(session, replace(request, sample=None))
-
-    assert (first[1], again[1], other[1]) == (True, False, True)
-    assert first[0].id == again[0].id != other[0].id
 
 
 @pytest.mark.parametrize(

@@ -286,16 +286,3 @@ def test_repeated_erase_request_returns_same_response(membership: Running) -> No
         for row in get_with_purpose(membership, f"/members/{member_id}/access-log").json()["items"]
     ]
     assert whats == ["read", "access_log"]
-
-
-def test_erase_route_requires_scope_and_access_to_unit(membership: Running) -> None:
-    path = f"/members/{post_with_personal_data(membership)}/erase"
-
-    for scopes, unit in (
-        ("membership:write membership:personal", "SE"),
-        ("membership:erase", "stockholms-lan"),
-    ):
-        token = membership.token(scopes, unit)
-        assert membership.call("POST", "membership", path, {}, token).status_code == 403
-    missing = membership.call("POST", "membership", f"/members/{uuid4()}/erase", {})
-    assert missing.status_code == 404

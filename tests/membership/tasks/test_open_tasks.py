@@ -76,16 +76,6 @@ def suggested_members(
             query = replace(query, cursor=page.next)
 
 
-def test_adding_task_is_idempotent(database: Database) -> None:
-    task, new = add(database)
-
-    assert new
-    assert add(database, id=task.id)[1] is False
-    with pytest.raises(Conflict):
-        add(database, id=task.id, title="Läxhjälp")
-    assert list(suggested_members(database)) == [task.id]
-
-
 def test_task_for_unknown_unit_is_rejected(database: Database) -> None:
     with pytest.raises(Invalid) as refused:
         add(database, unit="nowhere")

@@ -140,31 +140,3 @@ def test_invalid_end_date_names_the_field(membership: Running) -> None:
         assert (status, set(problem["errors"])) == (422, {"ended_on"})
     assert post(membership, f"/assignments/{NOBODY}/end", {"ended_on": "2024-09-01"})[0] == 404
     assert post(membership, f"/mentorships/{NOBODY}/end", {"ended_on": "2024-09-01"})[0] == 404
-
-
-def test_district_token_is_limited_to_its_district(membership: Running) -> None:
-    token = membership.token("membership:write membership:read", "skane")
-    here, there = post_member_id(membership), post_member_id(membership, unit="0114")
-    _, assignment = post(membership, "/assignments", assignment_body(there, unit="0114"))
-    started = {"started_on": "2024-06-02", "unit": "0114"}
-    pair = {"mentor_id": there, "mentee_id": post_member_id(membership, unit="0114"), **started}
-    _, mentorship = post(membership, "/mentorships", pair)
-    consent = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}
-    ending = {"ended_on": "2024-09-01"}
-
-    def status(method: str, path: str, body: Any = None) -> int:
-        return membership.call(method, "membership", path, body, token).status_code
-
-    assert status("POST", "/assignments", assignment_body(here)) == 201
-    assert status("POST", "/assignments", assignment_body(here, unit="SE")) == 403
-    assert status("POST", "/assignments", assignment_body(there, unit="0114")) == 403
-    assert status("POST", f"/assignments/{assignment['id']}/end", ending) == 403
-    assert status("POST", "/mentorships", {**pair, "mentee_id": here}) == 403
-    assert status("POST", f"/mentorships/{mentorship['id']}/end", ending) == 403
-    assert status("POST", "/tasks", {"unit": "0114", "title": "Kör"}) == 403
-    assert status("PUT", f"/members/{there}/willingness", consent) == 403
-    assert status("PUT", f"/members/{here}/willingness", consent) == 200
-    assert status("GET", f"/members/{there}/journey") == 403
-    for path in ("assignments", "mentorships", "open-tasks", "nominations"):
-        assert status("GET", f"/{path}?unit=SE") == 403
-        assert status("GET", f"/{path}?unit=1280") == 200

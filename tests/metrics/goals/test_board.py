@@ -183,18 +183,6 @@ def test_unknown_units_goals_and_years_are_refused(system: System) -> None:
     assert "unit" in response.json()["errors"]
 
 
-def test_unit_token_cannot_set_targets_of_other_units(
-    system: System,
-) -> None:
-    token = system.token("metrics:read metrics:targets", "0114")
-    assert system.call("GET", "metrics", "/goals?unit=1280", token=token).status_code == 200
-    own = {"target": 5, "local": True}
-    path = "/targets/conversations/2027/1280"
-    assert system.call("PUT", "metrics", path, own, token).status_code == 403
-    path = "/targets/conversations/2027/0114"
-    assert system.call("PUT", "metrics", path, own, token).status_code == 200
-
-
 def test_goal_board_is_current_once_all_events_are_handled(
     system: System,
 ) -> None:

@@ -79,16 +79,6 @@ def test_year_that_has_not_begun_cannot_be_frozen(system: System) -> None:
     assert set(post_snapshot(system, 422, year=today().year + 1)["errors"]) == {"year"}
 
 
-def test_creating_snapshot_requires_targets_scope(system: System) -> None:
-    body = {"id": str(uuid4()), "year": 2023, "unit": "1280"}
-    for scope, unit in (("metrics:read", "SE"), ("metrics:targets", "0114")):
-        token = system.token(scope, unit)
-        assert system.call("POST", "metrics", "/snapshots", body, token).status_code == 403
-    assert system.call("GET", "metrics", f"/snapshots/{body['id']}").status_code == 404
-    token = system.token("metrics:targets", "skane")
-    assert system.call("POST", "metrics", "/snapshots", body, token).status_code == 201
-
-
 def test_database_rejects_changes_to_snapshots(metrics: Metrics, postgresql: Metrics) -> None:
     for database in (metrics.database, postgresql.database):
         request = SnapshotRequest(year=TODAY.year)

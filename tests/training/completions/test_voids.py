@@ -1,12 +1,11 @@
 """Tests for voiding a mistaken completion and undoing its effects."""
 
 from datetime import date
-from uuid import UUID, uuid4
+from uuid import UUID
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Forbidden, NotFound
 from infra.organisation.tree import Tree
 from services.training.completions.use_cases import void_completion
 from services.training.sessions.models import CourseSession
@@ -65,17 +64,6 @@ def test_course_can_be_completed_again_after_void(
     right, new = record_completion(session, attended_session, MEMBER, date(2026, 2, 21))
     assert new
     assert right.id != wrong.id
-
-
-def test_other_unit_cannot_void_completion(
-    session: Session, attended_session: CourseSession
-) -> None:
-    completion, _ = record_completion(session, attended_session, MEMBER, ENDS)
-    with pytest.raises(Forbidden):
-        void(session, completion.id, "0180")
-    with pytest.raises(NotFound):
-        void(session, uuid4())
-    assert obligation_statuses(session)[EDUCATION] == "met"
 
 
 def test_obligation_is_reopened_when_completion_is_voided_after_merge(

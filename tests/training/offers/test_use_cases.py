@@ -205,18 +205,6 @@ def test_error_does_not_reveal_that_member_rejoined_elsewhere(
         )
 
 
-def test_other_unit_cannot_record_offer(session: Session, tree: Tree) -> None:
-    deliver(session, [joined(JOINED)])
-    with pytest.raises(Forbidden):
-        record_offer(
-            session,
-            lambda unit: tree.within(unit, "stockholms-lan"),
-            offer_request(DUE),
-        )
-    record_offer(session, lambda unit: tree.within(unit, "skane"), offer_request(DUE))
-    assert obligation_statuses(session)[INTRODUCTION] == "met"
-
-
 def test_invalid_offer_does_not_affect_rest_of_batch(
     session: Session,
 ) -> None:

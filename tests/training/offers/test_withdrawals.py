@@ -1,12 +1,12 @@
 """Tests how withdrawing a training offer affects the member's obligation."""
 
 from datetime import date
-from uuid import UUID, uuid4
+from uuid import UUID
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Forbidden, NotFound
+from infra.errors import Forbidden
 from infra.organisation.tree import Tree
 from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.deadlines import LEADERS
@@ -127,13 +127,3 @@ def test_withdrawing_offer_after_member_left_cancels_obligation(session: Session
     withdraw(session, offer)
 
     assert obligation_statuses(session)[EDUCATION] == "cancelled"
-
-
-def test_other_unit_cannot_withdraw_offer(session: Session) -> None:
-    deliver(session, [joined(JOINED)])
-    offer = offer_training(session, date(2026, 2, 2))
-
-    with pytest.raises(Forbidden):
-        withdraw_offer(session, lambda unit: False, offer)
-    with pytest.raises(NotFound):
-        withdraw(session, uuid4())

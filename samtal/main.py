@@ -83,6 +83,9 @@ def main() -> None:
         # Libraries warn while they are imported. The log takes these records once it is set up.
         logging.captureWarnings(True)
         logging.getLogger().addHandler(BufferingHandler(capacity=1000))
+    if sys.argv[1:2] == ["run"]:
+        # eventlet's monkey patch visits every object that exists, so it is quickest first.
+        import_module("infra.startup.runner")
     try:
         cli(prog_name="samtal")
     except ConfigError as error:

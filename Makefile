@@ -6,7 +6,7 @@ CHAOS_ARGS ?=
 MUTANTS_ARGS ?=
 # The rules of every service, one pass through RabbitMQ and PostgreSQL, and one story in a browser.
 SHORT_TESTS = tests/access tests/campaign tests/infra tests/mail tests/membership tests/metrics tests/samtal tests/training \
-	tests/test_hosted.py
+	tests/e2e/test_smoke.py tests/web/test_calls.py::test_officer_calls_invites_and_gives_newcomer_a_mentor
 # The tests start hundreds of processes: each would compile the project anew where this is set.
 export PYTHONDONTWRITEBYTECODE =
 
@@ -25,7 +25,7 @@ run: ## start all services in one process, play the demo and serve the goal boar
 
 test: setup ## run the short tests; starts RabbitMQ and PostgreSQL
 	@scripts/servers-install test
-	@scripts/run-tests -m "not long" $(or $(TESTS),$(SHORT_TESTS)) $(PYTEST_ARGS)
+	@scripts/run-tests -m "not long or smoke" $(or $(TESTS),$(SHORT_TESTS)) $(PYTEST_ARGS)
 
 test-all: setup ## run all tests, including upgrades and faults; with Docker, also the containers
 	@failed=0; \

@@ -1,18 +1,15 @@
 """Shared fixtures that start Samtal once per worker, in embedded or real mode."""
 
 import gc
-import re
 from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 import pytest
 import requests
 import structlog
 from hypothesis import HealthCheck, settings
-from xdist.scheduler import LoadFileScheduling
 
 from infra.config import SERVICES
 from infra.observability import outages
@@ -33,56 +30,6 @@ structlog.configure(
     [structlog.dev.ConsoleRenderer(exception_formatter=structlog.dev.plain_traceback)]
 )
 
-SHARED_SYSTEMS = {
-    "platform": re.compile(
-        r"tests/e2e/test_(deaths|losses|outages|real|repeats|rolling_upgrade)\.py"
-    ),
-    "commands": re.compile(
-        r"tests/samtal/(test_(board|commands|setup)|dead_letters/test_cli|importing/test_importer)"
-        r"|tests/samtal/doctor/test_database.py::test_service_clock"
-    ),
-    "mail": re.compile(r"tests/mail/test_\w+\.py"),
-    "real": re.compile(
-        r"tests/e2e/test_(?!kill|permissions|traces|rebuild.*embedded)"
-        r"|tests/infra/(events/test_unroutable|rabbitmq/test_connections|rpc/)"
-        r"|tests/samtal/(dead_letters/test_broker_queue|doctor/test_(broker|permissions))"
-        r"|tests/samtal/test_subscriber"
-        r"|.*[\[-]real[\]-]"
-    ),
-    "embedded": re.compile(
-        r"tests/access/(?!party_accounts)"
-        r"|tests/contract/test_clients"
-        r"|tests/web/(?!test_(first_day|goals|party_accounts)\.py)"
-        r"|tests/infra/http/test_(docs_page|http)\.py"
-        r"|tests/mail/unsubscribe/test_routes"
-        r"|tests/membership/interest_form/test_routes"
-        r"|tests/samtal/webhook/test_cli\.py"
-        r"|.*[\[-]embedded[\]-]"
-    ),
-}
-"""Maps each shared test system to a regex for the ids of the tests that use it.
-
-A test that is missing here still passes, but may start an extra copy of the system.
-"""
-
-
-class Scheduling(LoadFileScheduling):
-    """An xdist scheduler that runs all tests of a shared system on the same worker.
-
-    Each system therefore starts only once. Other tests are grouped by file.
-
-    We override a private method because xdist 3.8 ignores `xdist_group` marks under pytest 9.2.
-    """
-
-    def _split_scope(self, nodeid: str) -> str:
-        systems = (name for name, tests in SHARED_SYSTEMS.items() if tests.match(nodeid))
-        return next(systems, super()._split_scope(nodeid))
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Scheduling:
-    return Scheduling(config, log)
-
 
 @pytest.fixture(scope="session")
 def broker() -> Iterator[RabbitServer]:
@@ -99,13 +46,6 @@ def databases() -> Iterator[PostgresServer]:
     with postgres(settings={"autovacuum": "off"}) as server:
         server.create_databases(SERVICES)
         yield server
-
-
-IN_BOTH_MODES = pytest.mark.parametrize("system", ["embedded", "real"], indirect=True)
-"""A marker that makes `make test` run a test in both embedded and real mode.
-
-Use it for tests that depend on RabbitMQ or PostgreSQL behaviour.
-"""
 
 
 @dataclass
@@ -204,12 +144,9 @@ def real(
         yield system
 
 
-@pytest.fixture(params=["embedded", pytest.param("real", marks=pytest.mark.long)])
+@pytest.fixture(params=["embedded", "real"])
 def system(request: pytest.FixtureRequest) -> System:
-    """Run the test against Samtal in embedded mode and in real mode.
-
-    `make test` skips real mode unless the test is marked with IN_BOTH_MODES.
-    """
+    """Run the test in both modes. Use `embedded` if the modes cannot differ."""
     chosen: System = request.getfixturevalue(request.param)
     return chosen
 

@@ -5,12 +5,27 @@ import tempfile
 from functools import cache
 from pathlib import Path
 
+from sqlalchemy import Connection, Dialect, Engine, event
+from sqlalchemy.engine.interfaces import CompiledCacheType
+
 from infra.config import SERVICES
 from infra.database import Database, migrate
 from infra.events import partitions
 from tests.servers import PostgresServer
 
 SQLITE = "sqlite:///"
+
+_dialects: dict[str, Dialect] = {}
+_compiled_statements: CompiledCacheType = {}
+
+
+@event.listens_for(Engine, "engine_connect")
+def _share_compiled_statements(connection: Connection) -> None:
+    """Let all SQLite engines share one cache, or each test would compile its statements anew."""
+    if connection.dialect.name == "sqlite":
+        # The dialect is a part of the cache key.
+        connection.dialect = _dialects.setdefault("sqlite", connection.dialect)
+        connection.execution_options(compiled_cache=_compiled_statements)
 
 
 def new_database(url: str, service: str) -> Database:

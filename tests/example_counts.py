@@ -21,14 +21,9 @@ def examples(maximum: int) -> int:
     return max(1, round(maximum * SHARE))
 
 
-def some(cases: Iterable[Case], mode: str = "real") -> Iterator[Case]:
-    """Return an evenly spaced sample of the cases, to keep the test run short.
-
-    `make test` uses every eighth case. `make test-all` uses every second case on PostgreSQL and
-    every fourth case on SQLite.
-    """
-    step = 2 if mode == "real" else 4
-    return islice(cases, 0, None, 8 if EXAMPLES == "few" else step)
+def some(cases: Iterable[Case]) -> Iterator[Case]:
+    """Return an evenly spaced sample of the cases, to keep the test run short."""
+    return islice(cases, 0, None, round(1 / SHARE))
 
 
 def tried(maximum: int) -> Callable[[Any], Any]:

@@ -9,11 +9,11 @@ import pytest
 from tests.attacks.over_rpc import RpcApi
 from tests.conftest import System
 from tests.contract.api import Api
-from tests.contract.conftest import api, givens, stored, unchanged
+from tests.contract.conftest import api, givens, stored, system, unchanged
 from tests.contract.given import Given
 from tests.rpc import PlainCaller
 
-__all__ = ["api", "givens", "stored", "unchanged"]
+__all__ = ["api", "givens", "stored", "system", "unchanged"]
 
 
 @pytest.fixture

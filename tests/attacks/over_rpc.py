@@ -12,7 +12,7 @@ from tests.contract.client import Answer
 from tests.process import answer_token
 from tests.rpc import PlainCaller
 
-OVER_RPC = pytest.param("real", "rpc", marks=pytest.mark.long)
+OVER_RPC = ("real", "rpc")
 BOTH_WAYS = pytest.mark.parametrize(
     ("system", "way"), [("embedded", "http"), OVER_RPC], indirect=["system"]
 )

@@ -36,7 +36,17 @@ TABLES_OF_JOBS = {"published_commitment"}
 EXPIRING = {"application", "attempt", "challenge", "sign_in_code"}
 """Tables from which a job deletes rows that earlier tests left. Only new rows are a change."""
 
+IN_BOTH_MODES = pytest.mark.parametrize("system", ["embedded", "real"], indirect=True)
+"""Marks a test whose result can differ on PostgreSQL."""
+
 Unchanged = Callable[[], AbstractContextManager[None]]
+
+
+@pytest.fixture(params=["embedded"])
+def system(request: pytest.FixtureRequest) -> System:
+    """Samtal in embedded mode, unless the test names its modes."""
+    chosen: System = request.getfixturevalue(request.param)
+    return chosen
 
 
 @pytest.fixture(scope="session")

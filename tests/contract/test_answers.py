@@ -10,10 +10,9 @@ from jsonschema import Draft202012Validator, FormatChecker
 
 from infra.config import SERVICES
 from tests.attacks.test_rights import is_party_wide
-from tests.conftest import IN_BOTH_MODES
 from tests.contract.api import WHY, Api, Operation
 from tests.contract.client import Answer
-from tests.contract.conftest import Unchanged
+from tests.contract.conftest import IN_BOTH_MODES, Unchanged
 from tests.contract.given import NOT_THERE, RECENT, TODAY, Given
 from tests.process import answer_token
 
@@ -362,6 +361,7 @@ def test_valid_request_returns_documented_response(given: Given, api: Api, servi
         assert not of_a_batch or of_a_batch.get("rejected", 0) == 0, f"{op}: {response.text}"
 
 
+@IN_BOTH_MODES
 def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if op.is_list and not op.in_path]
     assert lists
@@ -410,6 +410,7 @@ def test_replay_behaviour_is_declared_for_every_write_route(api: Api) -> None:
 
 
 @pytest.mark.parametrize("name", OTHERS)
+@IN_BOTH_MODES
 def test_request_can_be_replayed_only_with_same_body(given: Given, api: Api, name: str) -> None:
     op = api.operation(name)
     path, body = given.path_values(op), given.body(op)

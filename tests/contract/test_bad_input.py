@@ -18,6 +18,9 @@ from tests.contract.given import BODIES, IN_PATHS, Given
 from tests.contract.wrong import MARK, Spoiled, spoiled, wrong_query
 from tests.example_counts import some
 
+ON_POSTGRESQL = pytest.mark.parametrize("system", ["real"], indirect=True)
+"""Validation is the same in both modes, and PostgreSQL refuses more of what slips through it."""
+
 CURSORS = (
     "[]",
     "{}",
@@ -121,6 +124,7 @@ def test_every_route_has_valid_sample_request(api: Api) -> None:
     assert named == set(IN_PATHS), "IN_PATHS has a value for each name in an address, and no other."
 
 
+@ON_POSTGRESQL
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_body_field_rejects_invalid_values(
     given: Given, api: Api, service: str, unchanged: Unchanged
@@ -134,7 +138,7 @@ def test_every_body_field_rejects_invalid_values(
     )
     faults, sent = [], 0
     with unchanged():
-        for op, path, wrong in some(cases, api.system.mode):
+        for op, path, wrong in some(cases):
             sent += 1
             why = fault(api.send(op, path, wrong.body), wrong)
             if why:
@@ -143,6 +147,7 @@ def test_every_body_field_rejects_invalid_values(
     assert sent > 50
 
 
+@ON_POSTGRESQL
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_query_parameter_rejects_invalid_values(
     given: Given, api: Api, service: str, unchanged: Unchanged
@@ -151,7 +156,7 @@ def test_every_query_parameter_rejects_invalid_values(
     cases = ((op, path, *wrong) for op, path in routes for wrong in wrong_queries(op))
     faults = []
     with unchanged():
-        for op, path, name, query in some(cases, api.system.mode):
+        for op, path, name, query in some(cases):
             response = api.send(op, path, query=query)
             why = problem_of(response, (422,))
             if not why and name not in response.json().get("errors", {}):
@@ -164,6 +169,7 @@ def test_every_query_parameter_rejects_invalid_values(
     assert routes
 
 
+@ON_POSTGRESQL
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_path_parameter_rejects_invalid_values(
     given: Given, api: Api, service: str, unchanged: Unchanged
@@ -179,7 +185,7 @@ def test_every_path_parameter_rejects_invalid_values(
     )
     faults = []
     with unchanged():
-        for op, path, name, body in some(cases, api.system.mode):
+        for op, path, name, body in some(cases):
             # The values are already percent-encoded, which is the only way to send invalid UTF-8.
             why = problem_of(api.send_as_it_is(op, op.path.format_map(path), body), (404, 422))
             if why:

@@ -10,10 +10,9 @@ from uuid import uuid4
 
 import pytest
 
-from tests.conftest import IN_BOTH_MODES
 from tests.contract.api import Api
 from tests.contract.client import Answer
-from tests.contract.conftest import Unchanged
+from tests.contract.conftest import IN_BOTH_MODES, Unchanged
 from tests.contract.given import TODAY, Given
 from tests.contract.wrong import ANY_KIND, MARK, spoiled
 
@@ -135,6 +134,7 @@ def test_non_object_items_are_rejected_individually(batch: Batch) -> None:
     assert batch.statuses(items) == expected
 
 
+@IN_BOTH_MODES
 def test_invalid_items_do_not_block_valid_items(
     batch: Batch,
 ) -> None:
@@ -158,6 +158,7 @@ def test_invalid_items_do_not_block_valid_items(
             assert MARK not in str(result)
 
 
+@IN_BOTH_MODES
 def test_item_with_unstorable_character_is_rejected_individually(batch: Batch) -> None:
     items = [batch.item() for _ in range(5)]
     items[1]["id"] = f"{MARK}\ud800"

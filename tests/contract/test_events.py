@@ -25,6 +25,7 @@ from services.mail.deliveries.use_cases import record_bounce, record_offer
 from tests.answer_links import database_of
 from tests.conftest import System
 from tests.contract.api import Api
+from tests.contract.conftest import IN_BOTH_MODES
 from tests.contract.given import LONG_AGO, RECENT, TODAY, TOMORROW, Body, Given
 from tests.mail.stored import key_sent_to, stored_delivery, stored_message
 from tests.panel import answered_wave
@@ -584,6 +585,7 @@ def drive_seats(given: Given) -> None:
     send("training", f"{course_session}/cancel", {"reason": "weather"})
 
 
+@IN_BOTH_MODES
 def test_personal_data_is_stored_only_in_encrypted_column(
     driven: Given, api: Api, system: System, request: pytest.FixtureRequest
 ) -> None:
@@ -683,6 +685,7 @@ def dump(databases: PostgresServer, database: str) -> bytes:
 
 
 @pytest.mark.parametrize("service", SERVICES)
+@IN_BOTH_MODES
 def test_feed_has_consecutive_positions_and_no_duplicates(
     given: Given, api: Api, service: str
 ) -> None:

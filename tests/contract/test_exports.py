@@ -15,6 +15,7 @@ import pytest
 
 from infra.config import SERVICES
 from tests.contract.api import Api
+from tests.contract.conftest import IN_BOTH_MODES
 from tests.contract.given import Given
 from tests.process import PROJECT, environment
 from tests.workbooks import cells
@@ -40,6 +41,7 @@ def as_cell(value: object) -> str:
 
 
 @pytest.mark.parametrize("noun", NOUNS)
+@IN_BOTH_MODES
 def test_export_rows_match_list_items(given: Given, api: Api, noun: str) -> None:
     service = NOUNS[noun]
     listed = {item["id"]: item for item in api.listed(api.operation(f"{service} GET /{noun}"))}

@@ -3,11 +3,14 @@
 import re
 from uuid import uuid4
 
+import pytest
 import requests
 
 from infra.clock import now, rfc3339, today
 from tests.mail.stored import key_in
 from tests.mail.system import MailSystem
+
+pytestmark = pytest.mark.long
 
 UNIT = "2460"
 

@@ -17,6 +17,8 @@ from tests.mail.stored import stored_message
 from tests.mail.system import MailSystem, Person
 from tests.process import eventually
 
+pytestmark = pytest.mark.long
+
 SENT = ("sent", None)
 
 

@@ -12,6 +12,8 @@ from tests.mail.system import MailSystem, Person
 from tests.process import eventually
 from tests.servers.smtp import Received
 
+pytestmark = pytest.mark.long
+
 UNIT = "2480"
 LINK = "https://meet.example/rum"
 AGENDA = "Vi börjar med fika."

@@ -423,6 +423,7 @@ def test_invalid_organisation_file_is_rejected_entirely(membership: Running) -> 
     assert set(refused[2][1]["errors"]) == {"units.0.name"}
 
 
+@pytest.mark.long
 def test_accepted_member_survives_process_kill(tmp_path: Any) -> None:
     before = fork_server.start(["membership"], tmp_path)
     try:

@@ -4,7 +4,9 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import date, timedelta
+from functools import cache
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -57,9 +59,20 @@ def create_empty_metrics(folder: str | Path) -> Metrics:
 
 def create_metrics(folder: str | Path) -> Metrics:
     """Create a metrics service with its own database and the test units registered."""
+    Path(folder, "metrics.db").write_bytes(_file_with_units())
     result = create_empty_metrics(folder)
-    deliver(result, *(registered(code) for code in UNITS))
+    for code in UNITS:
+        publish(result, registered(code))
     return result
+
+
+@cache
+def _file_with_units() -> bytes:
+    with TemporaryDirectory() as folder:
+        metrics = create_empty_metrics(folder)
+        deliver(metrics, *(registered(code) for code in UNITS))
+        metrics.database.close()
+        return Path(folder, "metrics.db").read_bytes()
 
 
 def registered(code: str, version: int = 1, **changes: Any) -> SampleEvent:

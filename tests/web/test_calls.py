@@ -85,7 +85,6 @@ def search(page: Page, text: str) -> None:
     press(page, "Sök")
 
 
-@pytest.mark.smoke
 @pytest.mark.story(4)
 def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded: System) -> None:
     unit, name, email = "2081", "Nora Nykvist", f"{uuid4().hex}@example.se"

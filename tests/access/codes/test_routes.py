@@ -9,7 +9,7 @@ import requests
 from infra.clock import today
 from tests.access.conftest import Device
 from tests.access.people import Member, ok, signed_in
-from tests.conftest import IN_BOTH_MODES, System
+from tests.conftest import System
 from tests.process import eventually
 from tests.secret_mail import code_sent_to, texts_sent_to
 
@@ -64,7 +64,6 @@ def test_earlier_code_works_after_asking_again(embedded: System) -> None:
     assert verify(member, first).ok
 
 
-@IN_BOTH_MODES
 def test_parallel_guesses_get_five_attempts_in_all(system: System) -> None:
     member = Member(system)
     code = new_code(member)

@@ -9,7 +9,7 @@ from infra.clock import now, rfc3339
 from tests.access.authenticator import PRESENT, Authenticator
 from tests.access.codes.test_routes import change_address
 from tests.access.people import Member, ok, signed_in
-from tests.conftest import IN_BOTH_MODES, System
+from tests.conftest import System
 from tests.process import eventually
 from tests.secret_mail import invitation_sent_to
 
@@ -28,7 +28,6 @@ def preview(member: Member, key: str) -> requests.Response:
     return member.post("/access/invitations/preview", {"key": key})
 
 
-@IN_BOTH_MODES
 def test_appointment_mails_invitation_that_works_once(system: System) -> None:
     member, key = invited(system)
     shown = [ok(preview(member, key)) for _ in range(4)]

@@ -29,6 +29,8 @@ from tests.access.party_accounts.provider import (
 )
 from tests.process import eventually
 
+pytestmark = pytest.mark.long
+
 METADATA = "/.well-known/openid-configuration"
 
 
@@ -169,7 +171,6 @@ def test_broken_provider_is_reported_as_unavailable(
     assert (response.status_code, response.headers["Retry-After"]) == (503, "1")
 
 
-@pytest.mark.long
 def test_unresponsive_provider_does_not_block_other_requests(site: Site) -> None:
     silence, asked = threading.Event(), []
 

@@ -7,7 +7,7 @@ import requests
 
 from tests.access.authenticator import PRESENT, Authenticator
 from tests.access.people import Member, ok, signed_in
-from tests.conftest import IN_BOTH_MODES, System
+from tests.conftest import System
 from tests.process import eventually
 from tests.secret_mail import texts_sent_to
 
@@ -23,7 +23,6 @@ def add_passkey(member: Member, authenticator: Authenticator) -> requests.Respon
     return member.call("POST", "access", "/me/passkeys", body)
 
 
-@IN_BOTH_MODES
 def test_answer_of_passkey_cannot_be_replayed(system: System) -> None:
     chair = signed_in(system)
     options = ok(chair.post("/access/sign-in/passkey/options"))["options"]

@@ -215,6 +215,7 @@ def test_invalid_topic_is_rejected(campaign: Running, words: Any) -> None:
     assert {name.partition(".")[0] for name in problem["errors"]} == {"words"}
 
 
+@pytest.mark.long
 def test_importing_same_file_twice_does_not_duplicate_reports(
     campaign: Running, tmp_path: Path
 ) -> None:

@@ -10,7 +10,7 @@ import requests
 
 from infra import clock
 from infra.security.caller import LinkSession
-from tests.conftest import IN_BOTH_MODES, System
+from tests.conftest import System
 
 NO_DOORS = {"no_answer": 0, "declined": 0, "return_later": 0, "conversation": 0}
 Body = dict[str, Any]
@@ -98,7 +98,6 @@ def phone(embedded: System) -> Phone:
     return Phone(embedded)
 
 
-@IN_BOTH_MODES
 def test_conversations_visits_and_tallies_share_one_daily_limit(system: System) -> None:
     phone = Phone(system)
     tallied, visited = phone.take_area(), phone.take_area("visits")
@@ -119,7 +118,6 @@ def test_conversations_visits_and_tallies_share_one_daily_limit(system: System) 
     assert phone.conversations() == 300
 
 
-@IN_BOTH_MODES
 def test_concurrent_requests_cannot_exceed_limits(system: System) -> None:
     phone = Phone(system)
     for _ in range(6):
@@ -240,7 +238,6 @@ def test_area_without_reported_doors_cannot_be_marked_done(phone: Phone) -> None
     assert phone.post(f"/areas/{area_id}/release", {"reason": "done"}).ok
 
 
-@IN_BOTH_MODES
 def test_officer_can_take_back_areas_from_volunteer(system: System) -> None:
     phone, since = Phone(system), clock.now().astimezone(clock.STOCKHOLM).isoformat()
     finished, held, others = phone.take_area(), phone.take_area(), phone.add_area()

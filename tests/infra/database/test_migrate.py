@@ -152,6 +152,7 @@ def test_schema_of_earlier_prerelease_is_refused(tmp_path: Path, revision: str) 
     database.close()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["run", "demo"])
 def test_outdated_data_folder_is_refused_and_left_unchanged(tmp_path: Path, name: str) -> None:
     with_revision(tmp_path, "0012").close()

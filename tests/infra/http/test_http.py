@@ -24,9 +24,9 @@ PROBLEM = "application/problem+json"
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-05-04"}
 
 
-def post(system: System, body: bytes | Iterator[bytes], **headers: str) -> requests.Response:
-    url = system.url("campaign") + "/conversations"
-    defaults = {"Authorization": f"Bearer {system.token()}", "Content-Type": "application/json"}
+def post(embedded: System, body: bytes | Iterator[bytes], **headers: str) -> requests.Response:
+    url = embedded.url("campaign") + "/conversations"
+    defaults = {"Authorization": f"Bearer {embedded.token()}", "Content-Type": "application/json"}
     return requests.post(url, data=body, headers={**defaults, **headers}, timeout=90)
 
 
@@ -43,20 +43,20 @@ def problem(answer: requests.Response, status: int) -> dict[str, Any]:
 @pytest.mark.parametrize(
     "path", ["/health/live", "/health/ready", "/prometheus", "/openapi.json", "/docs"]
 )
-def test_common_routes_need_no_token(system: System, service: str, path: str) -> None:
-    assert requests.get(system.url(service) + path, timeout=90).status_code == 200
+def test_common_routes_need_no_token(embedded: System, service: str, path: str) -> None:
+    assert requests.get(embedded.url(service) + path, timeout=90).status_code == 200
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_docs_page_assets_are_served(system: System, service: str) -> None:
-    page = requests.get(system.url(service) + "/docs", timeout=90).text
+def test_docs_page_assets_are_served(embedded: System, service: str) -> None:
+    page = requests.get(embedded.url(service) + "/docs", timeout=90).text
     for name in ("swagger-ui.css", "swagger-ui-bundle.js"):
         assert f'"docs/{name}"' in page
-        assert requests.get(f"{system.url(service)}/docs/{name}", timeout=90).status_code == 200
-    problem(requests.get(f"{system.url(service)}/docs/../secrets.json", timeout=90), 404)
+        assert requests.get(f"{embedded.url(service)}/docs/{name}", timeout=90).status_code == 200
+    problem(requests.get(f"{embedded.url(service)}/docs/../secrets.json", timeout=90), 404)
     # Older Swagger UI versions cannot render OpenAPI 3.1.
-    version = system.call("GET", service, "/openapi.json").json()["openapi"]
-    script = requests.get(f"{system.url(service)}/docs/swagger-ui-bundle.js", timeout=90).text
+    version = embedded.call("GET", service, "/openapi.json").json()["openapi"]
+    script = requests.get(f"{embedded.url(service)}/docs/swagger-ui-bundle.js", timeout=90).text
     assert version.startswith("3.1.")
     assert "isOAS31" in script
 
@@ -90,57 +90,59 @@ def test_long_response_does_not_wait_for_delayed_tcp_ack(
     ],
 )
 def test_invalid_json_body_returns_400(
-    system: System, body: bytes, headers: dict[str, str]
+    embedded: System, body: bytes, headers: dict[str, str]
 ) -> None:
-    problem(post(system, body, **headers), 400)
+    problem(post(embedded, body, **headers), 400)
 
 
 @pytest.mark.parametrize("body", [b"[]", b'"text"', b"5", b"null", b"true"])
-def test_non_object_json_body_returns_422(system: System, body: bytes) -> None:
-    assert problem(post(system, body), 422)["errors"] == {"body": ["Invalid input type."]}
+def test_non_object_json_body_returns_422(embedded: System, body: bytes) -> None:
+    assert problem(post(embedded, body), 422)["errors"] == {"body": ["Invalid input type."]}
 
 
-def test_oversized_body_returns_413(system: System) -> None:
-    problem(post(system, b" " * 50_000_000), 413)
-    assert post(system, b"{}").status_code == 422
+def test_oversized_body_returns_413(embedded: System) -> None:
+    problem(post(embedded, b" " * 50_000_000), 413)
+    assert post(embedded, b"{}").status_code == 422
 
 
-def test_oversized_chunked_body_returns_413(system: System) -> None:
-    problem(post(system, (b" " * 100_000 for _ in range(60))), 413)
+def test_oversized_chunked_body_returns_413(embedded: System) -> None:
+    problem(post(embedded, (b" " * 100_000 for _ in range(60))), 413)
 
 
-def test_upload_returns_503_when_memory_budget_is_exhausted(system: System) -> None:
+def test_upload_returns_503_when_memory_budget_is_exhausted(embedded: System) -> None:
     size = 5_000_000
     beginning = (
         "POST /conversations/batch HTTP/1.1\r\nHost: slow\r\nContent-Type: application/json\r\n"
-        f"Authorization: Bearer {system.token()}\r\nContent-Length: {size}\r\n\r\n"
+        f"Authorization: Bearer {embedded.token()}\r\nContent-Length: {size}\r\n\r\n"
     )
-    with crowd(system.url("campaign"), MAX_BODY_MEMORY // size + 5, beginning.encode()) as clients:
+    with crowd(
+        embedded.url("campaign"), MAX_BODY_MEMORY // size + 5, beginning.encode()
+    ) as clients:
         answered, _, _ = select(clients, [], [], 90)
         assert answered[0].recv(12) == b"HTTP/1.1 503"
-        assert post(system, b"{}").status_code == 422
+        assert post(embedded, b"{}").status_code == 422
     batch = {"items": [], "note": " " * SMALL_BODY}
     eventually(
-        lambda: system.call("POST", "campaign", "/conversations/batch", batch).status_code == 422,
+        lambda: embedded.call("POST", "campaign", "/conversations/batch", batch).status_code == 422,
         "large bodies are read again",
     )
 
 
-def test_wrong_content_type_or_compressed_body_returns_415(system: System) -> None:
-    problem(post(system, b"<a/>", **{"Content-Type": "application/xml"}), 415)
-    problem(post(system, gzip.compress(b"{}"), **{"Content-Encoding": "gzip"}), 415)
+def test_wrong_content_type_or_compressed_body_returns_415(embedded: System) -> None:
+    problem(post(embedded, b"<a/>", **{"Content-Type": "application/xml"}), 415)
+    problem(post(embedded, gzip.compress(b"{}"), **{"Content-Encoding": "gzip"}), 415)
 
 
 @pytest.mark.parametrize("kind", ["application/x-www-form-urlencoded", "multipart/form-data"])
-def test_form_body_returns_415(system: System, kind: str) -> None:
-    problem(post(system, b"unit=1280", **{"Content-Type": kind}), 415)
+def test_form_body_returns_415(embedded: System, kind: str) -> None:
+    problem(post(embedded, b"unit=1280", **{"Content-Type": kind}), 415)
 
 
-def test_batch_route_accepts_larger_bodies_than_other_routes(system: System) -> None:
-    detail = problem(post(system, b" " * (SMALL_BODY + 1)), 413)["detail"]
+def test_batch_route_accepts_larger_bodies_than_other_routes(embedded: System) -> None:
+    detail = problem(post(embedded, b" " * (SMALL_BODY + 1)), 413)["detail"]
     assert str(SMALL_BODY) in detail
     batch = {"items": [REPORT], "note": " " * SMALL_BODY}
-    answer = system.call("POST", "campaign", "/conversations/batch", batch)
+    answer = embedded.call("POST", "campaign", "/conversations/batch", batch)
     assert set(problem(answer, 422)["errors"]) == {"note"}
 
 
@@ -172,32 +174,32 @@ def test_endless_chunk_line_ends_the_connection(embedded: System, has_token: boo
         client.sendall(head.encode() + b"1" * 50_000_000)
 
 
-def test_responses_have_cache_and_security_headers(system: System) -> None:
-    answer = system.call("GET", "campaign", "/conversations?limit=1")
+def test_responses_have_cache_and_security_headers(embedded: System) -> None:
+    answer = embedded.call("GET", "campaign", "/conversations?limit=1")
     assert answer.headers["Cache-Control"] == "no-store"
     assert answer.headers["X-Content-Type-Options"] == "nosniff"
-    page = requests.get(system.url("campaign") + "/docs", timeout=90)
+    page = requests.get(embedded.url("campaign") + "/docs", timeout=90)
     assert "frame-ancestors 'none'" in page.headers["Content-Security-Policy"]
     assert "'unsafe-inline'" not in page.headers["Content-Security-Policy"].split("style-src")[0]
 
 
-def test_oversized_survey_answer_returns_413(system: System) -> None:
-    url = system.url("membership") + "/panel/answers"
+def test_oversized_survey_answer_returns_413(embedded: System) -> None:
+    url = embedded.url("membership") + "/panel/answers"
     problem(requests.post(url, json={"token": " " * 2000}, timeout=90), 413)
     problem(requests.post(url, json={"token": " " * 1000}, timeout=90), 422)
 
 
-def test_unknown_path_or_method_returns_404_or_405(system: System) -> None:
-    problem(system.call("GET", "campaign", "/nothing"), 404)
-    problem(system.call("DELETE", "campaign", "/conversations"), 405)
-    problem(system.call("POST", "campaign", "/conversations/not-a-uuid/void", {}), 404)
+def test_unknown_path_or_method_returns_404_or_405(embedded: System) -> None:
+    problem(embedded.call("GET", "campaign", "/nothing"), 404)
+    problem(embedded.call("DELETE", "campaign", "/conversations"), 405)
+    problem(embedded.call("POST", "campaign", "/conversations/not-a-uuid/void", {}), 404)
 
 
-def test_non_http_bytes_do_not_affect_other_requests(system: System) -> None:
-    address = system.url("campaign").removeprefix("http://").split(":")
+def test_non_http_bytes_do_not_affect_other_requests(embedded: System) -> None:
+    address = embedded.url("campaign").removeprefix("http://").split(":")
     with socket.create_connection((address[0], int(address[1])), timeout=90) as connection:
         connection.sendall(b"\x00\x01\x02 nonsense\r\n\r\n")
-    assert post(system, b"{}").status_code == 422
+    assert post(embedded, b"{}").status_code == 422
 
 
 @pytest.mark.parametrize(
@@ -260,33 +262,33 @@ def claims(**changes: Any) -> str:
         jwt.encode({"aud": "samtal"}, None, "none"),
     ],
 )
-def test_missing_or_invalid_token_returns_401(system: System, token: str | None) -> None:
+def test_missing_or_invalid_token_returns_401(embedded: System, token: str | None) -> None:
     headers = {} if token is None else {"Authorization": f"Bearer {token}"}
-    url = system.url("campaign") + "/conversations"
+    url = embedded.url("campaign") + "/conversations"
     answer = requests.post(url, json=REPORT, headers=headers, timeout=90)
     problem(answer, 401)
     assert answer.headers["WWW-Authenticate"] == "Bearer"
 
 
-def test_token_with_wrong_scope_or_unit_returns_403(system: System) -> None:
-    reading = system.token("campaign:read")
-    problem(system.call("POST", "campaign", "/conversations", REPORT, reading), 403)
-    elsewhere = system.token("campaign:write", "stockholms-lan")
-    problem(system.call("POST", "campaign", "/conversations", REPORT, elsewhere), 403)
-    unknown = system.token("campaign:write", "nowhere")
-    problem(system.call("POST", "campaign", "/conversations", REPORT, unknown), 403)
+def test_token_with_wrong_scope_or_unit_returns_403(embedded: System) -> None:
+    reading = embedded.token("campaign:read")
+    problem(embedded.call("POST", "campaign", "/conversations", REPORT, reading), 403)
+    elsewhere = embedded.token("campaign:write", "stockholms-lan")
+    problem(embedded.call("POST", "campaign", "/conversations", REPORT, elsewhere), 403)
+    unknown = embedded.token("campaign:write", "nowhere")
+    problem(embedded.call("POST", "campaign", "/conversations", REPORT, unknown), 403)
 
 
-def test_district_token_can_write_in_its_branches(system: System) -> None:
-    district = system.call("GET", "membership", "/units/1280").json()["parent"]
-    token = system.token("campaign:write campaign:read", district)
-    assert system.call("POST", "campaign", "/conversations", REPORT, token).status_code == 201
+def test_district_token_can_write_in_its_branches(embedded: System) -> None:
+    district = embedded.call("GET", "membership", "/units/1280").json()["parent"]
+    token = embedded.token("campaign:write campaign:read", district)
+    assert embedded.call("POST", "campaign", "/conversations", REPORT, token).status_code == 201
 
 
-def test_feed_rejects_token_with_wrong_scope_or_unit(system: System) -> None:
-    problem(system.call("GET", "campaign", "/events", token=system.token("campaign:read")), 403)
-    district = system.token("events:read", "skane")
-    problem(system.call("GET", "campaign", "/events", token=district), 403)
+def test_feed_rejects_token_with_wrong_scope_or_unit(embedded: System) -> None:
+    problem(embedded.call("GET", "campaign", "/events", token=embedded.token("campaign:read")), 403)
+    district = embedded.token("events:read", "skane")
+    problem(embedded.call("GET", "campaign", "/events", token=district), 403)
 
 
 @pytest.mark.parametrize(
@@ -304,32 +306,34 @@ def test_feed_rejects_token_with_wrong_scope_or_unit(system: System) -> None:
         ("limit=1&limit=2", "limit"),
     ],
 )
-def test_invalid_query_returns_422_naming_the_field(system: System, query: str, field: str) -> None:
-    answer = system.call("GET", "campaign", f"/conversations?{query}")
+def test_invalid_query_returns_422_naming_the_field(
+    embedded: System, query: str, field: str
+) -> None:
+    answer = embedded.call("GET", "campaign", f"/conversations?{query}")
     assert field in problem(answer, 422)["errors"]
 
 
-def test_feed_can_be_filtered_by_event_name(system: System) -> None:
-    page = system.call("GET", "membership", "/events?names=unit_changed,unit_registered&limit=5")
+def test_feed_can_be_filtered_by_event_name(embedded: System) -> None:
+    page = embedded.call("GET", "membership", "/events?names=unit_changed,unit_registered&limit=5")
     assert {event["type"] for event in page.json()["items"]} == {"membership.unit_registered.v1"}
-    invalid = system.call("GET", "membership", "/events?names=unit_changed,")
+    invalid = embedded.call("GET", "membership", "/events?names=unit_changed,")
     assert "names" in problem(invalid, 422)["errors"]
 
 
-def test_request_id_is_copied_to_response_and_event(system: System) -> None:
-    url = system.url("campaign") + "/conversations"
+def test_request_id_is_copied_to_response_and_event(embedded: System) -> None:
+    url = embedded.url("campaign") + "/conversations"
     headers = {
-        "Authorization": f"Bearer {system.token()}",
+        "Authorization": f"Bearer {embedded.token()}",
         "X-Request-Id": "request-4711",
         "traceparent": "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01",
     }
     report = {**REPORT, "id": str(uuid4())}
-    system.settle()
-    head = system.call("GET", "campaign", "/events?limit=1").json()["head"]
+    embedded.settle()
+    head = embedded.call("GET", "campaign", "/events?limit=1").json()["head"]
     answer = requests.post(url, json=report, headers=headers, timeout=90)
     assert answer.headers["X-Request-Id"] == "request-4711"
-    system.settle()
-    events = system.call("GET", "campaign", f"/events?after={head}").json()["items"]
+    embedded.settle()
+    events = embedded.call("GET", "campaign", f"/events?after={head}").json()["items"]
     (event,) = [e for e in events if e["subject"] == f"conversation/{report['id']}"]
     assert event["correlationid"] == "request-4711"
     assert event["traceparent"] == headers["traceparent"]

@@ -22,6 +22,8 @@ from tests.process import Running, eventually
 from tests.servers import PostgresServer
 from tests.slow_clients import connect, crowd, drip
 
+pytestmark = pytest.mark.long
+
 EXCESS = 100
 
 
@@ -122,7 +124,6 @@ def batch_of_reports() -> dict[str, object]:
     return {"items": [{"id": str(uuid4()), **report} for _ in range(100)]}
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("system", ["real"], indirect=True)
 def test_excess_batches_get_503_while_small_requests_flow(
     system: System, databases: PostgresServer

@@ -4,8 +4,12 @@ import json
 from contextlib import closing
 from pathlib import Path
 
+import pytest
+
 from tests import process
 from tests.databases import copy_empty_file
+
+pytestmark = pytest.mark.long
 
 POLLS = ("/health/live", "/health/ready", "/prometheus", "/freshness", "/events")
 

@@ -30,7 +30,7 @@ def lines() -> Iterator[Lines]:
 
 
 @pytest.fixture
-def broker() -> Dependency:
+def dependency() -> Dependency:
     return Dependency("campaign", "broker", "Start it.")
 
 
@@ -39,13 +39,13 @@ def summary(lines: Lines) -> list[tuple[str, float | None]]:
 
 
 def test_outage_is_repeated_every_minute_until_it_ends(
-    broker: Dependency, clock: Mock, lines: Lines
+    dependency: Dependency, clock: Mock, lines: Lines
 ) -> None:
     for _ in range(150):
-        broker.failed(REFUSED, "relay")
+        dependency.failed(REFUSED, "relay")
         outages.log_reminders()
         clock.return_value += 1
-    broker.succeeded("relay")
+    dependency.succeeded("relay")
     clock.return_value += 100
     outages.log_reminders()
     expected = [("started", None), ("continued", 60), ("continued", 120), ("ended", 150)]
@@ -54,32 +54,34 @@ def test_outage_is_repeated_every_minute_until_it_ends(
     assert {line["remedy"] for line in lines[:3]} == {"Start it."}
 
 
-def test_second_outage_right_after_the_first_is_logged(broker: Dependency, lines: Lines) -> None:
+def test_second_outage_right_after_the_first_is_logged(
+    dependency: Dependency, lines: Lines
+) -> None:
     for _ in range(2):
-        broker.failed(REFUSED, "relay")
-        broker.succeeded("relay")
+        dependency.failed(REFUSED, "relay")
+        dependency.succeeded("relay")
     assert summary(lines) == [("started", None), ("ended", 0)] * 2
 
 
-def test_outage_lasts_until_every_reporter_succeeds(broker: Dependency, lines: Lines) -> None:
-    broker.failed(REFUSED, "consumer")
-    broker.failed(REFUSED, "rpc")
-    broker.succeeded("relay")
-    broker.succeeded("rpc")
+def test_outage_lasts_until_every_reporter_succeeds(dependency: Dependency, lines: Lines) -> None:
+    dependency.failed(REFUSED, "consumer")
+    dependency.failed(REFUSED, "rpc")
+    dependency.succeeded("relay")
+    dependency.succeeded("rpc")
     assert summary(lines) == [("started", None)]
-    broker.succeeded("consumer")
+    dependency.succeeded("consumer")
     assert summary(lines)[1:] == [("ended", 0)]
 
 
 def test_alternating_failures_and_successes_are_one_outage(
-    broker: Dependency, clock: Mock, lines: Lines
+    dependency: Dependency, clock: Mock, lines: Lines
 ) -> None:
     for _ in range(10):
-        broker.failed(REFUSED)
+        dependency.failed(REFUSED)
         clock.return_value += 1
-        broker.succeeded()
+        dependency.succeeded()
     clock.return_value += outages.SETTLE_SECONDS
-    broker.succeeded()
+    dependency.succeeded()
     assert summary(lines) == [("started", None), ("ended", 10)]
 
 
@@ -92,7 +94,7 @@ def test_alternating_failures_and_successes_are_one_outage(
     ],
 )
 def test_outage_line_quotes_no_data(
-    broker: Dependency, lines: Lines, error: Exception, logged: str
+    dependency: Dependency, lines: Lines, error: Exception, logged: str
 ) -> None:
-    broker.failed(error)
+    dependency.failed(error)
     assert lines[0]["error"] == logged

@@ -8,7 +8,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from infra import clock
 from infra.config import SERVICES
 from samtal.published.metric_names import metrics
-from tests.conftest import IN_BOTH_MODES, System
+from tests.conftest import System
 from tests.process import eventually
 
 
@@ -28,7 +28,6 @@ def wait_for(expected: float, system: System, at: str, name: str, /, **labels: s
     eventually(lambda: value(system, at, name, **labels) == expected, f"{name} is {expected}")
 
 
-@IN_BOTH_MODES
 @pytest.mark.parametrize("service", SERVICES)
 def test_exposed_prometheus_metrics_are_exactly_those_documented(
     system: System, service: str
@@ -40,7 +39,6 @@ def test_exposed_prometheus_metrics_are_exactly_those_documented(
     assert documented - found <= (set() if service == "metrics" else goals)
 
 
-@IN_BOTH_MODES
 @pytest.mark.long
 def test_goal_gauge_increases_after_conversation_is_reported(system: System) -> None:
     before = system.call("GET", "metrics", "/goals/conversations?unit=skane").json()["value"]

@@ -3,10 +3,14 @@
 from contextlib import closing
 from pathlib import Path
 
+import pytest
+
 from infra.config import SERVICES
 from tests import fork_server, process
 from tests.process import Running
 from tests.servers import free_ports
+
+pytestmark = pytest.mark.long
 
 JOIN = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Ada Provsson"}
 

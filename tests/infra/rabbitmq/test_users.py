@@ -7,11 +7,15 @@ from hashlib import sha256
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner, Result
 
 from infra.config import SERVICES
 from infra.rabbitmq import users
-from samtal.broker_definitions import external_users, own_users
-from tests.fork_server import samtal
+from samtal.broker_definitions import command, external_users, own_users
+
+
+def definitions(*arguments: str) -> Result:
+    return CliRunner().invoke(command, arguments, catch_exceptions=False)
 
 
 def reaches(pattern: str, *names: str) -> list[str]:
@@ -45,13 +49,13 @@ def test_subscriber_can_access_only_its_own_queues() -> None:
 @pytest.mark.parametrize(
     "name", ["metrics", "rpc", "amq", "samtal", "evt", "nameko", "a.b", "A", "", "a-b", ".*"]
 )
-def test_reserved_or_malformed_user_name_is_rejected(name: str, tmp_path: Path) -> None:
+def test_reserved_or_malformed_user_name_is_rejected(name: str) -> None:
     with pytest.raises(ValueError, match="small letters"):
         users.subscriber(name)
     with pytest.raises(ValueError, match="small letters"):
         users.caller(name)
-    refused = samtal(["broker-definitions", "--subscriber", name], tmp_path, {}, ok=False)
-    assert (refused.returncode, refused.stdout) == (2, "")
+    refused = definitions("--subscriber", name)
+    assert (refused.exit_code, refused.stdout) == (2, "")
 
 
 def test_subscribing_caller_has_exactly_the_permissions_of_both() -> None:
@@ -73,23 +77,23 @@ def test_password_is_stored_as_salted_hash() -> None:
 
 def test_user_without_password_is_not_created(tmp_path: Path) -> None:
     (tmp_path / "atlas").write_text("open sesame\n", encoding="utf-8")
-    arguments = ["broker-definitions", "--passwords", str(tmp_path)]
-    document = json.loads(samtal([*arguments, "--subscriber", "atlas"], tmp_path, {}).stdout)
+    arguments = ["--passwords", str(tmp_path)]
+    document = json.loads(definitions(*arguments, "--subscriber", "atlas").stdout)
     (user,) = document["users"]
     assert (user["name"], user["tags"]) == ("atlas", "")
     assert [each["user"] for each in document["permissions"]] == ["samtal", *SERVICES, "atlas"]
-    alone = json.loads(
-        samtal([*arguments, "--others-only", "--subscriber=atlas"], tmp_path, {}).stdout
-    )
+    alone = json.loads(definitions(*arguments, "--others-only", "--subscriber=atlas").stdout)
     assert [each["user"] for each in alone["permissions"]] == ["atlas"]
     assert alone["topic_permissions"] == []
-    unknown = samtal(arguments, tmp_path, {}, ok=False)
+    unknown = definitions(*arguments)
+    assert unknown.exit_code
     assert "a password for atlas, but there is no such user" in unknown.stderr
 
 
 def test_empty_password_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "metrics").write_text("\n", encoding="utf-8")
-    refused = samtal(["broker-definitions", "--passwords", str(tmp_path)], tmp_path, {}, ok=False)
+    refused = definitions("--passwords", str(tmp_path))
+    assert refused.exit_code
     assert "empty password for metrics" in refused.stderr
 
 

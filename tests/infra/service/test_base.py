@@ -4,10 +4,13 @@ import time
 from contextlib import closing, suppress
 from pathlib import Path
 
+import pytest
 import requests
 
 from tests import fork_server
 from tests.process import TIMEOUT_SECONDS
+
+pytestmark = pytest.mark.long
 
 
 def test_embedded_service_is_ready_only_after_loading_all_units(tmp_path: Path) -> None:

@@ -20,6 +20,8 @@ from tests.poison import LOGGED
 from tests.process import eventually
 from tests.servers import PostgresServer, RabbitServer
 
+pytestmark = pytest.mark.long
+
 UNIT = "2584"
 WRONG = {"unit": UNIT, "held_on": "2026-03-03", "count": "many"}
 

@@ -17,6 +17,8 @@ from tests import fork_server
 from tests.process import Running
 from tests.servers import free_ports
 
+pytestmark = pytest.mark.long
+
 STORED_KEY = {"SAMTAL_DATA_KEY": ""}
 OTHER_KEY = Fernet.generate_key().decode()
 JOIN = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Ada Provsson"}

@@ -22,6 +22,8 @@ from tests.membership.oversight.test_routes import appoint, read, token_for
 from tests.membership.requests import get, post_member
 from tests.process import TIMEOUT_SECONDS, Running, answer_token, eventually
 
+pytestmark = pytest.mark.long
+
 TODAY = str(clock.today())
 
 

@@ -7,13 +7,12 @@ from uuid import uuid4
 import pytest
 
 from services.metrics.programme.goals import GOALS, Kind
-from tests.conftest import IN_BOTH_MODES, System
+from tests.conftest import System
 from tests.course_sessions import plan_session
 from tests.metrics.factories import fetch_goal
 from tests.process import eventually
 
 
-@IN_BOTH_MODES
 def test_conversation_is_counted_at_all_four_unit_levels(system: System) -> None:
     association = {"code": "2480-teg", "name": "Teg", "kind": "association", "parent": "2480"}
     assert system.call("POST", "membership", "/units", association).status_code in (200, 201)

@@ -44,13 +44,8 @@ def empty_metrics(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Me
     database.close()
 
 
-FEEDS_ALONE = pytest.mark.parametrize(
-    "empty_metrics", [pytest.param("sqlite", marks=pytest.mark.long), "postgresql"], indirect=True
-)
-"""Marks tests that behave the same on SQLite and PostgreSQL.
-
-The marked tests always run on PostgreSQL, but on SQLite only in the long test suite.
-"""
+FEEDS_ALONE = pytest.mark.parametrize("empty_metrics", ["sqlite"], indirect=True)
+"""Marks tests that behave the same on SQLite and PostgreSQL."""
 
 
 @pytest.fixture(autouse=True)

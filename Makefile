@@ -23,7 +23,7 @@ run: ## start all services in one process, play the demo and serve the goal boar
 	@scripts/setup run
 	@.venv/bin/samtal demo
 
-test: setup ## run the short tests; starts RabbitMQ and PostgreSQL
+test: setup ## run the short tests; TESTS=tests/metrics runs a part of them
 	@scripts/servers-install test
 	@scripts/run-tests -m "not long or smoke" $(or $(TESTS),$(SHORT_TESTS)) $(PYTEST_ARGS)
 

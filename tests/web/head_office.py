@@ -5,13 +5,13 @@ Story 11 uses the three steps. They reach every member, so they need an installa
 
 import re
 from collections.abc import Sequence
-from functools import partial
 
 from playwright.sync_api import Page, expect
 
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS, MIN_PEOPLE
 from tests.access.people import ok
 from tests.conftest import System
+from tests.panel import GRADED
 from tests.process import eventually
 from tests.secret_mail import texts_sent_to
 from tests.web.conftest import check
@@ -32,27 +32,34 @@ def set_scene(system: System) -> list[str]:
     return addresses
 
 
-def open_mailed_link(phone: Page, system: System, address: str, kind: str) -> None:
-    def find(pattern: str) -> list[str]:
-        return re.findall(pattern, "\n".join(texts_sent_to(system, address)))
+def mailed_key(system: System, address: str, kind: str) -> str:
+    """Wait for the member's latest link to `/svara`, and return its key."""
 
-    links = eventually(partial(find, rf"/svara#{kind}=[\w-]+"), "the invitation arrives")
-    phone.goto("about:blank")
-    phone.goto(links[-1])
+    def find() -> list[str]:
+        return re.findall(rf"/svara#{kind}=([\w-]+)", "\n".join(texts_sent_to(system, address)))
+
+    return str(eventually(find, "the invitation arrives")[-1])
+
+
+def answer_yes(system: System, key: str) -> None:
+    link = ok(system.call("POST", "access", "/consultation-links/token", {"key": key}))
+    path = f"/consultations/{link['consultation_id']}/answers"
+    ok(system.call("POST", "campaign", path, {"option": 0}, link["token"]))
 
 
 def ask_all_members(page: Page, phone: Page, system: System, addresses: Sequence[str]) -> None:
-    """Five members answer on `phone`, four of them with yes. Then head office reads the result."""
+    """One member answers no on `phone`, and four more yes. Then head office reads the result."""
     page.goto("/consultations")
     press(page, "Fråga alla medlemmar")
     page.get_by_label("Fråga", exact=True).fill(QUESTION)
     press(page, "Ställ frågan")
     expect(page.get_by_role("link", name="Se utskicket")).to_be_visible()
-    for number, address in enumerate(addresses[:MIN_PEOPLE]):
-        open_mailed_link(phone, system, address, "r")
-        press(phone, "Ja" if number else "Nej")
-        press(phone, "Skicka svaret")
-        expect(phone.get_by_role("main")).to_contain_text("Tack")
+    phone.goto(f"/svara#r={mailed_key(system, addresses[0], 'r')}")
+    press(phone, "Nej")
+    press(phone, "Skicka svaret")
+    expect(phone.get_by_role("main")).to_contain_text("Tack")
+    for address in addresses[1:MIN_PEOPLE]:
+        answer_yes(system, mailed_key(system, address, "r"))
     press(page, "Avsluta nu")
     press(page, "Avsluta nu")
     expect(page.locator(".results b")).to_have_text([re.compile(r"4 \(80"), re.compile(r"1 \(20")])
@@ -61,7 +68,7 @@ def ask_all_members(page: Page, phone: Page, system: System, addresses: Sequence
 
 
 def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[str]) -> None:
-    """Ten members answer on `phone`. The goal `voice_matters` becomes 70 %."""
+    """One member answers on `phone`, and nine more. The goal `voice_matters` becomes 70 %."""
     page.goto("/consultations")
     page.get_by_role("link", name="Medlemspanelen").click()
     press(page, "Ny omgång")
@@ -71,13 +78,17 @@ def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[
     page.get_by_label("Antal medlemmar").fill("500")
     press(page, "Dra och bjud in")
     expect(page.locator(".notice")).to_contain_text("Fler medlemmar nås inte med mejl.")
-    for number, address in enumerate(addresses):
-        open_mailed_link(phone, system, address, "p")
-        phone.get_by_label("Nej", exact=True).check()
-        for grade in phone.get_by_label("5" if number < 7 else "2", exact=True).all():
-            grade.check()
-        phone.get_by_role("button", name="Skicka").click()
-        expect(phone.get_by_role("main")).to_contain_text("Tack")
+    first, *others = (mailed_key(system, address, "p") for address in addresses)
+    phone.goto(f"/svara#p={first}")
+    phone.get_by_label("Nej", exact=True).check()
+    for grade in phone.get_by_label("5", exact=True).all():
+        grade.check()
+    phone.get_by_role("button", name="Skicka").click()
+    expect(phone.get_by_role("main")).to_contain_text("Tack")
+    for number, token in enumerate(others, 1):
+        grades = dict.fromkeys(GRADED, 5 if number < 7 else 2)
+        answer = {"token": token, "participated": False, **grades}
+        ok(system.call("POST", "membership", "/panel/answers", answer))
     expect(page.locator(".turnout")).to_have_text("10 har svarat")
     press(page, "Avsluta omgången")
     press(page, "Avsluta omgången")

@@ -13,13 +13,13 @@ from tests import fork_server, process
 from tests.campaign.election_districts.test_import import circle, square
 from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
-from tests.web.conftest import ALL_SENT, expect_on_board, new_page, sign_in
+from tests.web.conftest import expect_on_board, new_page, sign_in
+from tests.web.phone import ALL_SENT, outlast_double_tap
 from tests.web.test_doors import click, row_of, start_evening
 from tests.web.test_doors_import import district, show_districts
 
 UNIT = "1082"
 DAY_SECONDS = 24 * 3600
-DOUBLE_TAP_MS = 450
 ADDRESSES = "Storgatan 4; 3; 0 3 1\nStorgatan 6; 2; 2"
 
 
@@ -57,7 +57,7 @@ def knock_offline(phone: Page, link: str, address: str, doors: list[str], topic:
     phone.context.set_offline(True)
     for door in doors:
         expect(phone.locator("[aria-current=true]")).to_have_attribute("aria-label", door)
-        phone.wait_for_timeout(DOUBLE_TAP_MS)
+        outlast_double_tap(phone)
         outcome = "Ingen öppnade" if door == doors[-1] else "Samtal"
         phone.get_by_role("button", name=outcome, exact=True).click()
         expect(phone.locator(".last")).to_contain_text(door)

@@ -19,7 +19,7 @@ from tests.web.head_office import (
 )
 from tests.web.test_calls import press
 from tests.web.test_first_day import follow
-from tests.web.test_report import freeze_and_print
+from tests.web.test_report import freeze, print_on_a4
 
 FIKA = "Fika för nya medlemmar"
 
@@ -106,9 +106,7 @@ def hold_conference(page: Page, officer: Page) -> None:
 
 
 @pytest.mark.story(11)
-def test_head_office_publishes_asks_answers_and_reports(
-    browser: Browser, system: System, tmp_path: Path
-) -> None:
+def test_head_office_publishes_asks_answers_and_reports(browser: Browser, system: System) -> None:
     addresses = set_scene(system)
     with new_page(browser, system) as page:
         sign_in(page, system, "chair", "SE")
@@ -121,7 +119,8 @@ def test_head_office_publishes_asks_answers_and_reports(
             run_panel_wave(page, phone, system, addresses)
         answer_policy_input(page)
         system.settle()
-        freeze_and_print(page, tmp_path / "report.pdf")
+        freeze(page)
+        print_on_a4(page)
         expect_on_board(
             page, system, voice_matters="70 %", policy_inputs_answered=1, conference_attendance=3
         )

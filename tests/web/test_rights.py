@@ -11,7 +11,6 @@ from tests.web.conftest import check, sign_in, wait_until_loaded
 
 def download(page: Page, label: str) -> str:
     page.get_by_role("button", name="Hämta mina uppgifter").click()
-    check(page)
     with page.expect_download() as started:
         page.get_by_role("button", name=label).click()
     return Path(started.value.path()).read_text("utf-8")
@@ -28,6 +27,7 @@ def test_member_downloads_own_data_in_own_language(page: Page, embedded: System)
 
     page.route("**/membership/me/export", lambda route: route.fulfill(status=503, json={}))
     page.get_by_role("button", name="Hämta mina uppgifter").click()
+    check(page)
     page.get_by_role("button", name="Hämta läsbar fil").click()
     expect(page.get_by_text("Ingen fil skapades.")).to_be_visible()
 

@@ -8,6 +8,7 @@ from playwright.sync_api import Page, Route, expect
 from infra import clock
 from infra.clock import today
 from tests.access.consultation_links.asked_member import UNIT, Asked
+from tests.access.people import ok
 from tests.answer_links import panel_tokens
 from tests.conftest import System
 from tests.process import eventually
@@ -23,8 +24,8 @@ def address(asked: Asked) -> str:
 
 def ended(system: System) -> Asked:
     """A member of a consultation that has closed."""
-    asked = Asked(system, closes_at=clock.rfc3339(clock.now() + timedelta(seconds=3)))
-    eventually(lambda: asked.read()["counts"] is not None, "the results are published")
+    asked = Asked(system)
+    ok(system.call("POST", "campaign", f"/consultations/{asked.consultation_id}/close", {}))
     return asked
 
 

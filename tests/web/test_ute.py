@@ -1,19 +1,32 @@
 """No tap is lost or counted twice, whatever happens to the phone and its coverage."""
 
-from collections.abc import Callable
+import os
+import signal
+import subprocess
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, closing, contextmanager
 from datetime import timedelta
+from pathlib import Path
 from typing import Any
 from uuid import uuid4
 from zoneinfo import ZoneInfo
 
 import pytest
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Route, expect
 
 from infra import clock
-from tests.chaos.proxy import Proxy
+from tests.access.people import ok
+from tests.browser import OPTIONS, installed
+from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 from tests.process import eventually
-from tests.web.conftest import ALL_SENT, UNIT, Phone, check, join_evening
+from tests.web.conftest import check, join_evening
+from tests.web.phone import ALL_SENT, Phone, outlast_double_tap
+
+NewLink = Callable[..., dict[str, Any]]
+
+UNIT, EVENING_UNIT = "1282", "1292"
+"""Landskrona and Ängelholm, which no other test reports from."""
 
 HAS_ASKED = """async () => {
   const { readState } = await import("/web/ute/queue.js");
@@ -25,6 +38,52 @@ FAULTS: dict[str, Callable[[Proxy], None]] = {
     "silent": Proxy.swallow,
     "unanswered": Proxy.drop_answers,
 }
+
+
+@pytest.fixture
+def new_proxy(embedded: System) -> Iterator[Callable[[], Proxy]]:
+    with closing(Network()) as network:
+        yield lambda: network.proxy(embedded.running["access"].ports["access"])
+
+
+@pytest.fixture
+def new_phone(
+    browser: Browser, embedded: System, new_proxy: Callable[[], Proxy]
+) -> Iterator[Callable[[dict[str, Any]], Phone]]:
+    """Opens `/ute` on a new phone, with the session of a link."""
+    with ExitStack() as stack:
+
+        def open_phone(link: dict[str, Any]) -> Phone:
+            phone = Phone(stack.enter_context(browser.new_context()), embedded, new_proxy(), link)
+            join_evening(phone.page, embedded, link)
+            # The page asks for an area by itself, once: it must not get one that a test adds later.
+            with phone.page.expect_response("**/areas/hand-out"):
+                phone.page.goto(f"{phone.address}/ute")
+            phone.wait_until_installed()
+            return phone
+
+        yield open_phone
+
+
+@pytest.fixture
+def phone(new_phone: Callable[[dict[str, Any]], Phone], new_link: NewLink) -> Phone:
+    return new_phone(new_link(unit=UNIT))
+
+
+@contextmanager
+def browser_until_killed(playwright: Playwright, profile: Path) -> Iterator[BrowserContext]:
+    """Run a browser with what its profile has stored. It gets no time to store more at the end."""
+    port_file = profile / "DevToolsActivePort"
+    port_file.unlink(missing_ok=True)
+    options = ["--headless=new", "--no-sandbox", "--remote-debugging-port=0", "--no-first-run"]
+    command = [str(installed()), *options, *OPTIONS, f"--user-data-dir={profile}", "about:blank"]
+    with subprocess.Popen(command, stderr=subprocess.DEVNULL, process_group=0) as process:
+        try:
+            port = eventually(lambda: port_file.exists() and port_file.read_text(), "it listens")
+            address = f"http://127.0.0.1:{port.splitlines()[0]}"
+            yield playwright.chromium.connect_over_cdp(address).contexts[0]
+        finally:
+            os.killpg(process.pid, signal.SIGKILL)
 
 
 @pytest.mark.parametrize("fault", FAULTS)
@@ -41,24 +100,63 @@ def test_every_tap_counts_once_after_a_fault(phone: Phone, fault: str) -> None:
     assert phone.moved() == 3
 
 
-def test_taps_survive_the_end_of_the_browser(phone: Phone) -> None:
-    phone.proxy.drop_answers()
-    phone.tap(2)
-    phone.send()
-    eventually(lambda: phone.moved() == 2, "the server has the reports")
-    phone.proxy.cut()
-    phone.tap()
-    phone.kill()
-    phone.switch_on()
-    # Without coverage, the page comes from the phone.
-    phone.page.goto(f"{phone.address}/ute")
-    expect(phone.page.locator("h1")).to_have_text("3 samtal i dag")
-    phone.proxy.heal()
-    # Browsers store cookies half a minute later, so this one may be lost.
-    phone.browser.contexts[0].clear_cookies()
-    phone.begin(phone.link)
-    expect(phone.page.locator("h1")).to_have_text("3 samtal i dag")
+def test_taps_survive_the_end_of_the_browser(
+    playwright: Playwright,
+    embedded: System,
+    new_proxy: Callable[[], Proxy],
+    new_link: NewLink,
+    tmp_path: Path,
+) -> None:
+    with browser_until_killed(playwright, tmp_path) as context:
+        phone = Phone(context, embedded, new_proxy(), new_link(unit=UNIT))
+        phone.begin(phone.link)
+        phone.proxy.drop_answers()
+        phone.tap(2)
+        phone.send()
+        eventually(lambda: phone.moved() == 2, "the server has the reports")
+        phone.proxy.cut()
+        phone.tap()
+    with browser_until_killed(playwright, tmp_path) as context:
+        phone.use(context)
+        # Offline, the page comes from the phone.
+        phone.page.goto(f"{phone.address}/ute")
+        expect(phone.page.locator("h1")).to_have_text("3 samtal i dag")
+        phone.proxy.heal()
+        # Browsers store cookies half a minute later, so this one may be lost.
+        context.clear_cookies()
+        phone.begin(phone.link)
+        expect(phone.page.locator("h1")).to_have_text("3 samtal i dag")
     assert phone.moved() == 3
+
+
+def test_doors_count_once_while_phones_go_offline_in_turns(
+    embedded: System, new_phone: Callable[[dict[str, Any]], Phone], new_link: NewLink
+) -> None:
+    entrances = [{"label": "Storgatan 1", "floors": 2, "doors": 4}]
+    for mode in ("tally", "visits"):
+        area = {"unit": EVENING_UNIT, "name": mode, "entrances": entrances, "mode": mode}
+        ok(embedded.call("POST", "campaign", "/areas", area))
+    link = new_link(unit=EVENING_UNIT, devices=2)
+    phones = [new_phone(link) for _ in range(2)]
+    outcomes = ["Samtal", "Ingen öppnade", "Tackade nej"] * 2
+    for door, outcome in enumerate(outcomes):
+        outlast_double_tap(phones[0].page)
+        for number, phone in enumerate(phones):
+            # The last door's report may be on its way when the connection breaks.
+            if (door // 2 + number) % 2:
+                phone.proxy.cut()
+            else:
+                phone.proxy.heal()
+            phone.page.get_by_role("button", name=outcome, exact=True).click()
+            expect(phone.page.locator(".area")).to_contain_text(f"{door + 1} av 8 dörrar")
+            phone.send()
+    for phone in phones:
+        phone.proxy.heal()
+        phone.wait_until_sent()
+    [current] = ok(embedded.call("GET", "campaign", f"/areas/progress?unit={EVENING_UNIT}"))[
+        "rounds"
+    ]
+    assert (current["doors"], phones[0].moved()) == (12, 4)
 
 
 def test_two_tabs_send_each_report_once(phone: Phone) -> None:
@@ -110,8 +208,7 @@ def test_area_counts_doors_and_conversations_outlive_it(phone: Phone) -> None:
     progress = phone.page.locator(".area")
 
     def knock(outcome: str, doors: int) -> None:
-        # The page ignores a second tap within 0.4 seconds.
-        phone.page.wait_for_timeout(450)
+        outlast_double_tap(phone.page)
         phone.page.get_by_role("button", name=outcome, exact=True).click()
         expect(progress).to_contain_text(f"{doors} av 40 dörrar")
 
@@ -155,7 +252,7 @@ def test_each_door_is_reported_where_the_area_says_so(phone: Phone) -> None:
     progress = phone.page.locator(".area")
 
     def knock(button: str, door: str, doors: int) -> None:
-        phone.page.wait_for_timeout(450)
+        outlast_double_tap(phone.page)
         phone.page.get_by_role("button", name=button, exact=True).click()
         expect(selected).to_have_attribute("aria-label", door)
         expect(progress).to_contain_text(f"{doors} av 6 dörrar")
@@ -313,9 +410,7 @@ def test_conversation_outlives_its_door(phone: Phone) -> None:
     assert phone.moved() == 1
 
 
-def test_reports_above_the_limit_are_shown_with_the_reason(
-    phone: Phone, new_link: Callable[..., dict[str, Any]]
-) -> None:
+def test_reports_above_the_limit_are_shown_with_the_reason(phone: Phone, new_link: NewLink) -> None:
     sorsele = "2422"
     area = {"unit": sorsele, "name": "Gränsen", "households": 40}
     assert phone.system.call("POST", "campaign", "/areas", area).ok
@@ -354,7 +449,7 @@ def test_withdrawn_phone_forgets_everything(phone: Phone) -> None:
 
 
 def test_report_from_before_the_first_area_can_be_undone(
-    page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
+    page: Page, embedded: System, new_link: NewLink
 ) -> None:
     waiting: list[Route] = []
     page.route("**/areas/hand-out", waiting.append)
@@ -381,7 +476,7 @@ def test_phone_without_session_or_coverage_says_so(page: Page) -> None:
 
 
 def test_end_is_shown_in_stockholm_time_and_stops_reports(
-    page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
+    page: Page, embedded: System, new_link: NewLink
 ) -> None:
     until = clock.now() + timedelta(hours=5)
     join_evening(page, embedded, new_link(until=clock.rfc3339(until)))

@@ -110,7 +110,6 @@ def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
         is_within(Member.unit, tree, unit), Member.status == "member", Member.is_visible()
     )
     prospects = and_(is_within(Prospect.unit, tree, unit), is_to_contact())
-    again, is_due = MemberCall.call_again_on, may_be_called()
     match name:
         case "prospects":
             is_open = Prospect.status.in_(OPEN_STATUSES)
@@ -119,13 +118,13 @@ def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
         case "newcomers":
             newcomers = select(*_newcomer_order(), Member.id).select_from(Member)
             return newcomers.outerjoin(Journey, Journey.member_id == Member.id).where(
-                members, is_new_member(), or_(awaits_welcome(), _awaits_offer()), is_due
+                members, is_new_member(), or_(awaits_welcome(), _awaits_offer()), may_be_called()
             )
         case "fees":
             lapses = Member.paid_until <= last_fee_day()
-            return select(Member.paid_until, Member.id).where(members, lapses, is_due)
+            return select(Member.paid_until, Member.id).where(members, lapses, may_be_called())
         case "leaving":
-            return _calls(again.is_(None), members)
+            return _calls(MemberCall.call_again_on.is_(None), members)
         case "done":
             return _done(members, prospects)
         case "requests":

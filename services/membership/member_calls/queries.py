@@ -1,4 +1,5 @@
 from collections.abc import Collection, Sequence
+from functools import cache
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, and_, exists, select, tuple_
@@ -36,6 +37,7 @@ def has_talked() -> ColumnElement[bool]:
     )
 
 
+@cache  # Building an alias takes milliseconds, and every officer's page counts the calls.
 def is_latest_call() -> ColumnElement[bool]:
     """SQL condition: the call is the member's latest since they joined or last paid."""
     other = aliased(MemberCall)

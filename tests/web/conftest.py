@@ -3,12 +3,22 @@
 import csv
 import re
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from typing import Any
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe  # type: ignore[import-untyped]
-from playwright.sync_api import Browser, Page, Playwright, expect, sync_playwright
+from axe_playwright_python.base import AXE_SCRIPT, AxeResults  # type: ignore[import-untyped]
+from playwright.sync_api import (
+    Browser,
+    CDPSession,
+    ConsoleMessage,
+    Error,
+    Page,
+    Playwright,
+    ViewportSize,
+    expect,
+    sync_playwright,
+)
 
 from tests.access.conftest import Device, device, new_link  # noqa: F401
 from tests.access.people import Member, ok, signed_in
@@ -18,6 +28,21 @@ from tests.process import ORGANISATION
 
 POLICY_VIOLATION = re.compile(".*Content Security Policy.*")
 WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
+PHONE: ViewportSize = {"width": 320, "height": 568}
+DESK: ViewportSize = {"width": 1280, "height": 800}
+STORAGE = "local_storage,indexeddb,cache_storage,service_workers"
+
+RUN_AXE = """async (tags) => {
+  // Sticky bars cover what is scrolled behind them, and axe would report that as too small.
+  const bars = document.querySelectorAll(".bottom, .list-actions");
+  for (const bar of bars) bar.style.setProperty("position", "static");
+  const { violations } = await axe.run({ runOnly: tags, reporter: "no-passes" });
+  for (const bar of bars) bar.style.removeProperty("position");
+  return { violations, fits: document.documentElement.scrollWidth <= innerWidth };
+}"""
+
+_spare_pages: dict[str, list[Page]] = {}
+_authenticators: dict[Page, list[CDPSession]] = {}
 
 
 @pytest.fixture(scope="package")
@@ -33,23 +58,88 @@ def playwright() -> Iterator[Playwright]:
 def browser(playwright: Playwright) -> Iterator[Browser]:
     browser = playwright.chromium.launch(executable_path=installed(), args=OPTIONS)
     yield browser
+    _spare_pages.clear()
     browser.close()
 
 
-@contextmanager
-def new_page(browser: Browser, system: System, **options: Any) -> Iterator[Page]:
-    """Open a small phone in another time zone. Its scripts must not fail or break the policy."""
-    phone = {"locale": "sv-SE", "viewport": {"width": 320, "height": 568}}
-    options = {**phone, "timezone_id": "America/Los_Angeles", **options}
-    context = browser.new_context(base_url=site_of(system), **options)
-    page = context.new_page()
+def _open_page(browser: Browser, site: str, **options: Any) -> Page:
+    phone = {"locale": "sv-SE", "viewport": PHONE, "timezone_id": "America/Los_Angeles"}
+    page = browser.new_context(base_url=site, **phone | options).new_page()
     page.set_default_timeout(60_000)
+    return page
+
+
+@contextmanager
+def _without_script_errors(page: Page) -> Iterator[None]:
     errors: list[str] = []
-    page.on("pageerror", lambda error: errors.append(str(error)))
-    page.on("console", lambda line: errors.extend(POLICY_VIOLATION.findall(line.text)))
-    yield page
-    context.close()
+
+    def note_error(error: Error) -> None:
+        errors.append(str(error))
+
+    def note_violation(line: ConsoleMessage) -> None:
+        errors.extend(POLICY_VIOLATION.findall(line.text))
+
+    page.on("pageerror", note_error)
+    page.on("console", note_violation)
+    yield
+    page.remove_listener("pageerror", note_error)
+    page.remove_listener("console", note_violation)
     assert errors == []
+
+
+def _reset(page: Page, site: str) -> None:
+    """Make the page forget everything but the application's cached files."""
+    for tab in page.context.pages[1:]:
+        tab.close()
+    page.unroute_all(behavior="ignoreErrors")
+    # This stops the scripts, and stays on the site, whose session storage is cleared.
+    page.goto("/web/frame/icon.svg")
+    page.evaluate("sessionStorage.clear()")
+    page.context.clear_cookies()
+    protocol = page.context.new_cdp_session(page)
+    protocol.send("Storage.clearDataForOrigin", {"origin": site, "storageTypes": STORAGE})
+    protocol.send("Page.resetNavigationHistory")
+    protocol.detach()
+    while _authenticators.get(page):
+        _authenticators[page].pop().detach()
+    page.set_viewport_size(PHONE)
+    page.mouse.move(0, 0)
+    page.emulate_media(color_scheme="light")
+
+
+@contextmanager
+def _reused_page(browser: Browser, site: str) -> Iterator[Page]:
+    for other in _spare_pages.keys() - {site}:
+        for spare in _spare_pages.pop(other):
+            spare.context.close()
+    spares = _spare_pages.get(site)
+    page = spares.pop() if spares else _open_page(browser, site)
+    with ExitStack() as on_failure:
+        on_failure.callback(page.context.close)
+        yield page
+        _reset(page, site)
+        on_failure.pop_all()
+    _spare_pages.setdefault(site, []).append(page)
+
+
+@contextmanager
+def new_page(
+    browser: Browser, system: System, *, reuse: bool = True, **options: Any
+) -> Iterator[Page]:
+    """Open a small phone in another time zone. Its scripts must not fail or break the policy.
+
+    A page without `options` is reused, since a first visit costs twice as much as a later one. It
+    loses its storage, history, routes and passkeys, but no clock, init script or listener. A test
+    that adds one of those passes `reuse=False`.
+    """
+    with ExitStack() as stack:
+        if reuse and not options:
+            page = stack.enter_context(_reused_page(browser, site_of(system)))
+        else:
+            page = _open_page(browser, site_of(system), **options)
+            stack.enter_context(page.context)
+        with _without_script_errors(page):
+            yield page
 
 
 @pytest.fixture
@@ -103,6 +193,7 @@ def add_authenticator(page: Page) -> Callable[..., Any]:
     Returns a function that sends the device a command of Chromium's `WebAuthn` domain.
     """
     protocol = page.context.new_cdp_session(page)
+    _authenticators.setdefault(page, []).append(protocol)
     protocol.send("WebAuthn.enable")
     options = {"protocol": "ctap2", "transport": "internal", "hasResidentKey": True}
     owner = {"hasUserVerification": True, "isUserVerified": True}
@@ -126,13 +217,8 @@ def expect_on_board(page: Page, system: System, query: str = "", **values: objec
 
 def check(page: Page) -> None:
     """Nothing is against WCAG 2.2 AA as far as axe knows, and nothing is wider than the screen."""
-    # Sticky bars cover what is scrolled behind them, and axe would report that as too small.
-    set_bar = """(to) => document.querySelectorAll(".bottom, .list-actions")
-      .forEach((bar) => bar.style.setProperty("position", to))"""
-    page.evaluate(set_bar, "static")
-    # Without `resultTypes`, axe also describes every element that passes, which takes far longer.
-    options = {"runOnly": {"type": "tag", "values": WCAG}, "resultTypes": ["violations"]}
-    results = Axe().run(page, options=options)
-    page.evaluate(set_bar, "")
-    assert results.violations_count == 0, results.generate_report()
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    if not page.evaluate("'axe' in window"):
+        page.evaluate(f"{AXE_SCRIPT}\n;null")
+    result = page.evaluate(RUN_AXE, WCAG)
+    assert not result["violations"], AxeResults(result).generate_report()
+    assert result["fits"]

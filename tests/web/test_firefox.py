@@ -2,7 +2,6 @@
 
 import shutil
 from collections.abc import Callable, Iterator
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -19,7 +18,7 @@ UNIT = "1291"
 """Simrishamn, a branch that no other test reports from."""
 
 PAGES = (
-    *("/", "/goals", "/calls", "/meetings", "/doors", "/plan", "/units", "/posts"),
+    *("/goals", "/calls", "/meetings", "/doors", "/plan", "/units", "/posts"),
     *(f"/mot-oss/{UNIT}", "/svara#p=token", "/me"),
 )
 IGNORED = (ElementNotInteractableException, StaleElementException)
@@ -32,13 +31,13 @@ def proxy(embedded: System) -> Iterator[Proxy]:
     network.close()
 
 
-@pytest.fixture
-def firefox(tmp_path: Path) -> Iterator[Marionette]:
+@pytest.fixture(scope="module")
+def firefox(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Marionette]:
     program = shutil.which("firefox-esr") or shutil.which("firefox")
     if program is None:
         pytest.skip("needs Firefox")
-    preferences = {"intl.accept_languages": "sv-SE"}
-    log = str(tmp_path / "firefox.log")
+    preferences = {"intl.accept_languages": "sv-SE", "dom.ipc.processPrelaunch.enabled": False}
+    log = str(tmp_path_factory.mktemp("firefox") / "firefox.log")
     driver = Marionette(
         bin=program, headless=True, startup_timeout=180, prefs=preferences, gecko_log=log
     )
@@ -100,6 +99,5 @@ def test_every_page_opens(firefox: Marionette, embedded: System) -> None:
     firefox.navigate(address)
     wait(firefox, lambda: firefox.find_elements(By.TAG_NAME, "nav"))
     for path in PAGES:
-        firefox.navigate("about:blank")
         firefox.navigate(f"{address}{path}")
         wait(firefox, lambda: firefox.find_elements(By.TAG_NAME, "h1"))

@@ -1,8 +1,8 @@
 """The first day of an empty installation: from `samtal setup` to a branch's officers."""
 
 import os
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import date
 from pathlib import Path
 
@@ -16,7 +16,7 @@ from tests import fork_server
 from tests.conftest import System
 from tests.process import PROJECT
 from tests.secret_mail import invitation_sent_to
-from tests.web.conftest import add_authenticator, check, new_page
+from tests.web.conftest import DESK, add_authenticator, check, new_page
 from tests.web.pictures import IS_DRAWN
 from tests.web.test_doors import click, row_of
 from tests.web.test_posts import BELOW, OWN, choose_member
@@ -40,30 +40,30 @@ def empty(tmp_path: Path) -> Iterator[System]:
     running.close()
 
 
+@contextmanager
+def new_device(browser: Browser, system: System) -> Iterator[Page]:
+    """Open a person's own browser, which can keep passkeys."""
+    with new_page(browser, system) as page:
+        page.set_viewport_size(DESK)
+        add_authenticator(page)
+        yield page
+
+
 @pytest.fixture
-def new_device(browser: Browser, empty: System) -> Iterator[Callable[[], Page]]:
-    """Opens a person's own browser, which can keep passkeys."""
-    with ExitStack() as stack:
-
-        def open_device() -> Page:
-            desk = {"width": 1280, "height": 800}
-            page = stack.enter_context(new_page(browser, empty, viewport=desk))
-            add_authenticator(page)
-            return page
-
-        yield open_device
+def party(browser: Browser, empty: System) -> Iterator[Page]:
+    with new_device(browser, empty) as page:
+        yield page
 
 
-def create_passkey(page: Page, link: str, post: str) -> Page:
+def create_passkey(page: Page, link: str, post: str) -> None:
     page.goto(link)
     expect(page.get_by_role("main")).to_contain_text(post)
     click(page, "Skapa nyckel")
     expect(page.get_by_role("navigation", name="Meny")).to_be_visible()
-    return page
 
 
-def accept_invitation(page: Page, system: System, address: str, post: str) -> Page:
-    return create_passkey(page, f"/start#i={invitation_sent_to(system, address)}", post)
+def accept_invitation(page: Page, system: System, address: str, post: str) -> None:
+    create_passkey(page, f"/start#i={invitation_sent_to(system, address)}", post)
 
 
 def follow(page: Page, name: str) -> None:
@@ -202,9 +202,8 @@ def read_log(page: Page) -> None:
 
 @pytest.mark.story(1)
 def test_checklist_leads_from_setup_to_branch_officers(
-    empty: System, new_device: Callable[[], Page], tmp_path: Path
+    browser: Browser, empty: System, party: Page, tmp_path: Path
 ) -> None:
-    party = new_device()
     set_up_party(party, empty, tmp_path)
     import_register(party, tmp_path)
     expect_steps_done(party, empty, 2)
@@ -221,13 +220,15 @@ def test_checklist_leads_from_setup_to_branch_officers(
     expect_steps_done(party, empty, 3)
     set_targets(party)
 
-    district = accept_invitation(new_device(), empty, "dan@example.org", "Ordförande i Skåne")
-    follow(district, "Uppdrag")
-    fill_vacancy(district, "Ordförande, Malmö", "Karin Kommunsson", "göra allt i Malmö")
-    branch = accept_invitation(new_device(), empty, "karin@example.org", "Ordförande i Malmö")
-    appoint_officers(branch)
-    officer = accept_invitation(new_device(), empty, "viktor@example.org", "Verksamhetsansvarig")
-    sign_in_and_lose_post(officer, branch, empty)
+    with new_device(browser, empty) as district:
+        accept_invitation(district, empty, "dan@example.org", "Ordförande i Skåne")
+        follow(district, "Uppdrag")
+        fill_vacancy(district, "Ordförande, Malmö", "Karin Kommunsson", "göra allt i Malmö")
+    with new_device(browser, empty) as branch, new_device(browser, empty) as officer:
+        accept_invitation(branch, empty, "karin@example.org", "Ordförande i Malmö")
+        appoint_officers(branch)
+        accept_invitation(officer, empty, "viktor@example.org", "Verksamhetsansvarig")
+        sign_in_and_lose_post(officer, branch, empty)
 
     follow(party, "Uppdrag")
     read_log(party)

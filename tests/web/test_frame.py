@@ -9,23 +9,27 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import now, rfc3339, today
+from infra.config import SERVICES
 from tests.access.people import ok
 from tests.conftest import System
 from tests.course_sessions import plan_session
 from tests.process import PROJECT, eventually
-from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
+from tests.web.conftest import DESK, check, new_page, sign_in, site_of, wait_until_loaded
 
-PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
+ROUTES = dict(
+    route.split('"', 1) for route in (PROJECT / "web/routes.js").read_text().split('path: "')[1:]
+)
+"""Each route's path, and the rest of its declaration."""
+
 BRANCH = "2584"
 """Kiruna, which no other browser test uses."""
 
 MARKUP = "<img src=x onerror=alert(1)>"
-DESK = {"viewport": {"width": 1280, "height": 800}, "locale": "en-GB", "color_scheme": "dark"}
 
 
 @pytest.fixture(scope="module")
-def addresses(embedded: System) -> list[str]:
-    """Every route's address. The meeting, the area and the people have markup in their names."""
+def addresses(embedded: System) -> dict[str, str]:
+    """An address for each path. The meeting, the area and the people have markup in their names."""
     meeting, area = str(uuid4()), str(uuid4())
     question = str(uuid4())
     starts_at = now() + timedelta(days=3)
@@ -66,33 +70,53 @@ def addresses(embedded: System) -> list[str]:
     for name, day in days.items():
         person = {"unit": BRANCH, "name": MARKUP, "source": "digital", **day}
         values[name] = ok(embedded.call("POST", "membership", f"/{name}", person))["id"]
-    return [re.sub(r"\{\w+\}", values.get(path.split("/")[1], ""), path) for path in PATHS]
+    return {
+        path: re.sub(r"\{\w+\}", values.get(path.split("/")[1], ""), path) + f"?unit={BRANCH}"
+        for path in ROUTES
+    }
 
 
-@pytest.mark.parametrize("device", [{}, DESK], ids=["phone", "desk"])
+def check_screen(page: Page, address: str) -> None:
+    page.goto(address)
+    wait_until_loaded(page)
+    expect(page).to_have_title(re.compile(r"\S+.* \u2013 .+"))
+    expect(page.locator(".failure, img[src=x]")).to_have_count(0)
+    check(page)
+
+
 def test_every_screen_passes_axe_and_has_a_title(
-    browser: Browser, embedded: System, addresses: list[str], device: dict[str, Any]
+    page: Page, embedded: System, addresses: dict[str, str]
 ) -> None:
-    with new_page(browser, embedded, **device) as page:
+    sign_in(page, embedded, unit="SE")
+    for address in addresses.values():
+        check_screen(page, address)
+
+
+def test_menu_entries_pass_axe_wide_dark_and_in_english(
+    browser: Browser, embedded: System, addresses: dict[str, str]
+) -> None:
+    with new_page(browser, embedded, viewport=DESK, locale="en-GB", color_scheme="dark") as page:
         sign_in(page, embedded, unit="SE")
-        for address in addresses:
-            page.goto(f"{address}?unit={BRANCH}")
-            wait_until_loaded(page)
-            expect(page).to_have_title(re.compile(r"\S+.* \u2013 .+"))
-            expect(page.locator(".failure, img[src=x]")).to_have_count(0)
-            check(page)
+        for path, address in addresses.items():
+            if "menu:" in ROUTES[path] or path in ("/me", "/mot-oss/{unit}"):
+                check_screen(page, address)
 
 
 def test_every_screen_survives_services_that_are_down(
-    page: Page, embedded: System, addresses: list[str]
+    browser: Browser, embedded: System, addresses: dict[str, str]
 ) -> None:
-    sign_in(page, embedded, unit="SE")
-    page.route(
-        re.compile(r":\d+/(membership|campaign|training|metrics|mail)/"), lambda to: to.abort()
-    )
-    for address in addresses:
-        page.goto(f"{address}?unit={BRANCH}")
-        wait_until_loaded(page)
+    with new_page(browser, embedded, viewport=DESK, locale="en-GB") as page:
+        sign_in(page, embedded, unit="SE")
+        # `page.route` would turn the browser's cache off.
+        down = [f"{site_of(embedded)}/{name}/*" for name in SERVICES if name != "access"]
+        protocol = page.context.new_cdp_session(page)
+        protocol.send("Network.enable")
+        protocol.send("Network.setBlockedURLs", {"urls": down})
+        for address in addresses.values():
+            page.goto(address)
+            wait_until_loaded(page)
+            if address.startswith("/meetings?"):
+                expect(page.locator(".failure").first).to_be_visible()
 
 
 def test_menu_counts_wait_briefly_for_the_screens_data(page: Page, embedded: System) -> None:

@@ -5,12 +5,12 @@ from datetime import timedelta
 from uuid import uuid4
 from zipfile import ZipFile
 
-from playwright.sync_api import Browser, Page, Route, expect
+from playwright.sync_api import Page, Route, expect
 
 from infra.clock import today
 from tests.conftest import System
 from tests.panel import answered_wave
-from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
+from tests.web.conftest import check, sign_in, wait_until_loaded
 
 BRANCH = "2523"
 """A branch, Gällivare, that no other test reports conversations from."""
@@ -103,23 +103,21 @@ def test_refused_token_leads_to_signing_in(page: Page, embedded: System) -> None
     expect(page).to_have_url(re.compile(r"/start\?next=%2Fgoals$"))
 
 
-def test_panel_goal_has_a_chart_and_its_table(browser: Browser, embedded: System) -> None:
+def test_panel_goal_has_a_chart_and_its_table(page: Page, embedded: System) -> None:
     wave_id = answered_wave(embedded, BRANCH, 12, participated=False)
     assert embedded.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
     embedded.settle()
-    with new_page(browser, embedded, color_scheme="dark") as page:
-        page.goto(with_token(embedded, "?goal=local_participation"))
-        expect(page.locator(".goal-card .figure")).to_have_text("0 %, mål 50 %")
-        page.get_by_text("Visa som tabell").click()
-        latest = page.get_by_role("table", name="Omgångar").locator("tbody tr").first
-        expect(latest.locator("[data-label=Svar]")).to_have_text("12")
-        expect(page.locator("canvas")).to_have_attribute("width", re.compile(r"2\d\d"))
-        points = page.evaluate(
-            "Chart.getChart(document.querySelector('canvas')).data.datasets[0].data"
-        )
-        assert points[-1]["y"] == 0
-        wait_until_loaded(page)
-        check(page)
+    page.emulate_media(color_scheme="dark")
+    page.goto(with_token(embedded, "?goal=local_participation"))
+    expect(page.locator(".goal-card .figure")).to_have_text("0 %, mål 50 %")
+    page.get_by_text("Visa som tabell").click()
+    latest = page.get_by_role("table", name="Omgångar").locator("tbody tr").first
+    expect(latest.locator("[data-label=Svar]")).to_have_text("12")
+    expect(page.locator("canvas")).to_have_attribute("width", re.compile(r"2\d\d"))
+    points = page.evaluate("Chart.getChart(document.querySelector('canvas')).data.datasets[0].data")
+    assert points[-1]["y"] == 0
+    wait_until_loaded(page)
+    check(page)
 
 
 def test_overview_shows_goals_and_meetings_independently(page: Page, embedded: System) -> None:

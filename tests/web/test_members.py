@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.people import ok
 from tests.conftest import System
-from tests.web.conftest import sign_in
+from tests.web.conftest import DESK, sign_in
 from tests.workbooks import cells
 
 BRANCH, SMALL_BRANCH = "2401", "2417"
@@ -32,7 +32,7 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
     people += [{"name": f"Medlem {number:02}"} for number in range(50)]
     create(embedded, "membership", "/members/batch", items=[common | each for each in people])
     sign_in(page, embedded, unit=BRANCH, name="Zara Testberg", joined_on=LONG_AGO)
-    page.set_viewport_size({"width": 1280, "height": 800})
+    page.set_viewport_size(DESK)
     names = page.locator("tbody th")
 
     page.goto("/members")

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.web.conftest import check, wait_until_loaded
+from tests.web.conftest import DESK, check, wait_until_loaded
 
 SCREEN = """async () => {
   const web = (name) => import(new URL(`../${name}.js`, document.scripts[0].src));
@@ -37,7 +37,7 @@ def screen(page: Page) -> Page:
 
 
 def test_table_pages_sorts_and_keeps_its_selection(screen: Page) -> None:
-    screen.set_viewport_size({"width": 1280, "height": 800})
+    screen.set_viewport_size(DESK)
     names = screen.get_by_role("rowheader")
     expect(screen.get_by_text("Visar 50 av 60")).to_be_visible()
     screen.get_by_label("Välj Åsa").check()

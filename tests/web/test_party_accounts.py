@@ -48,7 +48,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
 
 @pytest.fixture
 def page(browser: Browser, site: System) -> Iterator[Page]:
-    with new_page(browser, site) as page:
+    with new_page(browser, site, reuse=False) as page:
         # The provider's own pages ask for a font.
         page.context.route("https://**", lambda route: route.abort())
         yield page

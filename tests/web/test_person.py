@@ -4,18 +4,16 @@ import re
 from datetime import timedelta
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from infra.clock import now, rfc3339, today
 from tests.conftest import System
-from tests.web.conftest import check, expect_on_board, new_page, sign_in, wait_until_loaded
+from tests.web.conftest import DESK, check, expect_on_board, sign_in, wait_until_loaded
 from tests.web.test_calls import add_member, create, figures
 
 DISTRICT, HOME, NEW_HOME = "halland", "1315", "1381"
 BRANCH = "1860"
 """Hylte, Laholm and Laxå are branches that no other browser test uses."""
-
-DESK = {"viewport": {"width": 1280, "height": 800}}
 
 
 def press(within: Page | Locator, name: str) -> None:
@@ -86,59 +84,59 @@ def correct_numbers(page: Page) -> None:
 
 @pytest.mark.story(2)
 def test_register_keeper_corrects_moves_merges_ends_and_erases(
-    browser: Browser, embedded: System
+    page: Page, embedded: System
 ) -> None:
     long_ago = str(today() - timedelta(days=900))
     add_member(embedded, HOME, "Omar Provberg", phone="+46701740656")
     add_member(embedded, NEW_HOME, "Omar Prowberg", email="omar.provberg@example.org")
     add_member(embedded, HOME, "Greta Gammal", joined_on=long_ago, member_number="131507")
     add_member(embedded, HOME, "Gösta Gammal", joined_on=long_ago)
-    with new_page(browser, embedded, **DESK) as page:
-        sign_in(page, embedded, "registrar", DISTRICT, home="1380")
-        assert [board(embedded, unit) for unit in (HOME, NEW_HOME)] == [(3, 1, 0), (1, 1, 0)]
-        open_member(page, "Omar Provberg", "provberg")
-        correct_numbers(page)
+    page.set_viewport_size(DESK)
+    sign_in(page, embedded, "registrar", DISTRICT, home="1380")
+    assert [board(embedded, unit) for unit in (HOME, NEW_HOME)] == [(3, 1, 0), (1, 1, 0)]
+    open_member(page, "Omar Provberg", "provberg")
+    correct_numbers(page)
 
-        manage(page, "Flytta")
-        choose(page, "laholm", "Laholm")
-        submit(page, "Flytta", "flyttad till Laholm")
-        expect(page.locator("h1 + p")).to_contain_text("Medlem i Laholm")
+    manage(page, "Flytta")
+    choose(page, "laholm", "Laholm")
+    submit(page, "Flytta", "flyttad till Laholm")
+    expect(page.locator("h1 + p")).to_contain_text("Medlem i Laholm")
 
-        manage(page, "Slå ihop")
-        choose(page, "omar", "Omar Prowberg")
-        page.get_by_label("Behåll post 1").check()
-        submit(page, "Slå ihop", "sammanslagna")
-        expect(details(page)).to_contain_text("omar.provberg@example.org")
-        omar = page.url
+    manage(page, "Slå ihop")
+    choose(page, "omar", "Omar Prowberg")
+    page.get_by_label("Behåll post 1").check()
+    submit(page, "Slå ihop", "sammanslagna")
+    expect(details(page)).to_contain_text("omar.provberg@example.org")
+    omar = page.url
 
-        # The death is first recorded for the wrong one of the couple.
-        for name, search in {"Greta Gammal": "131507", "Gösta Gammal": "gösta gammal"}.items():
-            open_member(page, name, search)
-            manage(page, "Avsluta medlemskapet")
-            end_membership(page, "Avliden")
-            expect(page.locator("main")).to_contain_text("Avled")
-            if name == "Greta Gammal":
-                undo(page)
-                expect(page.locator("main")).not_to_contain_text("Avled")
+    # The death is first recorded for the wrong one of the couple.
+    for name, search in {"Greta Gammal": "131507", "Gösta Gammal": "gösta gammal"}.items():
+        open_member(page, name, search)
+        manage(page, "Avsluta medlemskapet")
+        end_membership(page, "Avliden")
+        expect(page.locator("main")).to_contain_text("Avled")
+        if name == "Greta Gammal":
+            undo(page)
+            expect(page.locator("main")).not_to_contain_text("Avled")
 
-        page.goto(omar)
-        manage(page, "Lämna ut personens uppgifter")
-        with page.expect_download() as download:
-            press(page, "Hämta läsbar fil")
-        assert "omar.provberg@example.org" in download.value.path().read_text("utf-8")
-        manage(page, "Radera personen")
-        press(page.get_by_role("dialog"), "Avsluta medlemskapet")
-        end_membership(page, "Egen begäran")
-        manage(page, "Radera personen")
-        expect(page.get_by_role("dialog")).to_contain_text("går inte att ångra")
-        submit(page, "Radera för alltid", "Personen är raderad.")
-        page.goto(omar)
-        expect(page.locator("h1")).to_have_text("Personen finns inte i registret")
+    page.goto(omar)
+    manage(page, "Lämna ut personens uppgifter")
+    with page.expect_download() as download:
+        press(page, "Hämta läsbar fil")
+    assert "omar.provberg@example.org" in download.value.path().read_text("utf-8")
+    manage(page, "Radera personen")
+    press(page.get_by_role("dialog"), "Avsluta medlemskapet")
+    end_membership(page, "Egen begäran")
+    manage(page, "Radera personen")
+    expect(page.get_by_role("dialog")).to_contain_text("går inte att ångra")
+    submit(page, "Radera för alltid", "Personen är raderad.")
+    page.goto(omar)
+    expect(page.locator("h1")).to_have_text("Personen finns inte i registret")
 
-        # Only Greta remains. The duplicate is no recruit, and the death is no loss.
-        assert [board(embedded, unit) for unit in (HOME, NEW_HOME)] == [(1, 1, 0), (0, 0, 1)]
-        expect_on_board(page, embedded, f"unit={HOME}", members_recruited=1, members_total=1)
-        expect_on_board(page, embedded, f"unit={NEW_HOME}", members_total=0, members_left=1)
+    # Only Greta remains. The duplicate is no recruit, and the death is no loss.
+    assert [board(embedded, unit) for unit in (HOME, NEW_HOME)] == [(1, 1, 0), (0, 0, 1)]
+    expect_on_board(page, embedded, f"unit={HOME}", members_recruited=1, members_total=1)
+    expect_on_board(page, embedded, f"unit={NEW_HOME}", members_total=0, members_left=1)
 
 
 def test_second_officer_is_told_and_overwrites_nothing(page: Page, embedded: System) -> None:

@@ -5,6 +5,7 @@ from playwright.sync_api import Page, expect
 from tests.access.people import Member, ok
 from tests.conftest import System
 from tests.web.conftest import (
+    DESK,
     add_authenticator,
     check,
     share_cookies,
@@ -48,7 +49,7 @@ def test_only_touches_keep_the_session_and_its_end_clears(page: Page, embedded: 
 def test_menu_and_links_choose_among_several_posts(page: Page, embedded: System) -> None:
     officer = sign_in(page, embedded, "programme_officer", BRANCH)
     officer.appoint("registrar", "vasterbotten")
-    page.set_viewport_size({"width": 1280, "height": 800})
+    page.set_viewport_size(DESK)
     page.route("**/membership/me", lambda route: route.abort())
     person = page.locator(".person")
     page.goto("/")

@@ -2,12 +2,12 @@
 
 from uuid import uuid4
 
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.access.people import Member
 from tests.conftest import System
 from tests.secret_mail import code_sent_to, invitation_sent_to
-from tests.web.conftest import add_authenticator, check, site_of
+from tests.web.conftest import add_authenticator, check, new_page, site_of
 
 BRANCH = "2418"
 """Malå."""
@@ -108,8 +108,9 @@ def test_invitation_creates_the_passkey_that_signs_in(page: Page, embedded: Syst
         page.wait_for_url(f"{site_of(embedded)}/", wait_until="commit")
 
 
-def test_browser_without_passkeys_says_so(page: Page) -> None:
-    page.add_init_script("delete window.PublicKeyCredential")
-    page.goto("/start")
-    expect(page.get_by_text("Den här webbläsaren kan inte använda nycklar")).to_be_visible()
-    expect(page.get_by_label("E-postadress")).to_be_visible()
+def test_browser_without_passkeys_says_so(browser: Browser, embedded: System) -> None:
+    with new_page(browser, embedded, reuse=False) as page:
+        page.add_init_script("delete window.PublicKeyCredential")
+        page.goto("/start")
+        expect(page.get_by_text("Den här webbläsaren kan inte använda nycklar")).to_be_visible()
+        expect(page.get_by_label("E-postadress")).to_be_visible()

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, Page, Request, expect
 
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
@@ -58,10 +58,15 @@ def test_evening_and_person_are_signed_in_side_by_side(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:
     files: list[str] = []
-    page.on("request", lambda request: files.append(request.url))
+
+    def note_file(request: Request) -> None:
+        files.append(request.url)
+
+    page.on("request", note_file)
     page.goto(f"/start#k={new_link()['key']}")
     page.get_by_role("button", name="Börja").click()
     page.wait_for_url("**/ute")
+    page.remove_listener("request", note_file)
     assert not [name for name in files if "/person/" in name or "passkey" in name]
     page.goto("/")
     expect(page.get_by_role("link", name="Fortsätt knacka dörr i Malmö")).to_be_visible()

@@ -3,7 +3,7 @@
 from datetime import timedelta
 from uuid import uuid4
 
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Browser, Page, Route, expect
 
 from infra import clock
 from infra.clock import today
@@ -12,14 +12,14 @@ from tests.access.people import ok
 from tests.answer_links import panel_tokens
 from tests.conftest import System
 from tests.process import eventually
-from tests.web.conftest import check
+from tests.web.conftest import check, new_page
 
 STORED = """async () => [document.cookie, ...Object.values({...localStorage, ...sessionStorage}),
     ...(await indexedDB.databases()).map((each) => each.name), ...(await caches.keys())].join("")"""
 
 
 def address(asked: Asked) -> str:
-    return f"{asked.system.url('access')}/svara#r={asked.key}"
+    return f"/svara#r={asked.key}"
 
 
 def ended(system: System) -> Asked:
@@ -50,7 +50,7 @@ def open_anew(page: Page, link: str) -> None:
 
 
 def test_confirmed_answer_survives_lost_response_and_counts_once(
-    page: Page, embedded: System
+    browser: Browser, embedded: System
 ) -> None:
     asked = Asked(embedded)
     sent: list[str | None] = []
@@ -63,24 +63,25 @@ def test_confirmed_answer_survives_lost_response_and_counts_once(
         else:
             route.continue_()
 
-    page.route("**/answers", lose_first_response)
-    page.goto(f"{address(asked)}).?utm_source=mail")
-    expect(page.get_by_role("heading", name="Vilket?")).to_be_visible()
-    check(page)
-    page.get_by_role("button", name="B", exact=True).click()
-    expect(page.get_by_role("dialog", name="Ditt svar: B")).to_be_visible()
-    page.go_back()
-    expect(page.get_by_role("dialog")).to_have_count(0)
-    assert asked.read()["has_answered"] is False
+    with new_page(browser, embedded, reuse=False) as page:
+        page.route("**/answers", lose_first_response)
+        page.goto(f"{address(asked)}).?utm_source=mail")
+        expect(page.get_by_role("heading", name="Vilket?")).to_be_visible()
+        check(page)
+        page.get_by_role("button", name="B", exact=True).click()
+        expect(page.get_by_role("dialog", name="Ditt svar: B")).to_be_visible()
+        page.go_back()
+        expect(page.get_by_role("dialog")).to_have_count(0)
+        assert asked.read()["has_answered"] is False
 
-    answer(page, "A")
-    expect(page.get_by_text("Stäng inte sidan.")).to_be_visible()
-    page.evaluate("dispatchEvent(new Event('online')), null")
-    expect(page.get_by_text("Tack. Ditt svar är sparat.")).to_be_focused()
-    assert sent == [sent[0], sent[0]]
-    assert '"option":0' in str(sent[0])
-    assert asked.read()["has_answered"] is True
-    assert (page.evaluate(STORED), page.context.cookies()) == ("", [])
+        answer(page, "A")
+        expect(page.get_by_text("Stäng inte sidan.")).to_be_visible()
+        page.evaluate("dispatchEvent(new Event('online')), null")
+        expect(page.get_by_text("Tack. Ditt svar är sparat.")).to_be_focused()
+        assert sent == [sent[0], sent[0]]
+        assert '"option":0' in str(sent[0])
+        assert asked.read()["has_answered"] is True
+        assert (page.evaluate(STORED), page.context.cookies()) == ("", [])
 
 
 def test_second_phone_learns_that_first_answer_counts(page: Page, embedded: System) -> None:

@@ -20,7 +20,7 @@ from tests.browser import OPTIONS, installed
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 from tests.process import eventually
-from tests.web.conftest import check, join_evening
+from tests.web.conftest import check, join_evening, new_page
 from tests.web.phone import ALL_SENT, Phone, outlast_double_tap
 
 NewLink = Callable[..., dict[str, Any]]
@@ -476,18 +476,19 @@ def test_phone_without_session_or_coverage_says_so(page: Page) -> None:
 
 
 def test_end_is_shown_in_stockholm_time_and_stops_reports(
-    page: Page, embedded: System, new_link: NewLink
+    browser: Browser, embedded: System, new_link: NewLink
 ) -> None:
     until = clock.now() + timedelta(hours=5)
-    join_evening(page, embedded, new_link(until=clock.rfc3339(until)))
-    page.add_init_script("navigator.storage.persist = async () => console.log('persist')")
-    # Then the page knows the server's time, by the clock of before.
-    with page.expect_console_message(lambda message: message.text == "persist"):
+    with new_page(browser, embedded, reuse=False) as page:
+        join_evening(page, embedded, new_link(until=clock.rfc3339(until)))
+        page.add_init_script("navigator.storage.persist = async () => console.log('persist')")
+        # Then the page knows the server's time, by the clock of before.
+        with page.expect_console_message(lambda message: message.text == "persist"):
+            page.goto("/ute")
+        local = until.astimezone(ZoneInfo("Europe/Stockholm"))
+        expect(page.get_by_role("banner")).to_contain_text(f"till {local:%H:%M}")
+        page.clock.install(time=until + timedelta(minutes=5))
+        page.route("**/access/token", lambda route: route.abort())
         page.goto("/ute")
-    local = until.astimezone(ZoneInfo("Europe/Stockholm"))
-    expect(page.get_by_role("banner")).to_contain_text(f"till {local:%H:%M}")
-    page.clock.install(time=until + timedelta(minutes=5))
-    page.route("**/access/token", lambda route: route.abort())
-    page.goto("/ute")
-    expect(page.get_by_text("Din tid är slut. Det du har sparat")).to_be_visible()
-    expect(page.locator("form")).to_have_count(0)
+        expect(page.get_by_text("Din tid är slut. Det du har sparat")).to_be_visible()
+        expect(page.locator("form")).to_have_count(0)

@@ -5,11 +5,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
-
 from tests.process import PROJECT
-
-pytestmark = pytest.mark.long
 
 SWEDISH = """export default {
   "a.count": { one: "{count} person", other: "{count} personer" },

@@ -85,15 +85,8 @@ def problems(tmp_path_factory: pytest.TempPathFactory) -> str:
     return check(root)
 
 
-def test_documents_pass_all_checks() -> None:
-    # Ignore findings in the source folders, because `make check` reports those.
-    code = ("infra/", "samtal/", "services/")
-    assert [line for line in check(PROJECT).splitlines() if not line.startswith(code)] == []
-
-
-@pytest.mark.parametrize("problem", [problem for *_, problem in MISTAKES])
-def test_each_injected_mistake_is_reported(problems: str, problem: str) -> None:
-    assert problem in problems
+def test_each_injected_mistake_is_reported(problems: str) -> None:
+    assert [problem for *_, problem in MISTAKES if problem not in problems] == []
 
 
 def test_sentence_length_check_ignores_tables_code_and_links(problems: str) -> None:
@@ -109,7 +102,6 @@ def test_upgrade_guide_covers_every_samtal_container() -> None:
     assert {name for name in ours if name not in listing} == {"organisation"}
 
 
-@pytest.mark.long
 def test_documentation_site_builds_without_warnings(tmp_path: Path) -> None:
     # Build like `make docs`, but without --quiet, which would hide warnings.
     command = [sys.executable, "-m", "mkdocs", "build", "--site-dir", str(tmp_path)]

@@ -141,7 +141,6 @@ def test_small_requests_are_not_blocked_by_slow_uploads(tmp_path: Path, size: by
         assert requests.get(f"{url}/metrics/goals", timeout=60).status_code == 503
 
 
-@pytest.mark.long
 def test_gateway_does_not_buffer_downloads_for_slow_clients(tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as service:
         ports = {"campaign": service.getsockname()[1]}

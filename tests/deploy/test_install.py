@@ -49,9 +49,9 @@ def settle(machine: Machine) -> None:
         eventually(lambda s=service: call(machine, f"/{s}/freshness")["current"], service)
 
 
-def set_up(machine: Machine, block: str = "samtal setup\n") -> Authenticator:
-    """Run a block that ends with `samtal setup`, and create a passkey with its link."""
-    link = machine.run(block.replace("samtal setup", f"samtal setup {CHAIR}")).split()[-1]
+def set_up(machine: Machine) -> Authenticator:
+    """Run `samtal setup`, and create a passkey with its link."""
+    link = machine.run(f"samtal setup {CHAIR}").split()[-1]
     address, _, key = link.partition("/start#i=")
     assert address == machine.url
     passkey = Authenticator(address)
@@ -138,22 +138,6 @@ def test_units_are_valid_and_hardened(tmp_path: Path) -> None:
     subprocess.run(security, capture_output=True, check=True)
 
 
-@pytest.mark.long
-def test_guide_without_containers_serves_pages_and_calendars(
-    machine: Machine, databases: PostgresServer, broker: RabbitServer
-) -> None:
-    machine.create_databases(databases, broker)
-    start, load = steps("Start the services")
-    machine.run(start)
-    machine.wait_until_ready()
-    check_pages(machine, set_up(machine, load))
-    authorise(machine)
-    check_calendars(machine, create_calendars(machine))
-    machine.run("systemctl start samtal-backup\n")
-    check_findings(machine, "samtal doctor")
-
-
-@pytest.mark.long
 def test_embedded_guide_works_and_all_data_moves_to_postgresql(
     machine: Machine, databases: PostgresServer, broker: RabbitServer
 ) -> None:
@@ -182,7 +166,8 @@ def test_embedded_guide_works_and_all_data_moves_to_postgresql(
     machine.run(stop)
     machine.create_databases(databases, broker)
     check_findings(machine, restore)
-    machine.run(steps("Start the services")[0])
+    start, load = steps("Start the services")
+    machine.run(start)
     machine.wait_until_ready()
 
     assert count_conversations(machine) == conversations > 0
@@ -194,3 +179,5 @@ def test_embedded_guide_works_and_all_data_moves_to_postgresql(
     conversation = {"unit": "1280", "held_on": str(today()), "arena": "door"}
     call(machine, "/campaign/conversations", conversation)
     assert count_conversations(machine) == conversations + 1
+    machine.run(load.removesuffix("samtal setup\n"), "systemctl start samtal-backup\n")
+    check_findings(machine, "samtal doctor")

@@ -4,7 +4,6 @@ PostgreSQL is restored from a base backup and the write-ahead log, and RabbitMQ 
 Subscribers must then fetch their unhandled events from the publishers' event feeds.
 """
 
-import json
 import signal
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
@@ -17,12 +16,13 @@ import requests
 
 from infra.config import SERVICES
 from tests import fork_server
-from tests.conftest import System, migrate
+from tests.conftest import System
 from tests.process import ORGANISATION, Running, eventually
+from tests.samtal import in_process
+from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres
 from tests.servers.process import folder_for
 
-pytestmark = pytest.mark.long
 VHOST = "restore"
 PUBLISHERS = ("membership", "campaign")
 SUBSCRIBERS = tuple(name for name in SERVICES if name not in PUBLISHERS)
@@ -52,26 +52,23 @@ class Site:
     def samtal(self, *arguments: str) -> None:
         """Run a `samtal` command against this installation."""
         addresses = {f"SAMTAL_{s.upper()}_ADDRESS": f"127.0.0.1:{p}" for s, p in self.ports.items()}
-        fork_server.samtal(arguments, self.home, self.env | addresses)
+        in_process.samtal(arguments, self.home, self.env | addresses)
 
     def lose_broker(self) -> None:
         """Delete the virtual host, then restore all its definitions but the services' queues."""
-        found = json.loads(self.broker.ctl("export_definitions", "-"))
-        definitions_file = self.home / "definitions.json"
+        found = requests.get(f"{self.broker.api}/api/definitions/{VHOST}", timeout=90).json()
         for kind, queue in (("queues", "name"), ("bindings", "destination")):
             found[kind] = [each for each in found[kind] if ".subscription" not in each[queue]]
-        definitions_file.write_text(json.dumps(found), encoding="utf-8")
-        self.broker.ctl("delete_vhost", VHOST)
-        self.broker.ctl("import_definitions", str(definitions_file))
+        manage(self.broker, "DELETE", f"vhosts/{VHOST}")
+        manage(self.broker, "PUT", f"vhosts/{VHOST}")
+        manage(self.broker, "POST", f"definitions/{VHOST}", found)
 
 
 @pytest.fixture
 def site(tmp_path: Path, broker: RabbitServer) -> Iterator[Site]:
     """An installation with its own virtual host and no services running yet."""
-    broker.ctl("add_vhost", VHOST)
-    broker.ctl("set_permissions", "-p", VHOST, "guest", ".*", ".*", ".*")
-    yield Site(tmp_path, broker)
-    broker.ctl("delete_vhost", VHOST)
+    with virtual_host(broker, VHOST):
+        yield Site(tmp_path, broker)
 
 
 def tell(system: System, conversations: int, member: str, unit: str) -> None:
@@ -178,7 +175,8 @@ def test_backup_can_be_restored_consistently_after_broker_is_lost(site: Site) ->
     with folder_for("backup", None) as folder:
         folder.chmod(0o777)
         with archiving(folder) as server:
-            migrate(site.home, site.env | {"SAMTAL_DATABASE_URL": server.url_template})
+            site.env["SAMTAL_DATABASE_URL"] = server.url_template
+            site.samtal("migrate")
             moment, known = live(site, server, folder, members)
         site.lose_broker()
         with as_of(moment, folder) as server:

@@ -22,8 +22,8 @@ from infra.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
 from infra.security.scopes import CALLING_SCOPES
 from samtal.migrate import open_database
-from tests.fork_server import samtal
 from tests.process import PROJECT
+from tests.samtal.in_process import samtal
 from tests.servers import PostgresServer, postgres
 from tests.servers.postgres import SUPERUSER
 from tests.servers.postgres import command as command_of_postgresql
@@ -38,6 +38,13 @@ HBA = f"host all {SUPERUSER} all trust\nhost all all all scram-sha-256"
 @pytest.fixture(scope="module")
 def new_secrets(tmp_path_factory: pytest.TempPathFactory) -> Path:
     secrets = tmp_path_factory.mktemp("new") / "secrets"
+    make(secrets)
+    return secrets
+
+
+@pytest.fixture(scope="module")
+def other_secrets(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    secrets = tmp_path_factory.mktemp("other") / "secrets"
     make(secrets)
     return secrets
 
@@ -134,12 +141,10 @@ def test_rerunning_script_keeps_existing_secrets(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["tls_key", "tls_certificate"])
-@pytest.mark.long
 def test_mismatched_tls_key_and_certificate_are_refused(
-    folder: Path, tmp_path: Path, name: str
+    folder: Path, other_secrets: Path, name: str
 ) -> None:
-    make(tmp_path / "other")
-    for content in ((tmp_path / "other" / name).read_bytes(), b"\x30\x82\xff", b""):
+    for content in ((other_secrets / name).read_bytes(), b"\x30\x82\xff", b""):
         (folder / name).unlink()
         (folder / name).write_bytes(content)
         with pytest.raises(subprocess.CalledProcessError) as refusal:
@@ -221,12 +226,11 @@ def test_each_service_can_connect_only_to_its_own_database(
         own_secrets = [secrets[source] for source in mounted(name).values()]
         [url] = [value for value in own_secrets if value.startswith("postgresql://")]
         assert [each for each in DATABASES if opens(server, url, each)] == [name]
-        others = [url.replace(f"//{name}:", f"//{each}:") for each in DATABASES if each != name]
-        assert not any(opens(server, other, each) for other in others for each in DATABASES)
+        for other in set(DATABASES) - {name}:
+            assert not opens(server, url.replace(f"//{name}:", f"//{other}:"), other)
     assert all(opens(server, secrets["database_url"], name) for name in DATABASES)
 
 
-@pytest.mark.long
 def test_service_owns_its_tables_after_operator_runs_migrations(
     folder: Path, server: PostgresServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -236,7 +240,7 @@ def test_service_owns_its_tables_after_operator_runs_migrations(
         (folder / name).unlink()
         (folder / name).write_text(url.replace("@postgres:5432", f"@127.0.0.1:{server.port}"))
     env = environment("migrate", folder) | {"SAMTAL_TOKEN_KEY": "", "SAMTAL_DATA_KEY": ""}
-    samtal(["migrate", "--service", "metrics"], tmp_path, env, seconds=300)
+    samtal(["migrate", "--service", "metrics"], tmp_path, env)
     settings = load("metrics", folder, monkeypatch)
     with open_database(settings, "metrics") as database, database.transaction() as session:
         session.execute(text("DROP TABLE outbox"))

@@ -63,7 +63,6 @@ def test_tutorial_starts_with_setup_command() -> None:
     assert START.startswith(SET_UP)
 
 
-@pytest.mark.long
 def test_each_tutorial_step_prints_documented_output(
     env: dict[str, str], ports: dict[str, int]
 ) -> None:

@@ -1,13 +1,12 @@
 """`scripts/check-migrations` rejects migrations that would break the released code."""
 
-import subprocess
-import sys
 from pathlib import Path
 from runpy import run_path
 
 import pytest
 
 from tests.process import PROJECT
+from tests.samtal import in_process
 
 SCRIPT = PROJECT / "scripts" / "check-migrations"
 VERSIONS = "services/campaign/migrations/versions"
@@ -39,11 +38,9 @@ class Project:
 
     def check(self) -> str:
         """Run `scripts/check-migrations` and return its output."""
-        command = [sys.executable, str(SCRIPT), str(self.root)]
-        result = subprocess.run(command, capture_output=True, text=True, check=False)
-        assert result.returncode == int(".py" in result.stdout)
-        assert result.stderr == ""
-        return result.stdout
+        status, output = in_process.script(SCRIPT.name, self.root)
+        assert status == int(".py" in output)
+        return output
 
 
 @pytest.fixture

@@ -14,6 +14,7 @@ from tests import fork_server
 from tests.chaos.proxy import Network
 from tests.outbox import is_published
 from tests.process import ORGANISATION, Running, eventually
+from tests.samtal import in_process
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 
 
@@ -109,6 +110,16 @@ class Platform:
                     pika.BasicProperties(**properties),
                 )
 
+    def delete_queues(self, *names: str) -> None:
+        with closing(pika.BlockingConnection(pika.URLParameters(self.broker.uri))) as connection:
+            for name in names:
+                connection.channel().queue_delete(name)
+
+    def queue_status(self, name: str) -> Any:
+        """Return the queue's `message_count` and `consumer_count`."""
+        with closing(pika.BlockingConnection(pika.URLParameters(self.broker.uri))) as connection:
+            return connection.channel().queue_declare(name, passive=True).method
+
     def stranger(self, count: int) -> bytes:
         """Return the body of a valid conversation event with a random id and feed epoch."""
         found = self.last_event()
@@ -156,10 +167,10 @@ def started_platform(home: Path) -> Iterator[Platform]:
         server.create_databases(SERVICES)
         platform = Platform(home, broker, server)
         try:
-            fork_server.samtal(["migrate"], home, platform.env)
+            in_process.samtal(["migrate"], home, platform.env)
             platform.start(*SERVICES)
             organisation = ["import", "units", str(ORGANISATION)]
-            fork_server.samtal(organisation, home, platform.running["membership"].env)
+            in_process.samtal(organisation, home, platform.running["membership"].env)
             platform.settle()
             yield platform
         finally:

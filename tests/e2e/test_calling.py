@@ -9,13 +9,11 @@ from pathlib import Path
 
 import pytest
 
-from tests import fork_server
 from tests.calling_guide import examples
 from tests.conftest import System
 from tests.process import PROJECT, eventually
+from tests.samtal import in_process
 from tests.servers import RabbitServer
-
-pytestmark = pytest.mark.long
 
 
 def run(command: list[str], folder: Path, env: dict[str, str]) -> str:
@@ -37,7 +35,7 @@ def ticker(real: System, broker: RabbitServer, tmp_path: Path) -> Iterator[dict[
         lines = (tmp_path / "ticker.env").read_text("utf-8").splitlines()
         yield dict(line.split("=", 1) for line in lines)
     finally:
-        fork_server.samtal(["subscriber", "remove", "ticker", "--yes"], tmp_path, operator)
+        in_process.samtal(["subscriber", "remove", "ticker", "--yes"], tmp_path, operator)
 
 
 def test_guide_examples_print_documented_output(ticker: dict[str, str], tmp_path: Path) -> None:

@@ -3,9 +3,7 @@
 import os
 import signal
 import time
-from contextlib import closing
 
-import pika
 import pytest
 
 from tests.chaos.proxy import Withheld, withheld
@@ -35,7 +33,6 @@ def test_malformed_nameko_headers_do_not_crash_subscriber(
     assert lives(metrics)
 
 
-@pytest.mark.long
 def test_subscriber_survives_database_outage(
     platform: Platform, before: int, metrics: Running
 ) -> None:
@@ -68,7 +65,6 @@ def test_count_is_exact_when_connection_drops_during_acknowledgement(
     assert lives(metrics)
 
 
-@pytest.mark.long
 def test_subscriber_recovers_after_missing_heartbeats(
     platform: Platform, before: int, metrics: Running
 ) -> None:
@@ -87,13 +83,9 @@ def test_subscriber_recovers_after_missing_heartbeats(
 
 
 def consumers(platform: Platform) -> int:
-    """Return the number of consumers on the metrics queue."""
-    with closing(pika.BlockingConnection(pika.URLParameters(platform.broker.uri))) as connection:
-        declared = connection.channel().queue_declare("metrics.subscription", passive=True)
-        return int(declared.method.consumer_count)
+    return int(platform.queue_status("metrics.subscription").consumer_count)
 
 
-@pytest.mark.long
 def test_requests_succeed_while_broker_is_unresponsive(platform: Platform, before: int) -> None:
     campaign = platform.running["campaign"]
     size = campaign.log.stat().st_size
@@ -103,7 +95,7 @@ def test_requests_succeed_while_broker_is_unresponsive(platform: Platform, befor
         platform.report(4)
         assert time.monotonic() - start < 3.0
         noticed = '"down":"broker"'
-        eventually(lambda: noticed in since(campaign, size), "publishing is given up", 30)
+        eventually(lambda: noticed in since(campaign, size), "publishing is given up")
     finally:
         platform.to_broker.heal()
     platform.counts(before + 4)

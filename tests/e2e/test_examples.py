@@ -12,9 +12,9 @@ from uuid import uuid4
 import pika
 import pytest
 
-from tests import fork_server
 from tests.conftest import System, real_environment
 from tests.process import PROJECT, eventually
+from tests.samtal import in_process
 from tests.servers import PostgresServer, RabbitServer
 
 EXAMPLES = PROJECT / "examples"
@@ -62,9 +62,7 @@ class Example:
         return {line["id"]: line["count"] for line in found}
 
 
-@pytest.fixture(
-    params=[pytest.param(n, marks=[pytest.mark.long] * (n != "pika")) for n in COMMANDS]
-)
+@pytest.fixture(params=list(COMMANDS))
 def example(
     request: pytest.FixtureRequest,
     real: System,
@@ -76,12 +74,12 @@ def example(
     operator = real_environment(broker, databases) | {"SAMTAL_BROKER_API": broker.api}
     operator |= {f"SAMTAL_{s.upper()}_ADDRESS": real.url(s)[7:] for s in real.running}
     arguments = ["subscriber", "add", name, "--events", "campaign.conversation_logged"]
-    settings = fork_server.samtal(arguments, tmp_path, operator).stdout.splitlines()
+    settings = in_process.samtal(arguments, tmp_path, operator).stdout.splitlines()
     env = dict(line.split("=", 1) for line in settings)
     found = Example(request.param, tmp_path, {"PATH": os.environ["PATH"], **env})
     yield found
     found.kill()
-    fork_server.samtal(["subscriber", "remove", name], tmp_path, operator)
+    in_process.samtal(["subscriber", "remove", name], tmp_path, operator)
 
 
 def report(real: System, count: int) -> str:

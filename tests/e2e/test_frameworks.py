@@ -19,7 +19,6 @@ from samtal.broker_definitions import external_users
 from tests.process import eventually
 from tests.servers import RabbitServer
 
-pytestmark = pytest.mark.long
 VHOST, EXCHANGE, KEY = "frameworks", "campaign.events", "conversation_logged"
 ATLAS, NEIGHBOUR, PRODUCER = "fw_atlas", "fw_atlas_error", "fw_producer"
 

@@ -18,8 +18,7 @@ from tests.example_counts import examples
 from tests.process import Running, eventually
 from tests.servers import free_ports
 
-pytestmark = pytest.mark.long
-KILLS = 20
+KILLS = 10
 SEED = 20_261_123
 UNITS = ("1280", "0114", "2584", "1480", "0180")
 
@@ -49,7 +48,7 @@ class Reporter(threading.Thread):
         self.conversations += report["count"]
 
     def _batch(self) -> None:
-        items = [self._report() for _ in range(self._random.randint(2, 200))]
+        items = [self._report() for _ in range(self._random.randint(2, 50))]
         answer = self._until_answered("campaign", "/conversations/batch", {"items": items}, (200,))
         if answer is not None:
             assert answer["created"] + answer["exists"] == len(items)

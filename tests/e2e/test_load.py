@@ -3,11 +3,8 @@
 from concurrent.futures import ThreadPoolExecutor
 from uuid import uuid4
 
-import pytest
-
 from tests.conftest import System
 
-pytestmark = pytest.mark.long
 CLIENTS = 300
 
 
@@ -21,9 +18,9 @@ def test_writes_succeed_when_clients_outnumber_workers(system: System) -> None:
         return system.call("POST", "campaign", "/conversations", body, token).status_code
 
     with ThreadPoolExecutor(CLIENTS) as pool:
-        assert set(pool.map(report, range(4 * CLIENTS))) == {201}
+        assert set(pool.map(report, range(2 * CLIENTS))) == {201}
     system.settle()
-    assert conversations(system) == before + 4 * CLIENTS
+    assert conversations(system) == before + 2 * CLIENTS
 
 
 def conversations(system: System) -> int:

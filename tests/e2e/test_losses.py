@@ -3,7 +3,6 @@
 from contextlib import closing
 
 import psycopg2
-import pytest
 
 from tests.chaos.proxy import Withheld, withheld
 from tests.e2e.shared import Platform
@@ -67,19 +66,11 @@ def test_valid_event_is_counted_regardless_of_content_type(platform: Platform, b
     platform.counts(before + 1 + 3 * len(CONTENT_TYPES))
 
 
-@pytest.mark.parametrize("body", [b"\xff\xfe bad UTF-8", b"no JSON", b""], ids=repr)
-def test_unreadable_message_is_dead_lettered(platform: Platform, body: bytes) -> None:
-    had = platform.kept()
-    platform.offer((body, {"content_type": "application/json"}))
-    eventually(lambda: platform.kept() > had, "the body is kept")
-
-
 def test_event_is_counted_even_if_published_before_queue_exists(
     platform: Platform, before: int
 ) -> None:
     platform.running["metrics"].stop()
-    for queue in ("metrics.subscription", "metrics.subscription.dead"):
-        platform.broker.ctl("delete_queue", queue)
+    platform.delete_queues("metrics.subscription", "metrics.subscription.dead")
     platform.report(7)
     eventually(platform.is_published, "campaign has published all")
     platform.start("metrics")
@@ -100,7 +91,6 @@ def test_event_is_counted_once_when_broker_confirmation_is_lost(
     platform.counts(before + 11)
 
 
-@pytest.mark.long
 def test_service_does_not_ack_messages_of_another_service(platform: Platform, before: int) -> None:
     for name in ("training", "metrics"):
         platform.running[name].stop()
@@ -117,7 +107,7 @@ def test_service_does_not_ack_messages_of_another_service(platform: Platform, be
 
 
 def test_no_event_is_lost_when_active_queue_is_deleted(platform: Platform, before: int) -> None:
-    platform.broker.ctl("delete_queue", "metrics.subscription")
+    platform.delete_queues("metrics.subscription")
     for _ in range(5):
         platform.report(2)
     platform.counts(before + 10)

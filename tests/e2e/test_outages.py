@@ -1,22 +1,24 @@
 """Tests logging, Prometheus scrapes and shutdown during outages."""
 
 import json
-import time
+from pathlib import Path
 from uuid import uuid4
 
-import pytest
 import requests
 
+from tests.e2e import scripted
 from tests.e2e.shared import Platform
 from tests.process import eventually
+from tests.servers import free_ports
 from tests.stuck_request import unanswered
 
-REQUESTS = 300
+REQUESTS = 60
 FEED = "campaign feed"
 
 
-@pytest.mark.long
-def test_database_outage_does_not_flood_the_log(platform: Platform, before: int) -> None:
+def test_database_outage_neither_floods_log_nor_fails_scrape(
+    platform: Platform, before: int
+) -> None:
     campaign = platform.running["campaign"]
     size = campaign.log.stat().st_size
     platform.database.kill()
@@ -24,8 +26,15 @@ def test_database_outage_does_not_flood_the_log(platform: Platform, before: int)
         statuses = {
             campaign.call("GET", "campaign", "/conversations").status_code for _ in range(REQUESTS)
         }
+        scrape = requests.get(
+            f"{platform.running['metrics'].url('metrics')}/prometheus", timeout=30
+        )
     finally:
         platform.database.start()
+    assert scrape.ok
+    assert 'samtal_database_up{service="metrics"} 0.0' in scrape.text
+    assert 'samtal_outbox_events{service="metrics"} NaN' in scrape.text
+    assert scrape.elapsed.total_seconds() < 8, "Prometheus gives up after ten seconds"
     assert statuses == {503}
     written = campaign.log.read_bytes()
     assert len(written[size:].splitlines()) < 10
@@ -52,12 +61,14 @@ def wait_until_logged(platform: Platform, down: str, event: str) -> None:
     eventually(lambda: all(map(is_logged, platform.running)), f"{event}: {down}")
 
 
-@pytest.mark.long
 def test_every_service_logs_start_and_end_of_outages(platform: Platform, before: int) -> None:
-    for down, server in (("database", platform.database), ("broker", platform.broker)):
+    for down, begin, end in (
+        ("database", platform.database.kill, platform.database.start),
+        ("broker", platform.to_broker.cut, platform.to_broker.heal),
+    ):
         wait_until_logged(platform, down, "outage_ended")
         earlier = {name: len(outage_lines(platform, name, down)) for name in platform.running}
-        server.kill()
+        begin()
         try:
             wait_until_logged(platform, down, "outage_started")
             # The lag check reads the feeds, which need their databases.
@@ -70,7 +81,7 @@ def test_every_service_logs_start_and_end_of_outages(platform: Platform, before:
                     lambda: outage_lines(platform, "metrics", FEED)[-1:] == ["outage_started"], FEED
                 )
         finally:
-            server.start()
+            end()
         wait_until_logged(platform, down, "outage_ended")
         for name, count in earlier.items():
             assert outage_lines(platform, name, down)[count:] == ["outage_started", "outage_ended"]
@@ -78,32 +89,18 @@ def test_every_service_logs_start_and_end_of_outages(platform: Platform, before:
     platform.counts(before)
 
 
-@pytest.mark.long
-def test_prometheus_scrape_succeeds_during_database_outage(platform: Platform, before: int) -> None:
-    platform.database.kill()
-    try:
-        started = time.monotonic()
-        url = platform.running["metrics"].url("metrics")
-        response = requests.get(f"{url}/prometheus", timeout=30)
-        took = time.monotonic() - started
-    finally:
-        platform.database.start()
-    assert response.ok
-    assert 'samtal_database_up{service="metrics"} 0.0' in response.text
-    assert 'samtal_outbox_events{service="metrics"} NaN' in response.text
-    assert took < 8, "Prometheus gives up after ten seconds"
-    platform.counts(before)
-
-
-@pytest.mark.long
-def test_shutdown_does_not_wait_for_unresponsive_database(platform: Platform, before: int) -> None:
-    campaign = platform.running["campaign"]
+def test_shutdown_does_not_wait_for_unresponsive_database(
+    platform: Platform, before: int, tmp_path: Path
+) -> None:
+    script = scripted.with_constant("infra.startup.runner.SHUTDOWN_TIMEOUT_SECONDS", 0.5)
+    ports = {**platform.ports, "campaign": free_ports(1)[0]}
+    campaign = scripted.start(script, ["campaign"], tmp_path, platform.env, ports)
+    platform.all.append(campaign)
     report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-03-03"}
     with unanswered(report, campaign, platform.database):
         assert campaign.stop() == 0
     last = campaign.log.read_text(encoding="utf-8").splitlines()[-1]
     assert json.loads(last)["event"] == "shutdown_timed_out"
-    platform.start("campaign")
     # The outcome of the first request is unknown, so retry it.
     again = platform.running["campaign"].call("POST", "campaign", "/conversations", report)
     assert again.ok

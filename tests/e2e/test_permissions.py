@@ -13,15 +13,17 @@ from pika.exceptions import ChannelClosedByBroker
 
 from infra.config import SERVICES
 from tests import fork_server, process
-from tests.conftest import System, migrate, own_databases
-from tests.e2e.test_subscribers import Subscriber
+from tests.conftest import System
+from tests.databases import copied_for_all
+from tests.e2e.subscriber_process import Subscriber
 from tests.membership.oversight.test_routes import read
 from tests.membership.requests import post_member
 from tests.process import eventually
 from tests.rpc import PlainCaller, payload, stock_proxy
+from tests.samtal import in_process
+from tests.samtal.broker_admin import manage
 from tests.servers import PostgresServer, RabbitServer, free_ports
 
-pytestmark = pytest.mark.long
 VHOST = "guarded"
 SUBSCRIBERS = ("plain_nameko", "bare_pika", "with_faststream")
 CALLER = "ombud"
@@ -62,13 +64,21 @@ class Site:
         others = [f"--subscriber={name}" for name in SUBSCRIBERS] + [f"--caller={CALLER}"]
         arguments = ["broker-definitions", "--vhost", VHOST, "--passwords", str(passwords), *others]
         file = self.home / "definitions.json"
-        file.write_text(fork_server.samtal(arguments, self.home, {}).stdout, encoding="utf-8")
-        for _ in range(2):  # The import must be idempotent.
-            self.broker.ctl("import_definitions", str(file))
+        file.write_text(in_process.samtal(arguments, self.home, {}).stdout, encoding="utf-8")
+        self.broker.ctl("import_definitions", str(file))
+        # The import must be idempotent.
+        manage(self.broker, "POST", "definitions", json.loads(file.read_text(encoding="utf-8")))
 
-    def start(self, name: str) -> None:
-        env = {**self.env, "SAMTAL_AMQP_URI": self.uri(name)}
-        self.system.running[name] = fork_server.start([name], self.home, env, ports=self.ports)
+    def start(self, *names: str) -> None:
+        for name in names:
+            env = {**self.env, "SAMTAL_AMQP_URI": self.uri(name)}
+            self.system.running[name] = fork_server.launch([name], self.home, env, ports=self.ports)
+        for name in names:
+            self.system.running[name].wait_ready()
+
+    def delete_queue(self, name: str) -> None:
+        with pika.BlockingConnection(pika.URLParameters(self.uri("samtal"))) as operator:
+            operator.channel().queue_delete(name)
 
     def uri(self, user: str) -> str:
         port = self.broker.nodes[0].port
@@ -95,20 +105,18 @@ def site(
     tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, databases: PostgresServer
 ) -> Iterator[Site]:
     home = tmp_path_factory.mktemp("permissions")
-    found = Site(home, broker, own_databases(databases, "permissions"))
+    found = Site(home, broker, copied_for_all(databases, "permissions"))
     found.load()
-    migrate(home, {**found.env, "SAMTAL_AMQP_URI": broker.uri})
     try:
-        for name in SERVICES:
-            found.start(name)
+        found.start(*SERVICES)
         organisation = ["import", "units", str(process.ORGANISATION)]
-        fork_server.samtal(organisation, home, found.system.running["membership"].env)
+        in_process.samtal(organisation, home, found.system.running["membership"].env)
         found.system.settle()
         yield found
     finally:
         for running in found.system.running.values():
             running.close()
-        broker.ctl("delete_vhost", VHOST)
+        manage(broker, "DELETE", f"vhosts/{VHOST}")
 
 
 def test_reports_are_counted_when_broker_permissions_are_restricted(site: Site) -> None:
@@ -116,7 +124,7 @@ def test_reports_are_counted_when_broker_permissions_are_restricted(site: Site) 
 
 
 def test_service_recreates_deleted_queue_without_missing_events(site: Site) -> None:
-    site.broker.ctl("delete_queue", "-p", VHOST, "metrics.subscription")
+    site.delete_queue("metrics.subscription")
     site.counts_one_more()
     site.system.settle()
 
@@ -127,7 +135,7 @@ def test_queue_is_not_declared_until_exchange_exists(site: Site) -> None:
     for name in ("campaign", "membership", "metrics"):
         assert running[name].stop() == 0
     for name in ("membership", "metrics"):
-        site.broker.ctl("delete_queue", "-p", VHOST, f"{name}.subscription")
+        site.delete_queue(f"{name}.subscription")
     operator = pika.BlockingConnection(pika.URLParameters(site.uri("samtal")))
     operator.channel().exchange_delete("campaign.events")
     site.start("metrics")
@@ -137,8 +145,7 @@ def test_queue_is_not_declared_until_exchange_exists(site: Site) -> None:
     with pytest.raises(ChannelClosedByBroker, match="NOT_FOUND"):
         operator.channel().queue_declare("metrics.subscription", passive=True)
     operator.close()
-    site.start("campaign")
-    site.start("membership")
+    site.start("campaign", "membership")
     site.counts_one_more()
     site.system.settle()
 
@@ -152,9 +159,19 @@ def test_subscriber_with_restricted_permissions_receives_events(
         assert subscriber.next_line() == "ready"
         reported = site.report()
         event = json.loads(subscriber.next_line())
-        assert event["data"]["conversation_id"] == reported
     finally:
         subscriber.stop()
+    assert (event["type"], event["source"]) == ("campaign.conversation_logged.v1", "/campaign")
+    assert event["subject"] == f"conversation/{reported}"
+    assert event["data"] == {
+        "conversation_id": reported,
+        "unit": "1280",
+        "arena": "door",
+        "online": False,
+        "held_on": "2026-03-03",
+        "count": 1,
+    }
+    assert event["position"] > 0
 
 
 def test_every_service_answers_calls_with_restricted_permissions(site: Site) -> None:

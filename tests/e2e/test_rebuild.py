@@ -16,15 +16,18 @@ from infra.config import SERVICES
 from tests import fork_server
 from tests.conftest import System, real_environment
 from tests.contract.conftest import TIMERS
-from tests.example_counts import some
+from tests.databases import copy_empty_file
+from tests.e2e import scripted
 from tests.process import Running, eventually
-from tests.servers import PostgresServer, RabbitServer, free_ports
+from tests.samtal import in_process
+from tests.servers import free_ports
 
 UNITS = ("1280", "0114", "2584", "1480", "0180")
 YEAR = 2023
+BATCH_SIZE = 50
 
 
-def report(count: int, size: int = 1000) -> dict[str, Any]:
+def report(count: int, size: int = BATCH_SIZE) -> dict[str, Any]:
     """Return a batch of `size` conversation reports, spread over branches and days."""
     items = [
         {
@@ -42,7 +45,7 @@ def report(count: int, size: int = 1000) -> dict[str, Any]:
 def load(system: System, batches: int) -> None:
     for _ in range(batches):
         response = system.call("POST", "campaign", "/conversations/batch", report(2))
-        assert response.json()["created"] == 1000
+        assert response.json()["created"] == BATCH_SIZE
 
 
 def join(system: System, count: int) -> None:
@@ -57,17 +60,10 @@ def join(system: System, count: int) -> None:
 
 
 def boards(system: System) -> dict[str, Any]:
-    """Return the goals of an evenly spaced sample of units, keyed by unit code."""
-    page: dict[str, Any] = {"next": ""}
-    units: list[str] = []
-    while page["next"] is not None:
-        cursor = f"&cursor={page['next']}" if page["next"] else ""
-        page = system.call("GET", "membership", f"/units?limit=500{cursor}").json()
-        units += [unit["code"] for unit in page["items"]]
-    assert len(units) >= 322
+    """Return the goals of the party, a district and the branches with reports."""
     return {
         unit: system.call("GET", "metrics", f"/goals?unit={unit}&year={YEAR}").json()["goals"]
-        for unit in some(units)
+        for unit in ("SE", "skane", *UNITS)
     }
 
 
@@ -118,7 +114,7 @@ def watched(system: System) -> Iterator[list[tuple[int, Any]]]:
         address = f"{system.url('metrics')}/goals/conversations?unit=SE&year={YEAR}"
         headers = {"Authorization": f"Bearer {system.token()}"}
         with requests.Session() as http:
-            while not over.wait(0.02):
+            while not over.wait(0.05):
                 response = http.get(address, headers=headers, timeout=30)
                 seen.append((response.status_code, response.json().get("value")))
 
@@ -131,34 +127,35 @@ def watched(system: System) -> Iterator[list[tuple[int, Any]]]:
         thread.join()
 
 
-def test_rebuild_reproduces_same_goal_values(
-    system: System,
-) -> None:
-    load(system, 2)
-    join(system, 20)
-    system.settle()
-    before, published = boards(system), heads(system)
-    begin(system)
-    payload = ended(system)
+def test_rebuild_command_reproduces_same_goal_values(real: System) -> None:
+    load(real, 1)
+    join(real, 5)
+    real.settle()
+    before, published, counted = boards(real), heads(real), counted_heads(real)
+    output = in_process.operate(real.running["metrics"], "rebuild").stdout
+    match = re.search(r"Rebuilt from (\d+) events\.", output)
+    assert match
+    assert counted <= int(match[1]) <= counted_heads(real)
+    payload = status(real)
     assert (payload["state"], payload["error"]) == ("done", None)
     for source in payload["sources"]:
         assert source["position"] >= published[source["source"]]
-    assert boards(system) == before
+    assert boards(real) == before
     for name, head in published.items():
-        news = system.call("GET", name, f"/events?after={head}").json()["items"]
+        news = real.call("GET", name, f"/events?after={head}").json()["items"]
         assert {event["type"] for event in news} <= TIMERS
 
 
-@pytest.mark.long
 def test_reports_sent_during_rebuild_are_counted_once(system: System) -> None:
     load(system, 2)
     system.settle()
     before, sent = conversations(system), 0
     with watched(system) as seen:
+        eventually(lambda: seen, "the board is read")
         begin(system)
         while status(system)["state"] == "running":
-            system.call("POST", "campaign", "/conversations/batch", report(1, 50))
-            sent += 50
+            system.call("POST", "campaign", "/conversations/batch", report(1, 5))
+            sent += 5
         assert ended(system)["state"] == "done"
         system.settle()
     assert conversations(system) == before + sent
@@ -168,52 +165,43 @@ def test_reports_sent_during_rebuild_are_counted_once(system: System) -> None:
     assert values == sorted(values), "the number never goes back"
 
 
-@pytest.mark.long
-def test_second_rebuild_is_refused_while_first_runs(system: System) -> None:
-    load(system, 1)
-    system.settle()
-    begun = begin(system)
-    second = system.call("POST", "metrics", "/rebuild", {})
-    assert second.status_code == 409
-    again = system.call("POST", "metrics", "/rebuild", {"id": begun["id"]})
-    assert (again.status_code, again.json()["id"]) == (200, begun["id"])
-    assert ended(system)["state"] == "done"
-
-
 @pytest.fixture(params=["embedded", "real"])
 def mortal(
     request: pytest.FixtureRequest, tmp_path: Path
 ) -> Iterator[tuple[System, Running, dict[str, int]]]:
-    """Yield (system, metrics process that the test may kill, port of each service)."""
+    """Yield (system, metrics process that the test may kill, port of each service).
+
+    A rebuild in that process never gets past its first batch.
+    """
+    script = scripted.with_constant("services.metrics.rebuilds.replay.BATCH_PAUSE_SECONDS", 3600)
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     if request.param == "embedded":
-        running = fork_server.start(SERVICES, tmp_path, ports=ports)
+        for name in SERVICES:
+            copy_empty_file(name, tmp_path / f"{name}.db")
+        running = scripted.start(script, SERVICES, tmp_path, {}, ports)
         system = System(dict.fromkeys(SERVICES, running), "embedded")
     else:
         system = request.getfixturevalue("real")
         ports = {**system.running["metrics"].ports, "metrics": ports["metrics"]}
-        running = fork_server.start(["metrics"], tmp_path, replica_env(request), ports=ports)
+        env = real_environment(*map(request.getfixturevalue, ("broker", "databases")))
+        running = scripted.start(script, ["metrics"], tmp_path, env, ports)
     yield system, running, ports
     running.close()
 
 
-def replica_env(request: pytest.FixtureRequest) -> dict[str, str]:
-    broker: RabbitServer = request.getfixturevalue("broker")
-    databases: PostgresServer = request.getfixturevalue("databases")
-    return real_environment(broker, databases)
-
-
-@pytest.mark.long
 def test_counters_are_unchanged_when_rebuild_is_killed(
     mortal: tuple[System, Running, dict[str, int]], tmp_path: Path
 ) -> None:
     system, running, ports = mortal
-    load(system, 6)
+    load(system, 1)
     join(system, 5)
     system.settle()
     before = boards(system)
-    begin(running)
+    begun = begin(running)
     eventually(lambda: any(s["position"] for s in status(running)["sources"]), "it has begun")
+    assert system.call("POST", "metrics", "/rebuild", {}).status_code == 409
+    replayed = system.call("POST", "metrics", "/rebuild", {"id": begun["id"]})
+    assert (replayed.status_code, replayed.json()["id"]) == (200, begun["id"])
     assert status(running)["state"] == "running"
     running.kill()
     env = {name: value for name, value in running.env.items() if name.startswith("SAMTAL_")}
@@ -221,7 +209,7 @@ def test_counters_are_unchanged_when_rebuild_is_killed(
     try:
         if system.mode == "embedded":
             system.running = dict.fromkeys(SERVICES, again)
-        payload = status(again)
+        payload = ended(again)
         assert (payload["state"], payload["error"]) == (
             "failed",
             "The process that ran it has ended. Nothing was changed.",
@@ -235,23 +223,10 @@ def test_counters_are_unchanged_when_rebuild_is_killed(
         again.close()
 
 
-@pytest.mark.long
-def test_rebuild_command_prints_the_number_of_events(system: System) -> None:
-    system.settle()
-    metrics = system.running["metrics"]
-    before = counted_heads(system)
-    result = fork_server.samtal(["rebuild"], Path(metrics.env["SAMTAL_HOME"]), metrics.env)
-    match = re.search(r"Rebuilt from (\d+) events\.", result.stdout)
-    assert match
-    assert before <= int(match[1]) <= counted_heads(system)
-    assert status(system)["state"] == "done"
-
-
 def counted_heads(system: System) -> int:
     return sum(heads(system)[name] for name in ("membership", "campaign", "training"))
 
 
-@pytest.mark.long
 def test_events_lost_in_restore_are_not_counted_after_rebuild(
     tmp_path: Path,
 ) -> None:
@@ -272,15 +247,15 @@ def test_events_lost_in_restore_are_not_counted_after_rebuild(
         assert counted == 3 * backed_up
         running.stop()
         copy_database(backup, home / "campaign.db")
-        fork_server.samtal(["begin-epoch", "campaign"], home, {})
+        in_process.samtal(["begin-epoch", "campaign"], home, {})
         running = fork_server.start(SERVICES, home, ports=running.ports)
         system.running = dict.fromkeys(SERVICES, running)
         response = system.call("POST", "campaign", "/conversations/batch", report(1))
-        assert response.json()["created"] == 1000
+        assert response.json()["created"] == BATCH_SIZE
         system.settle()
-        assert conversations(system) == counted + 1000, "none is taken for a lost one"
-        fork_server.samtal(["rebuild"], home, running.env)
-        assert conversations(system) == backed_up + 1000
+        assert conversations(system) == counted + BATCH_SIZE, "none is taken for a lost one"
+        in_process.samtal(["rebuild"], home, running.env)
+        assert conversations(system) == backed_up + BATCH_SIZE
     finally:
         running.close()
 

@@ -5,6 +5,7 @@ import subprocess
 from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
+from tempfile import mkdtemp
 from typing import Any
 
 import amqp
@@ -13,12 +14,12 @@ import requests
 
 from infra.config import SERVICES
 from infra.rabbitmq.connections import connect
-from tests import process
-from tests.conftest import migrate, own_databases
+from tests import fork_server, process
+from tests.databases import copied_for_all
 from tests.process import Running, eventually
-from tests.servers import PostgresServer, RabbitServer, free_ports
+from tests.samtal.broker_admin import virtual_host
+from tests.servers import PostgresServer, RabbitServer
 
-pytestmark = pytest.mark.long
 QUEUE = "metrics.subscription"
 QUORUM = {"x-queue-type": "quorum"}
 
@@ -26,29 +27,20 @@ QUORUM = {"x-queue-type": "quorum"}
 class Site:
     """A dedicated virtual host and databases for these tests."""
 
-    def __init__(self, home: Path, broker: RabbitServer, databases: PostgresServer) -> None:
-        broker.ctl("add_vhost", "refusal")
-        broker.ctl("set_permissions", "-p", "refusal", "guest", ".*", ".*", ".*")
-        self.home, self.uri = home, f"{broker.uri}refusal"
-        self.env = {"SAMTAL_AMQP_URI": self.uri, **own_databases(databases, "refusal")}
+    def __init__(self, home: Path, uri: str, databases: PostgresServer) -> None:
+        self.home, self.uri = home, uri
+        self.env = {"SAMTAL_AMQP_URI": self.uri, **copied_for_all(databases, "refusal")}
         self.transport = connect(self.uri)
         self.channel: amqp.Channel = self.transport.channel()
 
     def start(self, *services: str) -> subprocess.Popen[bytes]:
-        """Start the services without waiting for them. The output goes to `refusal.log`."""
-        self.ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-        with (self.home / "refusal.log").open("wb") as log:
-            return subprocess.Popen(
-                [process.sys.executable, "-m", "samtal", "run", *services],
-                env=process.environment(self.home, self.ports, self.env),
-                cwd=process.PROJECT,
-                stdout=log,
-                stderr=log,
-            )
+        """Start the services with an empty log, without waiting for them."""
+        self.running = fork_server.launch(services, Path(mkdtemp(dir=self.home)), self.env)
+        return self.running.process
 
     def said(self) -> list[str]:
         """Return the lines that the process has logged so far."""
-        return (self.home / "refusal.log").read_text(encoding="utf-8").splitlines()
+        return self.running.log.read_text(encoding="utf-8").split("\n")[:-1]
 
     def refusals(self) -> list[dict[str, Any]]:
         """Return the process's `service_refused` log entries."""
@@ -60,11 +52,10 @@ class Site:
 def whole(
     tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, databases: PostgresServer
 ) -> Iterator[Site]:
-    site = Site(tmp_path_factory.mktemp("refusal"), broker, databases)
-    migrate(site.home, site.env)
-    yield site
-    site.transport.close()
-    broker.ctl("delete_vhost", "refusal")
+    with virtual_host(broker, "refusal") as uri:
+        site = Site(tmp_path_factory.mktemp("refusal"), uri, databases)
+        yield site
+        site.transport.close()
 
 
 @pytest.fixture
@@ -142,7 +133,7 @@ def test_other_services_keep_running_when_one_refuses_to_start(site: Site) -> No
     started = site.start(*SERVICES)
     try:
         eventually(site.refusals, "metrics refuses")
-        ports = site.ports
+        ports = site.running.ports
         for name in others:
             eventually(partial(is_ready, ports[name]), f"{name} is ready")
         with pytest.raises(requests.ConnectionError):
@@ -161,7 +152,7 @@ def test_service_starts_once_conflicting_queue_is_deleted(site: Site) -> None:
     queue_of_another_type(site)
     assert site.start("metrics").wait(process.TIMEOUT_SECONDS) == 1
     site.channel.queue_delete(QUEUE)
-    running: Running = process.start(["metrics"], site.home, site.env)
+    running: Running = fork_server.start(["metrics"], site.home, site.env)
     try:
         eventually(lambda: consumers(site, QUEUE), "the queue is there, and taken from")
         assert running.stop() == 0

@@ -17,9 +17,13 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 from infra.config import SERVICES
 from infra.errors import ConfigError
 from infra.observability import tracing
-from tests import process
-from tests.conftest import System, migrate, own_databases
+from tests import fork_server, process
+from tests.conftest import System
+from tests.databases import copied_for_all, copy_empty_file
+from tests.e2e import scripted
 from tests.process import Running, eventually
+from tests.samtal import in_process
+from tests.samtal.broker_admin import virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
 
 TRACE, CALLER = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
@@ -42,12 +46,14 @@ class Traced:
 
 def start(home: Path, services: list[str], env: dict[str, str], ports: Any) -> tuple[Running, Path]:
     file = home / f"{services[0]}.spans"
-    module = ("tests.traced", str(file))
-    return process.start(services, home, env, ports=ports, module=module), file
+    script = [str(process.PROJECT / "tests/traced.py"), str(file)]
+    return scripted.start(script, services, home, env, ports), file
 
 
 @pytest.fixture
 def embedded_traced(tmp_path: Path) -> Iterator[Traced]:
+    for name in SERVICES:
+        copy_empty_file(name, tmp_path / f"{name}.db")
     running, file = start(tmp_path, [*SERVICES], {}, None)
     yield Traced(System(dict.fromkeys(SERVICES, running), "embedded"), [file])
     running.close()
@@ -57,18 +63,17 @@ def embedded_traced(tmp_path: Path) -> Iterator[Traced]:
 def real_traced(
     tmp_path: Path, broker: RabbitServer, databases: PostgresServer
 ) -> Iterator[Traced]:
-    broker.ctl("add_vhost", "traced")
-    broker.ctl("set_permissions", "-p", "traced", "guest", ".*", ".*", ".*")
-    env = {"SAMTAL_AMQP_URI": f"{broker.uri}traced", **own_databases(databases, "traced")}
-    migrate(tmp_path, env)
+    """The publisher in one process, and its subscribers in another."""
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-    with ExitStack() as stack:
-        started = {}
-        for name in SERVICES:
-            started[name] = start(tmp_path, [name], env, ports)
-            stack.callback(started[name][0].close)
-        running = {name: each for name, (each, _) in started.items()}
-        yield Traced(System(running, "real"), [file for _, file in started.values()])
+    with virtual_host(broker, "traced") as uri, ExitStack() as stack:
+        env = {"SAMTAL_AMQP_URI": uri, **copied_for_all(databases, "traced")}
+        traced = Traced(System({}, "real"), [])
+        for names in (SERVICES[:1], SERVICES[1:]):
+            running, file = start(tmp_path, [*names], env, ports)
+            stack.callback(running.close)
+            traced.system.running |= dict.fromkeys(names, running)
+            traced.files.append(file)
+        yield traced
 
 
 def register_club(system: System) -> None:
@@ -76,7 +81,7 @@ def register_club(system: System) -> None:
     membership = system.running["membership"]
     if system.mode == "real":
         organisation = ["import", "units", str(process.ORGANISATION)]
-        process.samtal(organisation, membership.log.parent, membership.env)
+        in_process.samtal(organisation, membership.log.parent, membership.env)
     system.settle()
     before = units(system, "membership")
     response = requests.post(
@@ -100,7 +105,6 @@ def units(system: System, service: str) -> int:
 
 
 @pytest.mark.parametrize("mode", ["embedded", "real"])
-@pytest.mark.long
 def test_one_request_produces_one_trace_across_all_services(
     request: pytest.FixtureRequest, mode: str
 ) -> None:
@@ -137,12 +141,11 @@ def collector() -> Iterator[tuple[str, list[bytes]]]:
         server.shutdown()
 
 
-@pytest.mark.long
 def test_spans_are_exported_to_otlp_collector(
     tmp_path: Path, collector: tuple[str, list[bytes]]
 ) -> None:
     url, sent = collector
-    running = process.start(["membership"], tmp_path, {"SAMTAL_TRACES": url})
+    running = fork_server.start(["membership"], tmp_path, {"SAMTAL_TRACES": url})
     try:
         assert running.call("GET", "membership", "/units").ok
         assert running.stop() == 0

@@ -11,10 +11,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-import pytest
-
 from infra.config import SERVICES
-from tests.e2e.shared import Platform, started_platform
+from tests.e2e.shared import Platform
 from tests.process import PROJECT, Running, environment, eventually
 
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-03-03", "count": 1}
@@ -78,7 +76,7 @@ class Traffic:
         eventually(lambda: self.statuses.total() > sent, f"the new {service} has answered")
 
     def _send_until(self, is_over: threading.Event) -> None:
-        while not is_over.wait(0.05):
+        while not is_over.wait(0.2):
             with self._lock:
                 for service, (method, path, body, _) in REQUESTS.items():
                     response = self._replicas[service].call(method, service, path, body)
@@ -102,22 +100,25 @@ def restart(platform: Platform, traffic: Traffic, service: str) -> None:
     traffic.switch(service, platform.running[service])
 
 
-@pytest.mark.long
-@pytest.mark.timeout(600)
-def test_no_request_is_lost_during_rolling_upgrade(tmp_path: Path) -> None:
-    write_next_release(tmp_path / "next")
-    with started_platform(tmp_path / "home") as platform:
-        traffic = Traffic(platform.running)
-        with traffic.flowing():
-            env = environment(platform.home, {}, platform.env)
-            migrate = [sys.executable, "-m", "samtal", "migrate"]
-            subprocess.run(migrate, cwd=tmp_path / "next", env=env, check=True)
-            for service in SERVICES:
-                restart(platform, traffic, service)
+def test_no_request_is_lost_during_rolling_upgrade(
+    platform: Platform, before: int, tmp_path: Path
+) -> None:
+    """The platform keeps the added columns, which later tests must not notice either."""
 
-        assert set(traffic.statuses) == {(name, each[-1]) for name, each in REQUESTS.items()}
-        platform.counts(traffic.statuses["campaign", 201])
-        assert platform.kept() == 0
-        query = "SELECT count(added) FROM conversation"
-        stored = platform.database.execute(query, database="campaign")
-        assert int(stored) == traffic.statuses["campaign", 201]
+    def count(column: str) -> int:
+        query = f"SELECT count({column}) FROM conversation"
+        return int(platform.database.execute(query, database="campaign"))
+
+    write_next_release(tmp_path)
+    traffic, letters, stored = Traffic(platform.running), platform.kept(), count("id")
+    with traffic.flowing():
+        env = environment(platform.home, {}, platform.env)
+        migrate = [sys.executable, "-m", "samtal", "migrate"]
+        subprocess.run(migrate, cwd=tmp_path, env=env, check=True)
+        for service in SERVICES:
+            restart(platform, traffic, service)
+
+    assert set(traffic.statuses) == {(name, each[-1]) for name, each in REQUESTS.items()}
+    platform.counts(before + traffic.statuses["campaign", 201])
+    assert platform.kept() == letters
+    assert count("added") == stored + traffic.statuses["campaign", 201]

@@ -1,0 +1,48 @@
+"""Starts services in a fork through a script, which changes something before they run.
+
+Run as such a script, this file sets a constant: `scripted.py MODULE.NAME NUMBER run metrics`.
+"""
+
+import sys
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from unittest.mock import patch
+
+from infra.config import SERVICES
+from samtal.main import main
+from tests import fork_server, process
+from tests.process import Running
+from tests.servers import free_ports
+
+
+def with_constant(name: str, number: float) -> list[str]:
+    """Return the script that sets a constant, such as `infra.events.relay.MAX_PAUSE_SECONDS`."""
+    return [__file__, name, str(number)]
+
+
+def start(
+    script: Sequence[str],
+    services: Sequence[str],
+    home: Path,
+    env: Mapping[str, str],
+    ports: Mapping[str, int] | None = None,
+    probe: str = "ready",
+) -> Running:
+    """Fork `SCRIPT... run SERVICES...`, and wait until the services pass the health check."""
+    ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
+    log, variables = home / f"{'-'.join(services)}.log", process.environment(home, ports, env)
+    with log.open("ab") as output:
+        files = output.fileno(), output.fileno()
+        forked = fork_server.fork([*script, "run", *services], variables, *files)
+    running = Running(forked, services, ports, variables, log)  # type: ignore[arg-type]
+    try:
+        running.wait_ready(probe)
+    except BaseException:
+        running.close()
+        raise
+    return running
+
+
+if __name__ == "__main__":
+    with patch(sys.argv.pop(1), float(sys.argv.pop(1))):
+        main()

@@ -1,4 +1,4 @@
-"""A fake system clock that tests can shift while the services run."""
+"""A clock that tests can shift while the services run."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -6,11 +6,12 @@ from datetime import datetime, timedelta
 from pathlib import Path
 
 from infra import clock
-from tests.servers import ServerFailed
+
+FILE_VARIABLE = "CHAOS_CLOCK_FILE"
 
 
 class Clock:
-    """Controls the system time that the service processes see, using libfaketime.
+    """Controls the time of day in the processes of `tests/chaos/command.py`.
 
     `periods_ahead` has the first and last time that they saw whenever the clock was set ahead.
     """
@@ -18,39 +19,27 @@ class Clock:
     def __init__(self, home: Path) -> None:
         self.periods_ahead: list[tuple[datetime, datetime]] = []
         self._file = home / "clock"
-        self._set("+0")
+        self._set(0)
 
     @property
     def env(self) -> Mapping[str, str]:
         """The environment variables that make a process use this clock."""
-        return {
-            "LD_PRELOAD": str(_library()),
-            "FAKETIME_TIMESTAMP_FILE": str(self._file),
-            "FAKETIME_CACHE_DURATION": "1",
-            # Keep monotonic time unchanged, as it would be after a real clock change.
-            "FAKETIME_DONT_FAKE_MONOTONIC": "1",
-        }
+        return {FILE_VARIABLE: str(self._file)}
 
     @contextmanager
     def moved(self, hours: int) -> Iterator[None]:
         """Shift the clock by `hours`, which may be negative, for the duration of the block."""
         shift, start = timedelta(hours=hours), clock.now()
-        self._set(f"{hours:+}h")
+        self._set(hours)
         try:
             yield
         finally:
-            self._set("+0")
+            self._set(0)
             if hours > 0:
                 self.periods_ahead.append((start + shift, clock.now() + shift))
 
-    def _set(self, offset: str) -> None:
+    def _set(self, hours: int) -> None:
         # Replace the file atomically, because the services may read it at any time.
         fresh = self._file.with_suffix(".new")
-        fresh.write_text(f"{offset}\n")
+        fresh.write_text(str(hours))
         fresh.replace(self._file)
-
-
-def _library() -> Path:
-    for found in Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"):
-        return found
-    raise ServerFailed("libfaketime is not installed: run scripts/servers-install")

@@ -1,18 +1,21 @@
-"""Runs the `samtal` command under libfaketime, optionally with a deliberate bug.
+"""Runs the `samtal` command with the stage's clock, and optionally with a deliberate bug.
 
-The first argument names the bug, which the chaos suite is expected to detect. For example, `python
--m tests.chaos.command no-marks run metrics` runs the metrics service with the "no-marks" bug.
+The fork server runs this file. The first argument names the bug, which the chaos suite is expected
+to detect. For example, `no-marks run metrics` runs the metrics service with the "no-marks" bug.
 """
 
+import os
 import sys
+import time
 from collections.abc import Callable, Sequence
 from datetime import timedelta
+from pathlib import Path
 from typing import Any
 
-from eventlet.hubs import poll
+import eventlet
+import time_machine
 from sqlalchemy.orm import Session
 
-import infra.startup.runner  # noqa: F401  it patches the standard library, so it comes first
 from infra.events import inbox
 from infra.events.event import Event
 from infra.events.subscription import Message
@@ -20,14 +23,17 @@ from infra.rabbitmq.deliveries import Deliveries
 from samtal.main import main
 from services.mail.deliveries import use_cases as deliveries
 from services.mail.deliveries.models import Delivery
+from tests.chaos.clock import FILE_VARIABLE
 
 
-def sleep_as_before() -> None:
-    """Make the event loop sleep by calling `select.select`.
-
-    The usual `time.sleep` does not work under libfaketime.
-    """
-    poll.time.sleep = lambda seconds: poll.select.select([], [], [], seconds)
+def follow_clock() -> None:
+    """Shift the time of day as the stage's clock says. Monotonic time stays, as on a machine."""
+    file, hours = Path(os.environ[FILE_VARIABLE]), 0
+    traveller = time_machine.travel(time.time()).start()
+    while True:
+        previous, hours = hours, int(file.read_text())
+        traveller.shift(timedelta(hours=hours - previous))
+        eventlet.sleep(0.25)
 
 
 def hurry_mail() -> None:
@@ -78,7 +84,7 @@ MUTATIONS: dict[str, Callable[[], None]] = {
 
 
 if __name__ == "__main__":
-    sleep_as_before()
+    eventlet.spawn(follow_clock)
     hurry_mail()
     MUTATIONS[sys.argv.pop(1)]()
     main()

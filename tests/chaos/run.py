@@ -113,8 +113,8 @@ def strike(
     return actual if len(faults) > 1 else _judged(actual, faults[0])
 
 
-def conclude(stage: Stage, truth: Truth, outcome: Outcome) -> None:
-    """Wait until all events are handled, then verify every counter."""
+def conclude(stage: Stage, truth: Truth, outcome: Outcome, units: Sequence[str] = ()) -> None:
+    """Wait until all events are handled, then verify the counters of the units, or of all."""
     start = time.monotonic()
     with suppress(AssertionError):
         stage.settle(SETTLED)
@@ -123,7 +123,7 @@ def conclude(stage: Stage, truth: Truth, outcome: Outcome) -> None:
         outcome.complaints.append(f"not caught up after {SETTLED:g} s")
     stage.mend()
     _compare_letters(stage, outcome)
-    outcome.differences = truth.differences(stage.board)
+    outcome.differences = truth.differences(stage.board, units)
     owed = stage.get("training", "/obligations/summary?unit=SE")
     if sum(owed[status] for status in STATUSES) != 2 * truth.joined:
         outcome.complaints.append(f"{truth.joined} joined, but training's obligations are {owed}")

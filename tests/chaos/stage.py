@@ -21,7 +21,9 @@ from tests.chaos.clock import Clock
 from tests.chaos.disk import Disk
 from tests.chaos.proxy import Network
 from tests.chaos.watch import Watch
+from tests.e2e import scripted
 from tests.process import PROJECT, Running, eventually
+from tests.samtal import in_process
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 from tests.servers.guard import Guard
 from tests.servers.smtp import SmtpServer
@@ -107,8 +109,8 @@ class Stage:
     ) -> Running:
         """Start another process of a service, on a free port unless `ports` is given."""
         own = ports or {**self.ports, name: free_ports(1)[0]}
-        module = ["tests.chaos.command", self.mutation or "as-promised"]
-        started = process.start([name], self.home, self.env, ports=own, probe=probe, module=module)
+        script = [str(PROJECT / "tests/chaos/command.py"), self.mutation or "as-promised"]
+        started = scripted.start(script, [name], self.home, self.env, own, probe)
         self._guard.process_started(started.process.pid, signal.SIGKILL)
         return started
 
@@ -205,12 +207,14 @@ def stage(home: Path, disk: Disk | None = None, mutation: str | None = None) -> 
         database.create_databases(SERVICES)
         found = Stage(home, cluster.result(), database, disk, mutation)
         stack.callback(found.close)
-        process.samtal(["migrate"], home, found.env)
+        in_process.samtal(["migrate"], home, found.env)
         # Mail ignores events that are older than its database, and a fault sets the clock back.
         database.execute("UPDATE feed_head SET created_at = '2020-01-01'", database="mail")
-        found.start(*SERVICES, probe="ready")
+        # The first start also starts the fork server, which parallel ones would each do.
+        found.start(SERVICES[0], probe="ready")
+        found.start(*SERVICES[1:], probe="ready")
         organisation = ["import", "units", str(process.ORGANISATION)]
-        process.samtal(organisation, home, found.running["membership"].env)
+        in_process.samtal(organisation, home, found.running["membership"].env)
         found.settle()
         # Wait until the queues are on disk. Killing a node earlier would lose them permanently.
         found.broker.settle()

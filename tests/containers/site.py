@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 import requests
 
@@ -50,6 +51,10 @@ def engine_answers() -> bool:
     return all(
         subprocess.run(each, capture_output=True, check=False).returncode == 0 for each in commands
     )
+
+
+def report(count: int = 1) -> dict[str, object]:
+    return {"id": str(uuid4()), "unit": BRANCH, "arena": "door", "held_on": DAY, "count": count}
 
 
 class Failed(Exception):

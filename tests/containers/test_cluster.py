@@ -13,7 +13,7 @@ from infra.rabbitmq.topology import queue_of
 from tests.containers.site import BRANCH, CLUSTER, DAY, Caller, Site
 from tests.process import eventually
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(1800)]
+pytestmark = pytest.mark.timeout(1800)
 NODES = {"rabbitmq", "rabbitmq-2", "rabbitmq-3"}
 
 
@@ -26,11 +26,6 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
         site.files = CLUSTER
         site.up()
         yield site
-
-
-@pytest.fixture
-def caller(site: Site) -> Caller:
-    return Caller(site)
 
 
 def log(caller: Caller, count: int) -> None:

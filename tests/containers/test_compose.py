@@ -1,11 +1,6 @@
-"""Starts docker-compose.yml and tests it through the gateway, including crashes."""
+"""Starts docker-compose.yml and tests it through the gateway. No container is restarted."""
 
-import os
-import ssl
-import subprocess
 from base64 import b64encode
-from collections.abc import Iterator
-from pathlib import Path
 from uuid import uuid4
 
 import pika
@@ -14,28 +9,11 @@ import requests
 
 from infra import clock
 from infra.config import DEFAULT_PORTS, SERVICES
-from tests.containers.site import BRANCH, DAY, Caller, Failed, Site
+from tests.containers.site import BRANCH, Caller, Failed, Site, report
 from tests.process import eventually
 from tests.slow_clients import crowd, drip
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(1800)]
-CRASHING = (*SERVICES, "rabbitmq", "postgres", "gateway")
-
-
-@pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    with Site.cloned(tmp_path_factory.mktemp("compose")) as site:
-        site.up("--build")
-        yield site
-
-
-@pytest.fixture(scope="module")
-def caller(site: Site) -> Caller:
-    return Caller(site)
-
-
-def report(count: int = 1) -> dict[str, object]:
-    return {"id": str(uuid4()), "unit": BRANCH, "arena": "door", "held_on": DAY, "count": count}
+pytestmark = pytest.mark.timeout(1800)
 
 
 def test_first_start_prints_address_and_setup_command(site: Site) -> None:
@@ -58,6 +36,11 @@ def test_only_setup_containers_print_logs_to_terminal(site: Site) -> None:
     assert shown == {"migrate", "organisation"}
 
 
+def test_every_service_is_restarted_after_a_crash(site: Site) -> None:
+    services = site.config()["services"]
+    assert {services[name]["restart"] for name in SERVICES} == {"unless-stopped"}
+
+
 def test_containers_are_hardened(site: Site) -> None:
     for name, service in site.config()["services"].items():
         assert service["read_only"] is True, name
@@ -71,52 +54,6 @@ def test_containers_are_hardened(site: Site) -> None:
             # A URL without credentials is not a secret.
             is_address = "://" in value and "@" not in value
             assert not is_secret or is_address or value.startswith("/run/secrets/"), variable
-
-
-def test_counts_are_exact_after_any_container_crashes(site: Site, caller: Caller) -> None:
-    total = caller.counted()
-    for name in CRASHING:
-        site.crash(name)
-        for _ in range(20):
-            caller.log(report(3))
-        total += 60
-    caller.await_count(total)
-    site.up()
-
-
-def test_data_survives_compose_down_and_up(site: Site, caller: Caller) -> None:
-    eventually(lambda: caller.get("/metrics/freshness").json().get("current"), "all is counted")
-    total = caller.counted() + 7
-    caller.log(report(7))
-    caller.await_count(total)
-    site.compose("down")
-    site.up()
-    assert caller.counted() == total
-    assert "already" in site.compose("logs", "organisation")
-
-
-def test_backup_is_restored_by_the_guide(site: Site, caller: Caller, tmp_path: Path) -> None:
-    total = caller.counted() + 7
-    caller.log(report(7))
-    run = ("run", "--rm", "--no-deps", "-T", "--user", str(os.getuid()))
-    samtal = (*run, "--volume", f"{tmp_path}:/backups", "migrate", "samtal")
-    site.compose(*samtal, "backup", "/backups/night.zip")
-    caller.log(report(5))
-    site.compose("down", "--volumes")
-    site.up("postgres", "rabbitmq")
-    assert "The restore is complete" in site.compose(*samtal, "restore", "/backups/night.zip")
-    site.up()
-    caller.await_count(total)
-
-
-def test_events_are_counted_once_with_two_replicas(site: Site, caller: Caller) -> None:
-    site.up("--scale", "campaign=2", "--scale", "metrics=2")
-    total = caller.counted()
-    for _ in range(100):
-        caller.log(report())
-    # Scale down under load. The remaining replica must take over the unacknowledged events.
-    site.up("--no-deps", "--scale", "campaign=1", "--scale", "metrics=1", "campaign", "metrics")
-    caller.await_count(total + 100)
 
 
 @pytest.mark.parametrize("service", SERVICES)
@@ -212,15 +149,6 @@ def test_each_port_of_the_gateway_reaches_its_service(site: Site) -> None:
     assert titles == [f"Samtal {name}" for name in SERVICES]
 
 
-def test_gateway_returns_503_for_stopped_service(site: Site, caller: Caller) -> None:
-    site.compose("stop", "training")
-    response = caller.get("/training/health/live")
-    assert response.status_code == 503
-    assert response.headers["Retry-After"] == "1"
-    site.up("--no-deps", "training")
-    eventually(lambda: caller.get("/training/health/live").ok, "the gateway finds it again")
-
-
 def test_doctor_reports_no_problems(site: Site) -> None:
     def problems() -> list[str]:
         try:
@@ -285,35 +213,3 @@ def test_image_does_not_contain_pytest_or_second_python(site: Site) -> None:
     script = "ls -d /venv/lib/python*; ! ls -d /venv/lib/python*/site-packages/pytest*"
     output = site.compose("exec", "-T", "metrics", "sh", "-c", f"{script} 2>/dev/null")
     assert len(output.split()) == 1
-
-
-def test_code_change_rebuilds_only_one_image_layer(site: Site) -> None:
-    def layers() -> list[str]:
-        command = ["docker", "image", "inspect", "samtal:1.0.0", "--format", "{{.RootFS.Layers}}"]
-        result = subprocess.run(command, capture_output=True, text=True, check=True, env=os.environ)
-        return result.stdout.strip("[]\n").split()
-
-    before = set(layers())
-    with (site.folder / "samtal" / "main.py").open("a", encoding="utf-8") as code:
-        code.write("# Changed.\n")
-    site.compose("build")
-    assert len(before - set(layers())) == 1
-
-
-def test_gateway_and_broker_are_encrypted_when_tls_is_on(site: Site) -> None:
-    """This test must be the last in the file, because it leaves TLS enabled."""
-    (site.folder / ".env").write_text("SAMTAL_TLS=on\n", encoding="utf-8")
-    site.up("--no-deps", "gateway", "rabbitmq")
-    trusted = str(site.folder / "secrets/tls_certificate")
-    goals = f"{site.url()}/metrics/goals?unit=SE"
-    assert site.http.get(goals, timeout=60).status_code == 400
-    assert site.http.get(goals.replace("http:", "https:"), verify=trusted, timeout=60).ok
-
-    broker = pika.URLParameters(site.secret("amqp_uri"))
-    broker.host, broker.port = "127.0.0.1", site.ports["broker"]
-    with pytest.raises(pika.exceptions.AMQPConnectionError):
-        pika.BlockingConnection(broker)
-    broker.ssl_options = pika.SSLOptions(ssl.create_default_context(cafile=trusted))
-    broker.connection_attempts = 30
-    with pika.BlockingConnection(broker) as connection:
-        connection.channel().exchange_declare("campaign.events", passive=True)

@@ -16,11 +16,7 @@ from tests.course_sessions import plan_session
 from tests.process import PROJECT, eventually
 from tests.web.conftest import DESK, check, new_page, sign_in, site_of, wait_until_loaded
 
-ROUTES = dict(
-    route.split('"', 1) for route in (PROJECT / "web/routes.js").read_text().split('path: "')[1:]
-)
-"""Each route's path, and the rest of its declaration."""
-
+PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
 BRANCH = "2584"
 """Kiruna, which no other browser test uses."""
 
@@ -28,8 +24,8 @@ MARKUP = "<img src=x onerror=alert(1)>"
 
 
 @pytest.fixture(scope="module")
-def addresses(embedded: System) -> dict[str, str]:
-    """An address for each path. The meeting, the area and the people have markup in their names."""
+def addresses(embedded: System) -> list[str]:
+    """Every route's address. The meeting, the area and the people have markup in their names."""
     meeting, area = str(uuid4()), str(uuid4())
     question = str(uuid4())
     starts_at = now() + timedelta(days=3)
@@ -70,10 +66,10 @@ def addresses(embedded: System) -> dict[str, str]:
     for name, day in days.items():
         person = {"unit": BRANCH, "name": MARKUP, "source": "digital", **day}
         values[name] = ok(embedded.call("POST", "membership", f"/{name}", person))["id"]
-    return {
-        path: re.sub(r"\{\w+\}", values.get(path.split("/")[1], ""), path) + f"?unit={BRANCH}"
-        for path in ROUTES
-    }
+    return [
+        re.sub(r"\{\w+\}", values.get(path.split("/")[1], ""), path) + f"?unit={BRANCH}"
+        for path in PATHS
+    ]
 
 
 def check_screen(page: Page, address: str) -> None:
@@ -85,25 +81,24 @@ def check_screen(page: Page, address: str) -> None:
 
 
 def test_every_screen_passes_axe_and_has_a_title(
-    page: Page, embedded: System, addresses: dict[str, str]
+    page: Page, embedded: System, addresses: list[str]
 ) -> None:
     sign_in(page, embedded, unit="SE")
-    for address in addresses.values():
+    for address in addresses:
         check_screen(page, address)
 
 
-def test_menu_entries_pass_axe_wide_dark_and_in_english(
-    browser: Browser, embedded: System, addresses: dict[str, str]
+def test_every_screen_passes_axe_wide_dark_and_in_english(
+    browser: Browser, embedded: System, addresses: list[str]
 ) -> None:
     with new_page(browser, embedded, viewport=DESK, locale="en-GB", color_scheme="dark") as page:
         sign_in(page, embedded, unit="SE")
-        for path, address in addresses.items():
-            if "menu:" in ROUTES[path] or path in ("/me", "/mot-oss/{unit}"):
-                check_screen(page, address)
+        for address in addresses:
+            check_screen(page, address)
 
 
 def test_every_screen_survives_services_that_are_down(
-    browser: Browser, embedded: System, addresses: dict[str, str]
+    browser: Browser, embedded: System, addresses: list[str]
 ) -> None:
     with new_page(browser, embedded, viewport=DESK, locale="en-GB") as page:
         sign_in(page, embedded, unit="SE")
@@ -112,7 +107,7 @@ def test_every_screen_survives_services_that_are_down(
         protocol = page.context.new_cdp_session(page)
         protocol.send("Network.enable")
         protocol.send("Network.setBlockedURLs", {"urls": down})
-        for address in addresses.values():
+        for address in addresses:
             page.goto(address)
             wait_until_loaded(page)
             if address.startswith("/meetings?"):

@@ -21,6 +21,7 @@ from tests.browser import launched
 from tests.process import PROJECT
 
 FOLDER = PROJECT / "docs" / "images" / "screens"
+TRIALS = "**/access/trials"
 HEIGHT = 844
 WIDTHS = (1280, 390)
 IS_DRAWN = """() => document.querySelector("h1") && !document.querySelector(".loading")
@@ -31,6 +32,8 @@ IS_DRAWN = """() => document.querySelector("h1") && !document.querySelector(".lo
 def visit(browser: Browser, role: str | None = None, unit: str = BRANCH) -> Iterator[Page]:
     """Open a browser, signed in with one of the demo's roles or not at all."""
     context = browser.new_context(base_url=config.load().site, locale="sv-SE")
+    # Without roles, the demo's bar is left out.
+    context.route(TRIALS, lambda route: route.fulfill(json={"roles": [], "progress": 1}))
     if role:
         trial = context.request.post("/access/trials/begin", data={"role": role, "unit": unit})
         if key := trial.json()["key"]:
@@ -156,12 +159,13 @@ def take_all(browser: Browser) -> None:
     with visit(browser, "volunteer") as page:
         take(page, "ute", "/ute")
     with visit(browser) as page:
-        take(page, "start", "/start")
         take(page, "mot-oss", f"/mot-oss/{BRANCH}")
         take(page, "bli-medlem", f"/bli-medlem/{BRANCH}")
         take(page, "svara", consultation_link())
         take(page, "avregistrera", unsubscribe_link())
         take(page, "not-found", "/nowhere")
+        page.context.unroute(TRIALS)
+        take(page, "start", "/start")
 
 
 if __name__ == "__main__":

@@ -7,7 +7,15 @@ import { organisation } from "../frame/organisation.js";
 import { PARTY } from "../frame/session.js";
 import { html, nothing } from "../parts/html.js";
 import { bar, button, tag } from "../parts/layout.js";
-import { capitalise, formatDay, formatLongDay, formatNumber, formatShare, formatTime } from "../texts/formats.js";
+import {
+  capitalise,
+  compareTexts,
+  formatDay,
+  formatLongDay,
+  formatNumber,
+  formatShare,
+  formatTime,
+} from "../texts/formats.js";
 import { t } from "../texts/text.js";
 
 await loadStyles(new URL("consultations.css", import.meta.url));
@@ -70,6 +78,7 @@ export const inputList = ({ items, more }, extras = () => ({})) => html`
  */
 export function inputFields(fields, topics) {
   const choices = topics.filter((each) => !each.alias_of).map(({ word }) => ({ value: word, label: capitalise(word) }));
+  choices.sort((a, b) => compareTexts(a.label, b.label));
   return html`${fields.select("topic", t("inputs.topic"), [{ value: "", label: "–" }, ...choices])}
     ${fields.textarea("text", t("inputs.text"), { rows: 5, maxLength: 2000, hint: t("inputs.text_hint"), invalid: t("consultations.impersonal") })}`;
 }

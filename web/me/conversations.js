@@ -8,7 +8,7 @@ import { html, nothing } from "../parts/html.js";
 import { button, card, dateBadge, empty } from "../parts/layout.js";
 import { load, loadOnce, part } from "../parts/loading.js";
 import { askAndAct } from "../parts/notice.js";
-import { addDays, capitalise, formatDay, thisYear, today } from "../texts/formats.js";
+import { addDays, capitalise, compareTexts, formatDay, thisYear, today } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { shortList } from "./short_list.js";
 
@@ -27,6 +27,7 @@ function openReport() {
   const id = newId();
   const topics = loadOnce(async () => {
     const current = (await getAll("/campaign/me/conversation-topics", {})).filter((topic) => !topic.alias_of);
+    current.sort((a, b) => compareTexts(a.word, b.word));
     return current.map(({ word }) => ({ value: word, label: capitalise(word) }));
   });
   const arenas = ARENAS.map((value) => ({ value, label: t(`own_conversations.arena.${value}`) }));

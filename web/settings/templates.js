@@ -10,6 +10,7 @@ import { html, keyed, nothing } from "../parts/html.js";
 import { button, card } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
+import { language as pageLanguage } from "../texts/language.js";
 import { isTextKey, t } from "../texts/text.js";
 
 /** @typedef {Mail["TemplateResponse"]} Template */
@@ -126,7 +127,7 @@ export function templatesCard() {
     return lists.flatMap((list) => list.items);
   });
   const chooser = new Fields();
-  const chosen = { kind: "welcome", language: "sv" };
+  const chosen = { kind: "welcome", language: pageLanguage };
   /** An editor keeps its draft until its stored version changes. @type {Map<string, Editor>} */
   const editors = new Map();
 

@@ -2446,7 +2446,7 @@ export default {
 
   // /mailbox
   "mailbox.title": "Mailbox",
-  "mailbox.about": "The demo sends nothing out. All messages end up here instead.",
+  "mailbox.about": "The demo sends nothing out. All messages end up here instead, each in its recipient’s language.",
   "mailbox.calendar": "Has a calendar file",
   "mailbox.download": "Download the calendar file",
   "mailbox.none": "There are no such messages.",

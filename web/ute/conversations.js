@@ -1,6 +1,7 @@
 /** The form for conversations, and what can follow one at a door: its topics, and a code for the person. */
 
 import { html, nothing } from "../lib/lit-html/lit-html.js";
+import { language } from "../texts/language.js";
 import { t } from "./texts/index.js";
 
 /** @import { Area, Arena, Last } from "./types.js" */
@@ -42,9 +43,11 @@ function topicPicker(topics, chosen, onTopic) {
     target.value = "";
     onTopic(topic);
   };
+  // The server sorts the Swedish words.
+  const sorted = language === "sv" ? topics : [...topics].sort();
   return html`<select aria-label=${t("after.topic")} @change=${choose}>
     <option value="">${chosen.join(", ") || t("after.topic")}</option>
-    ${topics.map((topic) => html`<option value=${topic}>${chosen.includes(topic) ? "✓ " : ""}${topic}</option>`)}
+    ${sorted.map((topic) => html`<option value=${topic}>${chosen.includes(topic) ? "✓ " : ""}${topic}</option>`)}
   </select>`;
 }
 

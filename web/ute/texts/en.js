@@ -22,7 +22,7 @@ export default {
   },
   "queue.all_sent": "All sent",
   "queue.waiting": "{count} waiting for coverage",
-  "queue.sending": "{count} about to be sent",
+  "queue.sending": "{count} to send",
   "outcome.conversation": "Conversation",
   "outcome.no_answer": "No answer",
   "outcome.return_later": "Come back",

@@ -1,6 +1,6 @@
 """What mail asks about a unit's week. The facts are counts and dates, and name no person."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Annotated
 from uuid import UUID
@@ -41,6 +41,7 @@ class PeopleFacts:
     `newcomers` and `prospects` have waited for a call since their day. `owed` must be offered
     member education by theirs. `willing` agreed on theirs to take a task.
     `vacancies` are the unit's own posts, and `vacated_on` is when one of them last ended.
+    `without_members` lists the units, from `unit` down, that have no members.
     """
 
     unit: UnitCode
@@ -50,6 +51,7 @@ class PeopleFacts:
     willing: Group | None = None
     vacancies: list[str]
     vacated_on: date | None = None
+    without_members: list[UnitCode] = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -47,6 +47,14 @@ function unitTable(goal) {
   });
 }
 
+/**
+ * Leaves out the units that have neither members nor a result. Before the register is imported, all are kept.
+ * @template {{members?: number, value: number | null}} Result
+ * @param {Result[]} results
+ */
+export const withMembers = (results) =>
+  results.some((each) => each.members) ? results.filter((each) => each.members || each.value) : results;
+
 /** @param {Subject} subject */
 export function unitsBelow({ goal, request, load }) {
   const breakdown = load(() => get("/metrics/goals/{key}/breakdown", request));
@@ -56,9 +64,14 @@ export function unitsBelow({ goal, request, load }) {
       if (!children.length) return nothing;
       const rest = html`<p class="soft">${t("goals.remainder")}:
         ${figure({ ...goal, value: remainder.value, target: remainder.target || null })}</p>`;
-      const byName = children.toSorted((a, b) => compareTexts(a.name, b.name));
+      const byName = withMembers(children).toSorted((a, b) => compareTexts(a.name, b.name));
       const hasRest = remainder.value || remainder.target;
-      return card({ title: t("goals.below") }, html`${table.view(byName)}${hasRest ? rest : nothing}`);
+      const hidden = children.length - byName.length;
+      const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;
+      return card(
+        { title: t("goals.below") },
+        html`${table.view(byName)}${hasRest ? rest : nothing}${hidden ? note : nothing}`,
+      );
     });
 }
 

@@ -9,11 +9,12 @@ import { html, nothing, svg } from "../parts/html.js";
 import { card } from "../parts/layout.js";
 import { load, part } from "../parts/loading.js";
 import { t } from "../texts/text.js";
+import { withMembers } from "./breakdown.js";
 import { formatValue, STATES, stateOf } from "./goal_card.js";
 
 const MARGIN = 0.08;
 
-/** @typedef {Omit<Metrics["ChildResponse"], "parent">} Result */
+/** @typedef {Omit<Metrics["ChildResponse"], "parent" | "members"> & {members?: number}} Result */
 
 /**
  * The panel has figures only for districts. Some readers may see departures only in their own district or branch.
@@ -31,6 +32,16 @@ async function readResults({ board, goal, request: { path, query } }) {
     }
   }
   return [{ ...(await get("/metrics/goals/{key}", { path, query })) }];
+}
+
+/** The districts' results, for municipalities without members. @param {Subject} subject */
+async function readDistricts({ request: { path, query } }) {
+  try {
+    return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit: PARTY } })).children;
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 403) return [];
+    throw error;
+  }
 }
 
 /** The corners of a path that `scripts/make-map` wrote. @param {string} path */
@@ -55,12 +66,12 @@ function viewBoxOf(paths) {
 
 /** Returns the shapes, and zooms in on the unit's own branch or on its district's. @param {Subject["board"]} board */
 async function readMap(board) {
-  /** @type {[{width: number, height: number, paths: Record<string, string>}, Access["BranchPage"]]} */
+  /** @type {[{width: number, height: number, paths: Record<string, string>}, Metrics["BreakdownResponse"]]} */
   const [sweden, branches] = await Promise.all([
     send(new URL("sweden.json", import.meta.url).href),
-    get("/access/branches", { token: null }),
+    get("/metrics/goals/{key}/breakdown", { path: { key: "members_total" }, query: { unit: PARTY, level: "branch" } }),
   ]);
-  const districts = new Map(branches.items.map(({ code, district }) => [code, district]));
+  const districts = new Map(branches.children.map(({ unit, parent }) => [unit, parent]));
   const all = Object.entries(sweden.paths).map(([code, path]) => ({ code, path, district: districts.get(code) }));
   const lineage = [...board.above, board].map(({ unit }) => unit);
   const own = all.filter(({ code }) => lineage.includes(code));
@@ -85,29 +96,34 @@ function legend(results) {
 /**
  * @param {Subject["goal"]} goal
  * @param {Awaited<ReturnType<typeof readMap>>} map
- * @param {Result[]} results
+ * @param {[Result[], Result[]]} results Those to show, and those of the districts.
  */
-function drawMap(goal, { shapes, viewBox }, results) {
-  const byUnit = new Map(results.map((result) => [result.unit, result]));
+function drawMap(goal, { shapes, viewBox }, [results, districts]) {
+  const byUnit = new Map(withMembers(results).map((result) => [result.unit, result]));
+  const byDistrict = new Map(districts.map((result) => [result.unit, result]));
+  let hasPale = false;
   /** @type {Set<Result>} */
   const inside = new Set();
   const paths = shapes.map(({ code, path, district, isOutside }) => {
-    const result = byUnit.get(code) ?? byUnit.get(district ?? "");
-    if (result && !isOutside) inside.add(result);
+    const own = byUnit.get(code) ?? byUnit.get(district ?? "");
+    const result = own ?? byDistrict.get(district ?? "");
+    if (own && !isOutside) inside.add(own);
+    const isPale = !own && result && !isOutside;
+    if (isPale) hasPale = true;
     const about =
       result && `${result.name}: ${formatValue(goal, result.value)}. ${t(`goals.state.${stateOf(result)}`)}`;
-    return svg`<path d=${path} class=${isOutside ? "outside" : nothing} data-unit=${code}
+    return svg`<path d=${path} class=${isOutside ? "outside" : isPale ? "pale" : nothing} data-unit=${code}
       data-state=${result ? stateOf(result) : nothing}
       @click=${() => location.assign(addressWith({ unit: result?.unit ?? code }))}><title>${about}</title></path>`;
   });
   return html`<svg class="map" viewBox=${viewBox} role="img" aria-label=${t("goals.map_about")}>${paths}</svg>
-    ${legend(inside)}<small class="soft">${t("goals.map_help")}</small>`;
+    ${legend(inside)}<small class="soft">${t("goals.map_help")} ${hasPale ? t("goals.map_pale") : nothing}</small>`;
 }
 
 /** @param {Subject} subject */
 export function goalMap(subject) {
   const map = load(() => readMap(subject.board));
-  const results = subject.load(() => readResults(subject));
+  const results = subject.load(() => Promise.all([readResults(subject), readDistricts(subject)]));
   return () =>
     card(
       { title: t("goals.map") },

@@ -31,6 +31,7 @@ export const lastActive = (need) => (need.heard_on ? formatDay(need.heard_on) : 
 
 /** @param {Need} need */
 export function reasons(need) {
+  if (!need.members) return html`<div class="buttons">${tag(t("units.no_members"), "neutral")}</div>`;
   const [vacancy, ...more] = need.vacancies;
   const vacancies = more.length
     ? t("units.vacancies", { count: need.vacancies.length })

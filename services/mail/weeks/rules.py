@@ -97,14 +97,14 @@ def plan_meeting(facts: Facts) -> Thing | None:
     """Nothing is planned for the next 30 days."""
     if not facts.calendar or not _is_empty(facts.calendar, facts.today):
         return None
-    is_undone = _has_been_quiet(facts.calendar, facts.today)
+    is_undone = _has_been_quiet(facts.calendar, facts.today) and _has_members(facts.calendar, facts)
     return Thing(kind="plan_meeting", day=facts.calendar.last_on, is_undone=is_undone)
 
 
 def support_branches(facts: Facts) -> Thing | None:
-    """Branches below have nothing planned, and have held nothing in the last week."""
+    """Branches below have members, but nothing planned and nothing held in the last week."""
     empty = [each for each in facts.branches if _is_empty(each, facts.today)]
-    count = sum(_has_been_quiet(each, facts.today) for each in empty)
+    count = sum(_has_been_quiet(each, facts.today) and _has_members(each, facts) for each in empty)
     return Thing(kind="support_branches", count=count, is_undone=True) if count else None
 
 
@@ -141,6 +141,10 @@ def own_first(things: Sequence[Thing], posts: Collection[str]) -> list[Thing]:
         able = POSTS_OF_GOALS[thing.goal.key] if thing.goal else POSTS_OF_KINDS[thing.kind]
         marked.append(replace(thing, may_act=any(post in able for post in posts)))
     return sorted(marked, key=lambda thing: not thing.may_act)
+
+
+def _has_members(calendar: Calendar, facts: Facts) -> bool:
+    return not facts.people or calendar.unit not in facts.people.without_members
 
 
 def _is_empty(calendar: Calendar, today: date) -> bool:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import Select, func, or_, select
+from sqlalchemy import Select, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -40,13 +40,25 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     )
     rows = session.execute(ends.group_by(Assignment.unit, Assignment.role))
     ended_on = {(unit, role): day for unit, role, day in rows}
+    with_members = _units_with_members(session, tree, request.unit)
     items = []
     for unit in units:
         below, vacant = tree.subtree(unit), vacancies.get(unit, [])
         sums = {name: _sum(map(by_unit.get, below)) for name, by_unit in groups.items()}
         vacated_on = max(filter(None, (ended_on.get((unit, r)) for r in vacant)), default=None)
-        items.append(PeopleFacts(unit=unit, vacancies=vacant, vacated_on=vacated_on, **sums))
+        empty = [code for code in below if code not in with_members]
+        items.append(
+            PeopleFacts(
+                unit=unit, vacancies=vacant, vacated_on=vacated_on, without_members=empty, **sums
+            )
+        )
     return PeopleOfUnits(items=items)
+
+
+def _units_with_members(session: Session, tree: Tree, unit: str) -> set[str]:
+    has_members = exists().where(Member.unit == Unit.code, Member.is_current())
+    codes = session.scalars(select(Unit.code).where(is_within(Unit.code, tree, unit), has_members))
+    return {above for code in codes for above in tree.path(code)}
 
 
 def list_officers(session: Session, tree: Tree, unit: str) -> Officers:

@@ -68,6 +68,8 @@ class FollowUpEndRequest:
 class NeedResponse:
     """A summary of how much support a unit needs.
 
+    `need` is 0 for a unit without members, because nobody is there to support.
+
     `heard_on` is the last day in the past year when the unit or a descendant was active. New
     members, conversations, activities, courses, new assignments and recorded commitments all count.
 

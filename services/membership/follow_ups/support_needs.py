@@ -51,7 +51,7 @@ def list_support_needs(session: Session, tree: Tree, unit: str, today: date) -> 
     """Return the child units of `unit`, greatest need for support first.
 
     The need is a score for vacancies, inactivity and falling membership. In a tie, the unit that
-    lost the largest share of its members comes first.
+    lost the largest share of its members comes first. Units without members come last.
     """
     tree.check_known(unit)
     children = [node for code in tree.children(unit) if (node := tree.get(code)) and node.open]
@@ -68,10 +68,11 @@ def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> Ne
 
 def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
     inactive = activity.active_on is None or activity.active_on < today - INACTIVE_AFTER
+    need = len(activity.vacancies) + inactive + (activity.change < 0)
     return NeedResponse(
         unit=node.code,
         name=node.name,
-        need=len(activity.vacancies) + inactive + (activity.change < 0),
+        need=need if activity.members else 0,
         vacancies=activity.vacancies,
         silent=inactive,
         heard_on=activity.active_on,
@@ -82,9 +83,9 @@ def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
     )
 
 
-def _neediest_first(need: NeedResponse) -> tuple[int, float, str]:
+def _neediest_first(need: NeedResponse) -> tuple[bool, int, float, str]:
     share = need.members / need.members_a_year_ago if need.members_a_year_ago else 1.0
-    return -need.need, share, need.unit
+    return not need.members, -need.need, share, need.unit
 
 
 def _activities(

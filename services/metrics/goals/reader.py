@@ -87,6 +87,7 @@ class GoalReader:
         codes = [node.code for node in nodes]
         measures = self.measures([unit, *codes], goal)
         targets = self.targets([unit, *codes], goal)
+        members = self.members(codes)
         rest = {
             name: count - sum(measures[code].get(name, 0) for code in codes)
             for name, count in measures[unit].items()
@@ -102,6 +103,7 @@ class GoalReader:
                     unit=node.code,
                     name=node.name,
                     parent=node.parent,
+                    members=members[node.code],
                 )
                 for node in nodes
             ],
@@ -125,6 +127,11 @@ class GoalReader:
             for unit, counts in answers.items():
                 measures[unit] |= counts
         return measures
+
+    def members(self, units: Sequence[str]) -> dict[str, int]:
+        """Return each unit's number of members at the end of the period."""
+        measures = self._counted(units, GOALS["members_total"])
+        return {unit: max(0, measures[unit].get("members", 0)) for unit in units}
 
     def targets(self, units: Sequence[str], goal: Goal | None = None) -> EffectiveTargets:
         goals = GOALS.values() if goal is None else [goal]

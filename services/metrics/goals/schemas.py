@@ -113,7 +113,10 @@ class OneGoalResponse(GoalResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class ChildResponse(UnitResponse):
+    """A unit's result. `members` is its number of members at the end of the period."""
+
     parent: UnitCode
+    members: int
     value: Number
     target: Number
     local_target: Number

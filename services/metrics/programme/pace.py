@@ -81,4 +81,5 @@ def _status(goal: Goal, value: float, target: float, expected: float, *, is_over
         return "met"
     if is_over:
         return "missed"
-    return "on_pace" if goal.kind is Kind.FLOW and value >= expected else "behind"
+    # Members and meetings come whole. Without rounding, every unit would be behind on 1 January.
+    return "on_pace" if goal.kind is Kind.FLOW and value >= round(expected) else "behind"

@@ -9,7 +9,7 @@ from infra.database.paging import page
 from infra.validation.schema import from_attributes
 from services.metrics.goals.models import TargetChange
 from services.metrics.goals.reader import GoalReader
-from services.metrics.programme.goals import GOALS, goals_of
+from services.metrics.programme.goals import goals_of
 from services.metrics.programme.period import Period
 from services.metrics.targets import schemas
 
@@ -40,9 +40,7 @@ def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
 def count_members(reader: GoalReader, units: Sequence[str]) -> dict[str, int]:
     """Return each unit's members today, whatever the reader's year."""
     today = reader.period.day
-    now = replace(reader, period=Period(today.year, today))
-    measures = now.measures(units, GOALS["members_total"])
-    return {unit: max(0, measures[unit].get("members", 0)) for unit in units}
+    return replace(reader, period=Period(today.year, today)).members(units)
 
 
 def describe_register(reader: GoalReader, unit: str) -> schemas.RegisterResponse:

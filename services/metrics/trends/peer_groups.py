@@ -27,17 +27,16 @@ PeerGroup = dict[str, UnitNumbers]
 
 
 def peer_groups(reader: GoalReader, goal: Goal, node: Node) -> list[PeerGroup]:
-    """Return all open units of the same kind as the given unit, grouped by size.
-
-    The given unit is included even if it is closed.
-    """
-    codes = [n.code for n in reader.tree if n.kind == node.kind and (n.open or n == node)]
+    """Return the open units with members of the same kind as the given unit, grouped by size."""
+    codes = [n.code for n in reader.tree if n.kind == node.kind and n.open]
     units: PeerGroup = {}
     for code, measures in reader.measures(codes).items():
         members = measures.get("members", 0)
+        if members <= 0:
+            continue
         rate = value = goal.value(measures)
         if value is not None and goal.kind in SUMS:
-            rate = round(value / members * 1000, 4) if members > 0 else None
+            rate = round(value / members * 1000, 4)
         units[code] = UnitNumbers(members, value, rate)
     return split_by_size(units)
 

@@ -50,7 +50,7 @@ class TrendRoutes(Service):
 
     @route("GET", "/weak-units", "metrics:read")
     def list_units_behind_target(self, query: schemas.WeakUnitsQuery) -> schemas.WeakUnitsResponse:
-        """The units that are furthest behind on a goal."""
+        """The units that are furthest behind on a goal. Units without members are left out."""
         goal, period = get_goal(query.goal), requested_period(query.year)
         with_peers = leavers.may_compare(self.caller, goal.key)
         with self.database.read_only() as session:

@@ -15,11 +15,14 @@ def units_behind_target(
 ) -> schemas.WeakUnitsResponse:
     """Return the units that are behind on a goal, furthest behind first.
 
-    If `with_peers` is set, units without a target are compared with their peers.
+    Units without members are left out. If `with_peers` is set, units without a target are compared
+    with their peers.
     """
     check_counted(goal)
     kind = None if query.level is None else schemas.KIND_OF_LEVEL[query.level]
     nodes = [node for node in reader.units_below(query.unit, kind) if node.open]
+    members = reader.members([node.code for node in nodes])
+    nodes = [node for node in nodes if members[node.code]]
     goals = {
         unit: result for unit, (result,) in reader.goals([n.code for n in nodes], goal).items()
     }

@@ -43,7 +43,8 @@ def test_district_sees_what_stays_undone_until_it_is_done(embedded: System) -> N
     ok(embedded.call("POST", "membership", "/prospects", prospect))
     assert things(embedded, "1761", "1761")["call_prospects"]["count"] == 1
     assert undone() == {"call_newcomers": 1, "plan_meeting": 0}
-    assert "support_branches" in things(embedded, "varmland", "varmland")
+    # Most of the district's 16 branches have no members.
+    assert things(embedded, "varmland", "varmland")["support_branches"]["count"] < 16
 
     start = now() + timedelta(days=3)
     meeting = {"unit": "1761", "kind": "social", "title": "Fika", "mode": "physical"}

@@ -73,6 +73,12 @@ def test_district_counts_its_quiet_branches() -> None:
     assert (thing.kind, thing.count) == ("support_branches", 2)
 
 
+def test_branch_without_members_leaves_nothing_undone() -> None:
+    empty, quiet = people(without_members=["0581"]), calendar(None, None)
+    assert kinds(people=empty, branches=[quiet]) == []
+    assert kinds(people=empty, calendar=quiet) == [("plan_meeting", False)]
+
+
 @pytest.mark.parametrize(("today", "per_week"), [(TODAY, 5), (date(2026, 12, 31), 60)])
 def test_goal_furthest_behind_gets_a_weekly_number(today: date, per_week: int) -> None:
     goals = [

@@ -180,6 +180,19 @@ def test_neediest_units_are_listed_first(
     ]
 
 
+def test_unit_without_members_has_no_need_and_comes_last(
+    small_database: Database, vault: Vault
+) -> None:
+    create_member(small_database, vault, unit="0002", joined_on=LONG_AGO)
+
+    needs = needs_by_unit(small_database, "norr")
+
+    assert [(unit, row["need"] > 0) for unit, row in needs.items()] == [
+        ("0002", True),
+        ("0001", False),
+    ]
+
+
 def test_closed_units_clubs_and_side_organisations_are_not_listed(small_database: Database) -> None:
     with small_database.transaction() as session:
         tree = lock_tree(session)

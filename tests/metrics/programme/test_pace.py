@@ -64,6 +64,11 @@ def test_goal_with_upper_limit_cannot_be_met_before_year_ends(
     assert pace_of_goal(LEFT, value, 800, 2025, today).status == status
 
 
+def test_small_target_is_on_pace_early_in_year() -> None:
+    assert pace_of_goal(RECRUITED, 0, 1, 2025, date(2025, 1, 2)).status == "on_pace"
+    assert pace_of_goal(RECRUITED, 0, 1, 2025, date(2025, 12, 1)).status == "behind"
+
+
 def test_goal_without_target_is_not_rated() -> None:
     assert pace_of_goal(LEFT, 5, None, 2025, MIDDLE).status == "no_baseline"
     assert pace_of_goal(GOALS["conversations"], 5, None, 2026, MIDDLE).status == "no_target"

@@ -56,15 +56,3 @@ def test_goal_response_includes_forecast_method_and_range(running: Running) -> N
     body = running.call("GET", "metrics", "/goals/members_recruited?year=2025").json()
     assert (body["forecast"], body["forecast_by"], body["forecast_line"]) == (0, "line", 0)
     assert (body["forecast_low"], body["forecast_high"]) == (0, 0)
-
-
-def test_branch_without_progress_is_listed_as_behind_target(running: Running) -> None:
-    url = "/weak-units?goal=members_recruited&year=2024&level=municipality&limit=500"
-    target = {"target": 100}
-    path = "/targets/members_recruited/2024/1280"
-    assert running.call("PUT", "metrics", path, target).status_code == 200
-    body = running.call("GET", "metrics", url).json()
-    assert [(unit["unit"], unit["behind_by"]) for unit in body["units"]] == [("1280", 1)]
-    assert running.call("PUT", "metrics", path.replace("1280", "1281"), target).status_code == 200
-    cut = running.call("GET", "metrics", url.replace("limit=500", "limit=1")).json()
-    assert (len(cut["units"]), cut["total"]) == (1, 2)

@@ -23,12 +23,16 @@ from tests.metrics.factories import increment
 DAY = date(2000, 1, 1)
 TODAY = date(2025, 7, 2)
 BRANCHES = [f"10{n:02}" for n in range(1, 9)]
+EMPTY = [f"20{n:02}" for n in range(1, 9)]
+"""Branches without members. In a peer group, they would push the others together."""
+
 TREE = Tree(
     [
         Node("SE", "Partiet", "party", None, None, True, DAY),
         Node("ssu", "SSU", "side_organisation", "SE", None, True, DAY),
         Node("north", "Norr", "district", "SE", None, True, DAY),
         *(Node(code, f"Nr {code}", "branch", "north", None, True, DAY) for code in BRANCHES),
+        *(Node(code, "Tom", "branch", "north", None, True, DAY) for code in EMPTY),
         Node("1099", "Stängd", "branch", "north", None, False, DAY),
     ]
 )
@@ -94,6 +98,20 @@ def test_filtering_by_level_includes_units_in_whole_subtree(session: Session) ->
     assert [row.unit for row in units_behind(session, "members_recruited", unit="SE")] == []
     result = units_behind(session, "members_recruited", unit="SE", level="municipality", limit="3")
     assert [row.unit for row in result] == BRANCHES[:3]
+
+
+def test_total_counts_only_branches_with_members(session: Session) -> None:
+    for code in (*BRANCHES[:2], *EMPTY):
+        set_goal_target(session, "members_recruited", code, 100)
+    query = load(WeakUnitsQuery, {"goal": "members_recruited", "unit": "north", "limit": "1"})
+    ranking = units_behind_target(goal_reader(session), GOALS["members_recruited"], query)
+    assert ([row.unit for row in ranking.units], ranking.total) == (["1001"], 2)
+
+
+def test_breakdown_gives_each_branch_its_members(session: Session) -> None:
+    children = goal_reader(session).breakdown(GOALS["conversations"], "north").children
+    members = {child.unit: child.members for child in children}
+    assert (members["1002"], members["2001"]) == (200, 0)
 
 
 def test_unknown_unit_is_refused(session: Session) -> None:

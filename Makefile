@@ -19,7 +19,7 @@ help: ## list the targets
 setup: ## create .venv with the development dependencies
 	@scripts/setup
 
-run: ## start all services in one process, play the demo and serve the goal board
+run: ## start all services in one process, and fill in the demo
 	@scripts/setup run
 	@.venv/bin/samtal demo
 

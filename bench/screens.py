@@ -16,7 +16,7 @@ from playwright.sync_api import Browser, Page
 from bench.results import Results, Row, limit_row
 from infra.config import SERVICES
 from infra.security.secrets import stored_data_keys
-from samtal.demo.plan import DEFAULT_SCALE
+from samtal.demo.state import DEFAULT_SCALE
 from tests import browser, process
 from tests.access.authenticator import Authenticator
 from tests.process import Running

@@ -17,7 +17,7 @@ warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
 COMMANDS = {
     "run": "Start the services.",
     "setup": "Appoint the party's chair, and print their link.",
-    "demo": "Play last year and this year, and show the goal board.",
+    "demo": "Play last year and this year of an invented party.",
     "migrate": "Upgrade the databases to the current schema.",
     "token": "Print a bearer token.",
     "import": "Import the organisation, members or conversations.",

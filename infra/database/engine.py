@@ -15,6 +15,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.orm import Session
 from sqlalchemy.pool import QueuePool
 
+from infra.config import DEMO_FILE
 from infra.database.fair_semaphore import FairSemaphore
 
 DATABASE_ERRORS = (OperationalError, InterfaceError, PoolTimeout)
@@ -70,6 +71,11 @@ class Database:
         self.service = service
         self.engine = _sqlite_engine(url) if url.startswith("sqlite") else _engine(url, service)
         self.is_sqlite = self.engine.dialect.name == "sqlite"
+        file = self.engine.url.database
+        self.is_demo = bool(self.is_sqlite and file and Path(file).with_name(DEMO_FILE).exists())
+        """Whether the file was in the demo's folder when it was opened."""
+        if self.is_demo:
+            event.listen(self.engine, "connect", _skip_sync)
         self.commits = 0
         """The number of transactions this process has committed, excluding background ones."""
         # SQLite writers queue here, because waiting on SQLite's lock blocks all green threads.
@@ -194,6 +200,11 @@ def _prepare_sqlite(connection: DBAPIConnection, _record: object) -> None:
     _enable_wal(cursor)
     cursor.execute(f"PRAGMA mmap_size={SQLITE_MMAP_BYTES}")
     cursor.close()
+
+
+def _skip_sync(connection: sqlite3.Connection, _record: object) -> None:
+    """Don't wait for the disk. A power failure may then lose the last commits of invented data."""
+    connection.execute("PRAGMA synchronous=NORMAL")
 
 
 def _enable_wal(cursor: DBAPICursor) -> None:

@@ -28,6 +28,9 @@ Under load, the pause produces larger batches and leaves time for requests.
 
 MAX_PAUSE_SECONDS = 0.04
 
+DEMO_PAUSE_SECONDS = 0.5
+"""Each round wakes all subscribers, in the one process that is also being filled with the demo."""
+
 SEQUENCE_LIMIT_SECONDS = 0.5
 """The longest time that a round spends assigning feed positions before it publishes."""
 
@@ -73,7 +76,9 @@ class Relay:
                 outages.database(self._database.service).succeeded(self)
                 outages.broker(self._database.service).succeeded(self)
                 self._failures = 0
-                if moved:
+                if moved and self._database.is_demo:
+                    time.sleep(DEMO_PAUSE_SECONDS)
+                elif moved:
                     time.sleep(min(PAUSE_FACTOR * (time.monotonic() - started), MAX_PAUSE_SECONDS))
             if not self._stopping:
                 self._signal.wait(wait)

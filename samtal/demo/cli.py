@@ -5,15 +5,15 @@ from importlib import import_module
 
 import click
 
-from infra import config
+from infra import clock, config
 from infra.config import SERVICES, Config
+from infra.organisation.tree import ROOT
 from samtal import preflight
-from samtal.client import Client, Refused, sign_token
-from samtal.demo import separation
-from samtal.demo.organisation import PARTY_NAME
-from samtal.demo.plan import DEFAULT_SCALE, DEFAULT_SEED
+from samtal.client import Client, Refused
+from samtal.demo import separation, state
+from samtal.demo.progress import Progress
 from samtal.demo.server_process import LOG_FILE, Process, Stopped, serving, wait_until_ready
-from samtal.terminal import progress
+from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
 
 SCOPES = (
     *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),
@@ -30,22 +30,22 @@ NOT_FOUND = 404
 @click.option(
     "--scale",
     type=click.FloatRange(0.0005, 1.0),
-    help="Share of the programme's real figures. One branch has its real size, and shrinks only "
-    f"below the default. [default: {DEFAULT_SCALE}, or the first run's]",
+    help="Share of the programme's real figures. A smaller party has fewer branches. "
+    f"[default: {DEFAULT_SCALE}, or the first run's]",
 )
 @click.option(
     "--seed",
     type=click.IntRange(0),
     help=f"The same seed plays the same facts. [default: {DEFAULT_SEED}, or the first run's]",
 )
-@click.option("--exit", "exits", is_flag=True, help="Stop after showing the goal board.")
+@click.option("--exit", "exits", is_flag=True, help="Stop when the demo is complete.")
 def command(scale: float | None, seed: int | None, exits: bool) -> None:
-    """Load demo data for last year and this year to date, through the HTTP APIs.
+    """Play last year and this year of an invented party, through the HTTP APIs.
 
     If no services are running, the demo starts them and keeps them running. Running the demo again
-    adds only new data.
+    adds only the new days.
 
-    After loading, the demo checks the party's goal board against the data. With --exit, the check
+    After playing, the demo checks the party's goal board against the data. With --exit, the check
     covers every unit and runs even if no data was added. The exit status is 1 if a number differs.
 
     The demo works only in embedded mode, and refuses a folder that contains real data.
@@ -54,31 +54,51 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
     separation.check_embedded(settings)
     client = Client(settings, SCOPES)
     try:
-        with _services(settings, client) as process:
-            # This import is slow, so run it while the services are starting.
-            run = import_module("samtal.demo.run")
+        with _services(settings, client, scale, seed) as process:
             if process is not None:
-                _wait_for_services(process, client, settings)
+                with Progress("Starting the services"):
+                    # This import is slow, so run it while the services are starting.
+                    import_module("samtal.demo.run")
+                    wait_until_ready(process, client, settings.home / LOG_FILE)
             separation.check_no_real_data(settings, client)
-            is_right = run.play(settings.home, client, scale, seed, every_unit=exits)
-            if not exits:
-                _print_address(settings, is_new=process is not None)
-                if process is not None:
-                    _keep_serving(process, settings)
-                    return
+            is_right = _play(client, scale, seed, exits=exits)
+            if process is not None and not exits:
+                _keep_serving(process, settings)
+                return
     except Stopped:
         sys.exit(INTERRUPTED)
     sys.exit(0 if is_right else 1)
 
 
+def _play(client: Client, scale: float | None, seed: int | None, *, exits: bool) -> bool:
+    """Return whether the board shows what was played."""
+    settings, today, is_right = client.settings, clock.today(), True
+    empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]
+    begun = state.begin(settings.home, scale, seed, today, empty=empty)
+    address = "" if exits else f"Open Samtal: {settings.site}"
+    if begun.progress < 1 or exits:
+        click.echo(address, nl=not exits)
+        run = import_module("samtal.demo.run")
+        is_right = run.play(
+            client, begun, max(today, begun.played_until or today), every_unit=exits
+        )
+    click.echo(f"The demo is complete. {address}".strip())
+    return is_right
+
+
 @contextmanager
-def _services(settings: Config, client: Client) -> Iterator[Process | None]:
+def _services(
+    settings: Config, client: Client, scale: float | None, seed: int | None
+) -> Iterator[Process | None]:
     """Start the services and yield their process. Yield None if they are already running."""
     if client.is_up("membership"):
         _check_installation(client)
         yield None
         return
     preflight.check(settings, SERVICES)
+    if not any(settings.home.glob("*.db")):
+        # A new folder has no real data. Services that start as a demo don't wait for the disk.
+        state.begin(settings.home, scale, seed, clock.today(), empty=True)
     with serving(settings, SAMTAL_MAIL_FROM=f"{PARTY_NAME} <hej@party.example>") as process:
         try:
             yield process
@@ -86,13 +106,6 @@ def _services(settings: Config, client: Client) -> Iterator[Process | None]:
             # Check for a full disk, which the services report only as an unavailable database.
             preflight.check_home(settings)
             raise
-
-
-def _wait_for_services(process: Process, client: Client, settings: Config) -> None:
-    with progress() as bars:
-        task = bars.add_task("Starting the services", total=None)
-        wait_until_ready(process, client, settings.home / LOG_FILE)
-        bars.update(task, total=1, completed=1)
 
 
 def _check_installation(client: Client) -> None:
@@ -109,20 +122,6 @@ def _check_installation(client: Client) -> None:
             "SAMTAL_MEMBERSHIP_ADDRESS and those of the other services to free addresses, such as "
             "127.0.0.1:9001."
         ) from refusal
-
-
-def _print_address(settings: Config, *, is_new: bool) -> None:
-    # In embedded mode, all services share the address of the web pages.
-    pages = settings.site
-    status = "Serving until Ctrl-C." if is_new else "Samtal was running already, and still is."
-    click.echo(f"{status} The API is described at {pages}/metrics/docs.")
-    # The token opens the goal board for an hour. Print it only to a terminal, so that it stays out
-    # of logs.
-    fragment = ""
-    if sys.stdout.isatty() and settings.secrets.can_sign:
-        fragment = f"#token={sign_token(settings, 'metrics:read')}"
-    click.echo(f"The goals of the whole party: {pages}/goals{fragment}")
-    click.echo(f"Open Samtal: {pages}")
 
 
 def _keep_serving(process: Process, settings: Config) -> None:

@@ -1,20 +1,30 @@
-"""Demo data for volunteers' reports of voter conversations, and for workplaces."""
+"""Conversations with voters: the campaign, volunteers' reports, and areas with their doors."""
 
-import random
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+import math
+from collections.abc import Iterator
 from datetime import date
+from functools import partial
+from random import Random
 
-from samtal.demo.calendar import conversation_weight, spread
-from samtal.demo.campaigns import campaign_of_report
-from samtal.demo.facts import Count, Fact, Request
+from infra.organisation.tree import ROOT
+from samtal.client import Client
+from samtal.demo.facts import BatchItem, Count, Fact, Request, Step
 from samtal.demo.members import Member
-from samtal.demo.plan import Branch, Plan
+from samtal.demo.plan import Branch, Path, Plan, election_day
 from services.metrics.programme.goals import is_election_year
 
-ARENAS = ("door", "phone", "online", "workplace", "neighbourhood", "own_network", "member_activity")
-ELECTION_YEAR_WEIGHTS = (42, 18, 10, 8, 14, 5, 3)
-OTHER_YEAR_WEIGHTS = (16, 20, 24, 16, 10, 9, 5)
+CONVERSATIONS, ELECTION_YEAR_CONVERSATIONS = 212_000, 1_600_000
+REPORT_SIZE, ELECTION_YEAR_REPORT_SIZE = 14, 60
+ARENAS = {
+    "door": 42,
+    "neighbourhood": 14,
+    "phone": 16,
+    "online": 10,
+    "workplace": 9,
+    "own_network": 6,
+    "member_activity": 3,
+}
+OUTDOORS = ("door", "neighbourhood")
 TOPICS = {
     "vård": 28,
     "skola": 22,
@@ -24,112 +34,172 @@ TOPICS = {
     "pension": 7,
     "klimat": 6,
 }
-"""How often voters bring up each topic."""
-
-MEAN_REPORT_SIZE = {True: 40.0, False: 10.0}
-MAX_REPORT_SIZE = 150
-VOLUNTEERS = 12
-VOIDED_SHARE = 0.002
-VOID_REASONS = ("mistake", "duplicate", "withdrawn")
 WORKPLACES = ("Sjukhuset", "Bussdepån", "Centrallagret")
-BRANCHES_WITH_WORKPLACES = 12
+AREAS = (
+    ("Norra kvarteren", "Provgatan", 2, 25),
+    ("Östra kvarteren", "Exempelgatan", 2, 0),
+    ("Södra kvarteren", "Testvägen", 2, 18),
+    ("Stationsområdet", "Skissgatan", 2, 40),
+    ("Västra kvarteren", "Demovägen", 4, 32),
+    ("Vid idrottsplatsen", "Fiktivgatan", 5, 0),
+)
+"""The name, the street, the number of entrances and the number of visited doors."""
+
+FLOORS, DOORS_PER_FLOOR = 5, 4
+OUTCOMES = {"no_answer": 11, "declined": 5, "return_later": 3, "conversation": 9}
+TOWN_CENTRES = {"1293": (13.752, 56.152), "1280": (12.995, 55.59), "0180": (18.045, 59.335)}
+"""The longitude and latitude where a branch's areas begin."""
+
+WIDTH_DEGREES, HEIGHT_DEGREES = 0.007, 0.004
+DISTRICT_RING = [[422600, 6222700], [424300, 6222700], [423600, 6223400], [422600, 6222700]]
+"""An invented election district in SWEREF 99 TM, just south of the demo branch's areas."""
 
 
-@dataclass(frozen=True, slots=True)
-class Report:
-    """One volunteer's report for one day. `void_reason` is empty unless it is voided."""
-
-    branch: Branch
-    held_on: date
-    arena: str
-    count: int
-    body: dict[str, object]
-    void_reason: str
-
-    def counts(self) -> Iterator[Count]:
-        if not self.void_reason:
-            for counter in ("conversations", self.arena):
-                yield Count(counter, self.held_on, self.branch.path, self.count)
-
-    def void(self) -> Fact:
-        path = f"/conversations/{self.body['id']}/void"
-        return Fact(self.held_on, [Request("campaign", path, {"reason": self.void_reason})])
+def yearly_totals(plan: Plan, year: int) -> dict[Branch, int]:
+    total = ELECTION_YEAR_CONVERSATIONS if is_election_year(year) else CONVERSATIONS
+    return plan.divide(plan.scaled(total), lambda profile: profile.talking)
 
 
-def workplaces(plan: Plan) -> Iterator[Fact]:
-    for branch in plan.largest(BRANCHES_WITH_WORKPLACES):
-        for name in _workplace_names(branch):
-            body = {"id": plan.id("workplace", name), "unit": branch.code, "name": name}
-            yield Fact(plan.imported_on, [Request("campaign", "/workplaces", body)])
+def _talking_weight(day: date) -> float:
+    """Conversations peak in the weeks before an election, and pause in July."""
+    weight = (1.5 if day.weekday() == 5 else 1.0) * (0.3 if day.month == 7 else 1.0)
+    if not is_election_year(day.year):
+        return weight
+    days_left = (election_day(day.year) - day).days
+    return weight * (0.3 if days_left < 0 else 1 + 7 * math.exp(-days_left / 14))
 
 
-def generate(plan: Plan, members: Iterable[Member]) -> Iterator[Report]:
-    """Yield all reports. In the tried branch, the core members report as themselves."""
-    core = [each.id for each in members if each.core and each.imported and each.branch.is_tried]
-    yield from _reports(plan, core, tried=True)
-    yield from _reports(plan, [], tried=False)
+def campaign(plan: Plan) -> Iterator[Fact]:
+    """Yield the campaign of the first run's year, and the demo branch's workplaces."""
+    year, campaign_id = plan.started_on.year, plan.id("campaign")
+    body = {"id": campaign_id, "unit": ROOT, "name": "Samtalskampanjen", "method": "door_knocking"}
+    term = {"starts_on": f"{year}-01-01", "ends_on": f"{year}-12-31"}
+    steps = [Request("campaign", "/campaigns", body | term)]
+    goals = plan.divide(sum(yearly_totals(plan, year).values()) // 2, lambda _: 1)
+    for unit, branches in {**plan.districts, plan.demo.code: [plan.demo]}.items():
+        goal = {"target": max(1, sum(goals[branch] for branch in branches))}
+        steps.append(Request("campaign", f"/campaigns/{campaign_id}/goals/{unit}", goal, "PUT"))
+    for name in WORKPLACES:
+        workplace = {"id": plan.id("workplace", name), "unit": plan.demo.code, "name": name}
+        steps.append(Request("campaign", "/workplaces", workplace))
+    yield Fact(plan.started_on, steps)
 
 
-def draw_topics(rng: random.Random) -> list[str]:
-    return sorted(set(rng.choices(list(TOPICS), list(TOPICS.values()), k=rng.choice((0, 1, 1, 2)))))
-
-
-def _reports(plan: Plan, reporters: Sequence[str], *, tried: bool) -> Iterator[Report]:
-    """Yield the reports of the tried branch, or those of all the others."""
-    with_workplaces = plan.largest(BRANCHES_WITH_WORKPLACES)
-    for day, sizes in _report_sizes(plan, tried=tried):
-        rng = plan.random(day, "conversations", tried)
-        weights = ELECTION_YEAR_WEIGHTS if is_election_year(day.year) else OTHER_YEAR_WEIGHTS
-        arenas = rng.choices(ARENAS, weights, k=len(sizes))
-        branches = [plan.tried] * len(sizes) if tried else plan.draw_others(rng, len(sizes))
-        for number, (size, arena, branch) in enumerate(zip(sizes, arenas, branches, strict=True)):
-            at_workplace = arena == "workplace" and branch in with_workplaces
+def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
+    """Yield the active members' reports. A year's reports add up to its total."""
+    active = {branch: [m.id for m in own if m.is_active] for branch, own in members.items()}
+    for year in plan.years:
+        rng = plan.random("conversations", year)
+        mean = ELECTION_YEAR_REPORT_SIZE if is_election_year(year) else REPORT_SIZE
+        sizes = {b: _split(rng, total, mean) for b, total in yearly_totals(plan, year).items()}
+        counts = {branch: len(each) for branch, each in sizes.items()}
+        for day, branch, number in plan.schedule(counts, year, _talking_weight):
+            arenas = [a for a in ARENAS if branch.profile.knocks_doors or a not in OUTDOORS]
+            (arena,) = rng.choices(arenas, [ARENAS[each] for each in arenas])
+            size, is_in_campaign = sizes[branch][number], year == plan.started_on.year
             body = {
-                "id": plan.id("conversation", day, tried, number),
+                "id": plan.id("report", branch.code, year, number),
                 "unit": branch.code,
                 "arena": arena,
                 "held_on": day,
                 "count": size,
-                "logged_by": _volunteer(plan, branch, reporters, rng.randrange(VOLUNTEERS)),
-                "topics": draw_topics(rng),
-                "workplace": rng.choice(_workplace_names(branch)) if at_workplace else None,
-                "campaign_id": campaign_of_report(plan, arena, day),
+                "logged_by": rng.choice(active[branch]),
+                "topics": _draw_topics(rng),
+                "campaign_id": plan.id("campaign")
+                if is_in_campaign and arena in OUTDOORS
+                else None,
             }
-            void_reason = rng.choice(VOID_REASONS) if rng.random() < VOIDED_SHARE else ""
-            yield Report(branch, day, arena, size, body, void_reason)
+            if arena == "workplace" and branch.is_demo:
+                body["workplace"] = rng.choice(WORKPLACES)
+            item = BatchItem("campaign", "/conversations/batch", body)
+            yield Fact(day, [item], _counts(day, branch.path, arena, size))
 
 
-def _volunteer(plan: Plan, branch: Branch, members: Sequence[str], number: int) -> str:
-    return members[number] if number < len(members) else plan.id("volunteer", branch.code, number)
+def _split(rng: Random, total: int, mean: int) -> list[int]:
+    sizes = []
+    while total:
+        sizes.append(min(total, rng.randint(mean // 2, mean * 3 // 2)))
+        total -= sizes[-1]
+    return sizes
 
 
-def _report_sizes(plan: Plan, *, tried: bool) -> Iterator[tuple[date, list[int]]]:
-    """Yield (day, report sizes) for each day up to today.
-
-    A report's size is its number of conversations. The sizes of a full year add up to the yearly
-    total.
-    """
-    for year in plan.years:
-        rng = plan.random(year, "sizes", tried)
-        mean = MEAN_REPORT_SIZE[is_election_year(year)]
-        unreported, size = 0, _draw_size(rng, mean)
-        total = plan.split(plan.conversations(year))[0 if tried else 1]
-        for day, count in spread(total, year, conversation_weight).items():
-            unreported += count
-            sizes = []
-            while unreported >= size:
-                sizes.append(size)
-                unreported -= size
-                size = _draw_size(rng, mean)
-            if day == date(year, 12, 31) and unreported:
-                sizes.append(unreported)
-            if day <= plan.today:
-                yield day, sizes
+def _draw_topics(rng: Random) -> list[str]:
+    return sorted(set(rng.choices(list(TOPICS), list(TOPICS.values()), k=rng.choice((0, 1, 1, 2)))))
 
 
-def _draw_size(rng: random.Random, mean: float) -> int:
-    return min(MAX_REPORT_SIZE, 1 + int(rng.expovariate(1 / (mean - 0.5))))
+def _counts(day: date, path: Path, arena: str, count: int) -> list[Count]:
+    names = ("conversations", f"conversations.{arena}", "campaign.run", "digital.use")
+    return [Count(name, day, path, count) for name in names if count]
 
 
-def _workplace_names(branch: Branch) -> list[str]:
-    return [f"{kind}, {branch.name}" for kind in WORKPLACES]
+def areas(plan: Plan) -> Iterator[Fact]:
+    """Yield areas at every stage. Visits cannot be backdated, so all happen at the first run."""
+    for branch in plan.featured:
+        if branch.code in TOWN_CENTRES:
+            for number in range(len(AREAS) if branch.is_demo else 2):
+                yield _area(plan, branch, number)
+    district = {
+        "id": plan.id("election district"),
+        "unit": plan.demo.code,
+        "name": "Valdistrikt Provby",
+        "households": 120,
+        "geometry": {"type": "Polygon", "coordinates": [DISTRICT_RING]},
+    }
+    yield Fact(plan.started_on, [Request("campaign", "/election-districts", district)])
+
+
+def _area(plan: Plan, branch: Branch, number: int) -> Fact:
+    name, street, entrances, visited = AREAS[number]
+    area_id, rng = plan.id("area", branch.code, name), plan.random("area", branch.code, name)
+    west, south = TOWN_CENTRES[branch.code]
+    west += number % 3 * 1.15 * WIDTH_DEGREES
+    south += number // 3 * 1.15 * HEIGHT_DEGREES
+    east, north = west + WIDTH_DEGREES, south + HEIGHT_DEGREES
+    ring = [[west, south], [east, south], [east, north], [west, north], [west, south]]
+    body = {
+        "id": area_id,
+        "unit": branch.code,
+        "name": name,
+        "polygon": {"type": "Polygon", "coordinates": [ring]},
+        "entrances": [
+            {"label": f"{street} {2 * n + 2}", "floors": FLOORS, "doors": DOORS_PER_FLOOR}
+            for n in range(entrances)
+        ],
+        "campaign_id": plan.id("campaign"),
+        "mode": "visits",
+    }
+    outcomes = rng.choices(list(OUTCOMES), list(OUTCOMES.values()), k=visited)
+    visits: list[dict[str, object]] = [
+        {
+            "id": plan.id("visit", area_id, door),
+            "area_id": area_id,
+            "household": _household(door),
+            "outcome": outcome,
+            "topics": _draw_topics(rng) if outcome == "conversation" else [],
+        }
+        for door, outcome in enumerate(outcomes)
+    ]
+    steps: list[Step] = [Request("campaign", "/areas", body)]
+    if visits:
+        steps.append(partial(_visit, plan, area_id, visits))
+    if visited == entrances * FLOORS * DOORS_PER_FLOOR:
+        steps.append(Request("campaign", f"/areas/{area_id}/release", {"reason": "done"}))
+    counts = _counts(plan.started_on, branch.path, "door", outcomes.count("conversation"))
+    return Fact(plan.started_on, steps, counts)
+
+
+def _household(number: int) -> str:
+    floor, door = divmod(number, DOORS_PER_FLOOR)
+    entrance, floor = divmod(floor, FLOORS)
+    return f"{entrance + 1}.{floor + 1}.{door + 1}"
+
+
+def _visit(plan: Plan, area_id: str, visits: list[dict[str, object]], client: Client) -> None:
+    assignment = {
+        "id": plan.id("assignment", area_id),
+        "assignee": plan.id("volunteer", area_id),
+        "until": f"{plan.day(60)}T20:00:00Z",
+    }
+    # A replay must send the same time, so the visits get that of the assignment.
+    at = client.post("campaign", f"/areas/{area_id}/assignments", assignment)["assigned_at"]
+    client.post("campaign", "/visits/batch", {"items": [v | {"visited_at": at} for v in visits]})

@@ -1,29 +1,42 @@
-"""Types for demo events, which pair API requests with expected goal board changes."""
+"""A fact pairs the requests of something that happened with its effect on the goal board."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
+from infra.security.auth import Tokens
 from samtal.client import Client
 
 Step = Callable[[Client], object]
-"""One step of a demo event: a callable that sends one or more API requests."""
+"""Sends one or more requests. A step is idempotent, because an interrupted run is played again."""
 
 
 @dataclass(frozen=True, slots=True)
 class Request:
+    """With `token`, the request is sent as a member instead of as the operator."""
+
     service: str
     path: str
     body: Mapping[str, object]
     method: str = "POST"
+    token: Callable[[Tokens], str] | None = None
 
     def __call__(self, client: Client) -> None:
-        client.call(self.service, self.method, self.path, self.body)
+        headers = {}
+        if self.token is not None:
+            headers["Authorization"] = f"Bearer {self.token(Tokens(client.settings.secrets))}"
+        client.call(self.service, self.method, self.path, self.body, headers)
+
+
+class BatchItem(Request):
+    """An item for a batch route. The player sends it together with the other items of its stage."""
+
+    __slots__ = ()
 
 
 class Count(NamedTuple):
-    """An expected change to one goal board counter, for a unit and its ancestors."""
+    """A change of a counter, for the unit `path[0]` and the units above it."""
 
     name: str
     on: date
@@ -32,19 +45,16 @@ class Count(NamedTuple):
 
 
 class Fact(NamedTuple):
-    """A demo event on a given day. Its steps run in order."""
+    """Something that happens on a day. The first run on or after that day plays its steps."""
 
     on: date
     steps: Sequence[Step]
     counts: Sequence[Count] = ()
 
 
-def count_between(name: str, start: date, end: date | None, path: tuple[str, ...]) -> list[Count]:
-    """Return counter changes that add 1 on the start date and subtract 1 on the end date.
+class Stage(NamedTuple):
+    """Facts that can be played in any order, once the services in `after` have caught up."""
 
-    If `end` is None, nothing is subtracted.
-    """
-    counts = [Count(name, start, path)]
-    if end is not None:
-        counts.append(Count(name, end, path, -1))
-    return counts
+    title: str
+    facts: Sequence[Fact]
+    after: tuple[str, ...] = ()

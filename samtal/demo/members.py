@@ -1,228 +1,225 @@
-"""Generates demo members, including their transfers and departures."""
+"""Members and prospects: who joins, who is called, and who leaves."""
 
-import random
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
+from random import Random
 
 from infra.clock import add_months
-from infra.organisation.apportion import apportion
 from samtal.demo import people
-from samtal.demo.calendar import joining_weight, spread
-from samtal.demo.facts import Count, Fact, Request
+from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.people import Person
-from samtal.demo.plan import JOINS, LEAVES, MEMBERS, TRANSFERS, Branch, Plan
+from samtal.demo.plan import Branch, Path, Plan, election_day
+from services.access.demo_roles.schemas import TRIED_BRANCH
+from services.metrics.programme.goals import is_election_year
 
-SOURCE_WEIGHTS = {"digital": 46, "recruiter": 22, "conversation": 16, "activity": 9, "union": 7}
-REASON_WEIGHTS = {"own_request": 52, "unpaid": 33, "death": 12, "exclusion": 3}
-REASONS_COUNTED_AS_LEFT = ("own_request", "unpaid")
-MEAN_MEMBERSHIP_YEARS = 9
-MAX_MEMBERSHIP_YEARS = 40
-MAX_DRAWS = 20
-CORE_MEMBERS = 30
-MIN_CORE_MEMBERS = 9
-"""Enough for one holder of each post that visitors can try."""
+JOINS = 9_237
+ASSOCIATIONS = {
+    f"{TRIED_BRANCH}-tyringe": ("Tyringe förening", 0.18),
+    f"{TRIED_BRANCH}-sosdala": ("Sösdala förening", 0.1),
+}
+"""The demo branch's associations, with their shares of its members."""
 
-DUPLICATES = 3
+ACTIVE, ACTIVE_IN_DEMO = 7, 22
+"""How many of a branch's first members hold its posts, come to its meetings and never leave."""
 
-FEE_DAYS = timedelta(days=45)
-PAID_EARLY_SHARE = 0.8
-UNPAID_SHARE = 0.12
+SOURCES = {"digital": 36, "recruiter": 20, "conversation": 28, "activity": 10, "union": 6}
+SOURCES_WITHOUT_DOORS = {"digital": 85, "recruiter": 15}
+REASONS = {"own_request": 53, "unpaid": 35, "death": 12}
+LEAVING_HORIZON_YEARS = 6
+UNWELCOMED_LEAVING = 0.7
+"""New members whom nobody calls leave at this yearly rate."""
+
+LATEST_JOINS = (-1, -3, -6)
+"""These days before the first run, somebody joins the demo branch and waits for a call."""
+
+WELCOME_DAYS = 7
+FEE_CALLS = ((-3, "will_pay"), (-2, "no_reply"))
+WAITING_PROSPECTS = ((-2, None), (-4, None), (-5, None), (-12, "later"), (-30, "later"))
+"""The day of each prospect's consent, and the answer if somebody has asked them to join."""
 
 
 @dataclass(slots=True)
 class Member:
-    """A demo member, including any transfer or departure up to today.
-
-    The tried branch has `core` members, who hold its posts, come to its meetings and never leave.
-    Each other district has one, who is its chair.
-    """
+    """`left_on` can be in the future."""
 
     id: str
     person: Person
     branch: Branch
+    path: Path
     joined_on: date
     source: str
     paid_until: date
-    moved_on: date | None = None
-    moved_to: Branch | None = None
-    left_on: date | None = None
-    reason: str = ""
+    left_on: date | None
+    is_active: bool = False
     prospect_id: str | None = None
-    core: bool = False
 
     @property
-    def imported(self) -> bool:
-        """Whether the member joined before the demo period."""
-        return self.source == "import"
-
-    @property
-    def last_branch(self) -> Branch:
-        return self.moved_to or self.branch
+    def is_recruit(self) -> bool:
+        """Whether the member joined after the demo's first year began."""
+        return self.source != "import"
 
     def is_member_on(self, day: date) -> bool:
         return self.joined_on <= day < (self.left_on or date.max)
 
-    def branch_on(self, day: date) -> Branch:
-        return self.branch if day < (self.moved_on or date.max) else self.last_branch
-
-    def leaves_unit_on(self, unit: str) -> date | None:
-        """Return the day the member leaves `unit`, or None if they stay.
-
-        `unit` is the member's original branch or one of its ancestors.
-        """
-        return self.left_on if unit in self.last_branch.path else self.moved_on
-
-    def body(self) -> dict[str, object]:
-        return {
-            "id": self.id,
-            "unit": self.branch.code,
-            "joined_on": self.joined_on,
-            "source": self.source,
-            "prospect_id": self.prospect_id,
-            "paid_until": self.paid_until,
-            **self.person,
-        }
-
-    def counts(self) -> Iterator[Count]:
-        if not self.imported:
-            yield Count("members_recruited", self.joined_on, self.branch.path)
-            yield Count("welcome_call.due", self.joined_on, self.branch.path)
-        yield Count("members_total", self.joined_on, self.branch.path)
-        if self.moved_on is not None:
-            yield Count("members_total", self.moved_on, self.branch.path, -1)
-            yield Count("members_total", self.moved_on, self.last_branch.path)
-        if self.left_on is not None:
-            yield Count("members_total", self.left_on, self.last_branch.path, -1)
-            if self.reason in REASONS_COUNTED_AS_LEFT:
-                yield Count("members_left", self.left_on, self.last_branch.path)
-
-    def departure(self) -> Fact:
-        steps = []
-        if self.moved_on is not None:
-            transfer = {"unit": self.last_branch.code, "on": self.moved_on}
-            steps.append(Request("membership", f"/members/{self.id}/transfer", transfer))
-        if self.left_on is not None:
-            leave = {"left_on": self.left_on, "reason": self.reason}
-            steps.append(Request("membership", f"/members/{self.id}/leave", leave))
-        return Fact(self.left_on or self.moved_on or self.joined_on, steps)
-
 
 def generate(plan: Plan) -> list[Member]:
-    """Return all current and former members in registration order."""
-    members = list(_imported(plan))
-    active = list(members)
+    """Return everybody who joins until the end of this year. Later years only append members."""
+    rng = plan.random("members")
+    members: list[Member] = []
+    for branch in plan.branches:
+        for number in range(branch.size):
+            days = 500 + int(min(40, rng.expovariate(1 / 9)) * 365)
+            member = _draw(plan, rng, len(members), branch, plan.first_day - timedelta(days))
+            if number < (ACTIVE_IN_DEMO if branch.is_demo else ACTIVE):
+                member.is_active, member.left_on = True, None
+                member.paid_until = add_months(member.paid_until, 12)
+            members.append(member)
+    joins = [(plan.day(offset), plan.demo) for offset in LATEST_JOINS]
     for year in plan.years:
-        tried, others = (spread(n, year, joining_weight) for n in plan.split(plan.scaled(JOINS)))
-        leaves = spread(plan.scaled(LEAVES), year)
-        transfers = spread(plan.scaled(TRANSFERS), year)
-        for day in plan.days(year):
-            rng = plan.random(day, "members")
-            _move(plan, rng, active, day, transfers[day])
-            _leave(rng, active, day, leaves[day])
-            # Add new members last, so that no member leaves on the day they join.
-            units = [*plan.draw_in_tried(rng, tried[day]), *plan.draw_others(rng, others[day])]
-            joined = list(_join(plan, rng, day, units))
-            active.extend(joined)
-            members.extend(joined)
+        days_and_branches = plan.schedule(yearly_joins(plan), year, _joining_weight)
+        joins += [(day, branch) for day, branch, _ in days_and_branches]
+    for day, branch in joins:
+        members.append(_draw(plan, rng, len(members), branch, day))
+    _give_contacts(plan, members)
     return members
 
 
-def add_duplicates(members: list[Member]) -> None:
-    """Give a few old members of the tried branch the name and birth date of an earlier one."""
-    old = [each for each in members if each.imported and each.branch.is_tried and not each.core]
-    old.sort(key=lambda each: each.joined_on)
-    count = min(DUPLICATES, len(old) // 2)
-    for earlier, later in zip(old[:count], reversed(old), strict=False):
-        later.person |= {name: earlier.person[name] for name in ("name", "birth_date")}
+def yearly_joins(plan: Plan) -> dict[Branch, int]:
+    return plan.divide(plan.scaled(JOINS), lambda profile: profile.recruiting)
 
 
-def _imported(plan: Plan) -> Iterator[Member]:
-    tried, others = plan.split(plan.scaled(MEMBERS))
-    core = max(MIN_CORE_MEMBERS, round(CORE_MEMBERS * plan.tried_size))
-    missing = max(0, core + 1 - tried)
-    tried, others = tried + missing, others - missing
-    rng = plan.random("imported", plan.tried.code)
-    for number, unit in enumerate(plan.draw_in_tried(rng, tried)):
-        member = _old_member(plan, rng, unit, number)
-        member.core = number < core
-        yield member
-    counts = apportion(others, {branch.code: branch.population for branch in plan.others})
-    seats = {
-        max(branches, key=lambda branch: branch.population)
-        for district, branches in plan.districts.items()
-        if district != plan.tried.district
-    }
-    for branch in plan.others:
-        rng = plan.random("imported", branch.code)
-        for number in range(counts[branch.code]):
-            member = _old_member(plan, rng, branch, number)
-            member.core = number == 0 and branch in seats
-            yield member
+def _joining_weight(day: date) -> float:
+    """More people join at New Year and around an election."""
+    is_campaign = is_election_year(day.year) and -14 <= (election_day(day.year) - day).days <= 60
+    return 1.6 if is_campaign or (day.month, day.day) < (1, 15) else 1.0
 
 
-def _old_member(plan: Plan, rng: random.Random, unit: Branch, number: int) -> Member:
-    years = min(MAX_MEMBERSHIP_YEARS, rng.expovariate(1 / MEAN_MEMBERSHIP_YEARS))
-    joined_on = date(plan.first_year, 1, 1) - timedelta(days=1 + int(years * 365))
-    person, paid_until = people.draw(rng, joined_on), _paid_until(plan, rng, joined_on)
-    member_id = plan.id("imported", unit.code, number)
-    return Member(member_id, person, unit, joined_on, "import", paid_until)
+def _draw(plan: Plan, rng: Random, number: int, branch: Branch, joined_on: date) -> Member:
+    is_recruit, profile = joined_on >= plan.first_day, branch.profile
+    sources = SOURCES if profile.knocks_doors else SOURCES_WITHOUT_DOORS
+    source = rng.choices(list(sources), list(sources.values()))[0] if is_recruit else "import"
+    leaving = UNWELCOMED_LEAVING if is_recruit and not profile.welcomes else profile.leaving
+    years, left_on = rng.expovariate(leaving), None
+    if years < LEAVING_HORIZON_YEARS:
+        start = joined_on + timedelta(days=40) if is_recruit else plan.first_day
+        left_on = start + timedelta(days=3 + int(years * 365))
+    path = branch.path
+    if branch.is_demo:
+        for code, (_, share) in ASSOCIATIONS.items():
+            if rng.random() < share:
+                path = (code, *branch.path)
+    person, paid_until = people.draw(rng, joined_on, new=is_recruit), _paid(plan, rng, joined_on)
+    member_id = plan.id("member", number)
+    member = Member(member_id, person, branch, path, joined_on, source, paid_until, left_on)
+    if source in ("conversation", "activity") and rng.random() < (0.7 if branch.is_demo else 0.1):
+        member.prospect_id = plan.id("prospect", number)
+    return member
 
 
-def _join(plan: Plan, rng: random.Random, day: date, units: list[Branch]) -> Iterator[Member]:
-    sources = rng.choices(list(SOURCE_WEIGHTS), list(SOURCE_WEIGHTS.values()), k=len(units))
-    for number, (unit, source) in enumerate(zip(units, sources, strict=True)):
-        member_id = plan.id("joined", day, number)
-        person, paid_until = people.draw(rng, day, new=True), _paid_until(plan, rng, day)
-        yield Member(member_id, person, unit, day, source, paid_until)
-
-
-def _paid_until(plan: Plan, rng: random.Random, joined_on: date) -> date:
-    """Return the date on which the member's paid period ends, as seen from the first demo run.
-
-    The fee is due on each anniversary of joining. Most members pay some weeks before, and a few are
-    some weeks late.
-    """
-    chance, horizon = rng.random(), plan.imported_on
-    if chance < UNPAID_SHARE:
-        horizon -= FEE_DAYS
-    elif chance > 1 - PAID_EARLY_SHARE:
-        horizon += FEE_DAYS
+def _paid(plan: Plan, rng: Random, joined_on: date) -> date:
+    """Return the anniversary until which the fee is paid. Most pay early, and a few are late."""
+    (horizon,) = rng.choices((plan.day(-45), plan.started_on, plan.day(45)), (20, 10, 70))
     paid_until = add_months(joined_on, 12 * max(1, horizon.year - joined_on.year))
     return paid_until if paid_until > horizon else add_months(paid_until, 12)
 
 
-def _move(plan: Plan, rng: random.Random, active: list[Member], day: date, count: int) -> None:
-    """Transfer up to `count` random members to random branches.
-
-    Members who have already been transferred are skipped.
-    """
-    for _ in range(count):
-        index = _pick(rng, active, lambda member: member.moved_on is None)
-        (branch,) = plan.draw_others(rng, 1)
-        if index is not None and branch != active[index].branch:
-            active[index].moved_on, active[index].moved_to = day, branch
-
-
-def _leave(rng: random.Random, active: list[Member], day: date, count: int) -> None:
-    """End up to `count` random memberships.
-
-    Members who were transferred on the same day are skipped.
-    """
-    for _ in range(count):
-        (reason,) = rng.choices(list(REASON_WEIGHTS), list(REASON_WEIGHTS.values()))
-        index = _pick(rng, active, lambda member: member.moved_on != day)
-        if index is not None:
-            active[index].left_on, active[index].reason = day, reason
-            active[index] = active[-1]
-            active.pop()
+def _give_contacts(plan: Plan, members: list[Member]) -> None:
+    """Give most members an address, and those whom a visitor calls one of the few numbers."""
+    for number, member in enumerate(members):
+        # A visitor who signs in as a member becomes one of the demo branch's earlier members.
+        is_needed = member.is_active or (
+            member.branch.is_demo and member.joined_on < plan.day(-180)
+        )
+        if is_needed or number % 12:
+            member.person["email"] = people.address_of(member.person["name"], number)
+    called = [each for each in members if each.branch.is_demo or each.joined_on > plan.day(-45)]
+    for member, phone in zip(called, people.FIXED_NUMBERS, strict=False):
+        member.person["phone"] = phone
+    # Two people are registered twice, for the screen of duplicates.
+    ordinary = [
+        each.person for each in members[ACTIVE_IN_DEMO : plan.demo.size] if not each.left_on
+    ]
+    for first, second in zip(ordinary[:2], ordinary[2:], strict=False):
+        second |= {key: first[key] for key in ("name", "birth_date")}
 
 
-def _pick(
-    rng: random.Random, active: list[Member], matches: Callable[[Member], bool]
-) -> int | None:
-    for _ in range(MAX_DRAWS if active else 0):
-        index = rng.randrange(len(active))
-        if not active[index].core and matches(active[index]):
-            return index
-    return None
+def join(member: Member) -> Fact:
+    day, path = member.joined_on, member.path
+    body = {
+        "id": member.id,
+        "unit": path[0],
+        "joined_on": day,
+        "source": member.source,
+        "prospect_id": member.prospect_id,
+        "paid_until": member.paid_until,
+        **member.person,
+    }
+    names = ["members_total"]
+    names += ["members_recruited", "welcome_call.due"] if member.is_recruit else []
+    names += ["prospects_joined"] if member.prospect_id else []
+    counts = [Count(name, day, path) for name in names]
+    return Fact(day, [BatchItem("membership", "/members/batch", body)], counts)
+
+
+def leaves(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    rng = plan.random("leaves")
+    for member in members:
+        if (day := member.left_on) is not None:
+            (reason,) = rng.choices(list(REASONS), list(REASONS.values()))
+            body = {"left_on": day, "reason": reason}
+            counts = [
+                Count("members_total", day, member.path, -1),
+                Count("members_left", day, member.path, reason != "death"),
+            ]
+            yield Fact(day, [Request("membership", f"/members/{member.id}/leave", body)], counts)
+
+
+def calls(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    """Yield the welcome calls, and a few calls about the fee."""
+    rng = plan.random("calls")
+    for member in members:
+        is_for_visitors = plan.day(-WELCOME_DAYS) <= member.joined_on <= plan.started_on
+        if member.joined_on >= plan.welcomes_from(member.branch) and not is_for_visitors:
+            days = rng.choice((1, 1, 2, 2, 3, 3, 4, 5, 6, 10))
+            day = member.joined_on + timedelta(days=days)
+            count = Count("welcome_call.on_time", member.joined_on, member.path)
+            steps = [_call(plan, member, day, "reached")]
+            yield Fact(day, steps, [count] if days <= WELCOME_DAYS else [])
+    unpaid = [m for m in members[: plan.demo.size] if m.paid_until < plan.day(-3) and not m.left_on]
+    for member, (offset, answer) in zip(unpaid, FEE_CALLS, strict=False):
+        yield Fact(plan.started_on, [_call(plan, member, plan.day(offset), answer)])
+
+
+def _call(plan: Plan, member: Member, day: date, answer: str) -> Request:
+    body = {"id": plan.id("call", member.id), "called_on": day, "answer": answer}
+    return Request("membership", f"/members/{member.id}/calls", body)
+
+
+def prospects(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    """Yield those who were prospects before they joined, and those who wait for a call."""
+    for member in members:
+        if member.prospect_id is not None:
+            day = member.joined_on - timedelta(days=9)
+            person = {**member.person, "id": member.prospect_id, "source": member.source}
+            yield _prospect(plan, person, member.path, day, "joined")._replace(on=member.joined_on)
+    rng, phones = plan.random("prospects"), reversed(people.MOBILE_NUMBERS)
+    for branch in plan.featured:
+        for offset, answer in WAITING_PROSPECTS if branch.is_demo else WAITING_PROSPECTS[:1]:
+            day = plan.day(offset if branch.profile.welcomes else offset - 30)
+            person = people.draw(rng, day, new=True) | {"phone": next(phones)}
+            person |= {"id": plan.id("prospect", branch.code, offset), "source": "conversation"}
+            yield _prospect(plan, person, branch.path, day, answer)
+
+
+def _prospect(plan: Plan, person: Person, path: Path, day: date, answer: str | None) -> Fact:
+    consent = {"consent_at": f"{day}T08:00:00Z"}
+    body = {key: person.get(key) for key in ("id", "source", "name", "phone", "interests")}
+    body |= {"unit": path[0], "birth_year": {"year": person["birth_date"].year, **consent}}
+    steps, counts = [Request("membership", "/prospects", body | consent)], ["prospects"]
+    if answer is not None:
+        ask = {"id": plan.id("ask", person["id"]), "by": plan.id("volunteer"), "answer": answer}
+        url = f"/prospects/{person['id']}/asks"
+        steps.append(Request("membership", url, {**ask, "asked_on": day}))
+        counts.append("prospects_asked")
+    return Fact(day, steps, [Count(name, day, path) for name in counts])

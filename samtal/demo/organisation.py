@@ -1,75 +1,148 @@
-"""Loads the districts and branches that the demo uses."""
+"""The party's units, its targets, what its units have committed to, and its yearly reports."""
 
-import time
-from typing import Any
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict
+from datetime import date, timedelta
+from itertools import product
 
-import click
-from rich.progress import Progress
-
-from infra.config import SERVICES
+from infra.organisation.apportion import apportion
+from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
+from infra.organisation.tree import ROOT
 from samtal.client import Client
-from samtal.demo.plan import ASSOCIATIONS, Branch
-from samtal.importing.organisation import load, read_table
-from services.access.demo_roles.schemas import TRIED_BRANCH
-from services.membership.units.organisation_file import REFERENCE
+from samtal.demo import meetings
+from samtal.demo.facts import Count, Fact, Request, Step
+from samtal.demo.members import ASSOCIATIONS, JOINS
+from samtal.demo.plan import MEMBERS, Path, Plan
+from samtal.demo.state import PARTY_NAME
+from services.metrics.programme.goals import is_election_year
 
-TIMEOUT_SECONDS = 60.0
-POLL_SECONDS = 0.1
-PARTY_NAME = "Exempelpartiet"
-ASSOCIATIONS_FOUNDED_ON = "1952-01-01"
+TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations": 200_000}
+ELECTION_YEAR_TARGETS = TARGETS | {"conversations": 1_500_000}
+"""The programme has no conversation target for election years, so this one is invented."""
 
+BASELINES = {"members_recruited": JOINS, "members_total": MEMBERS, "members_left": 3_900}
+"""The figure for `members_left` is invented."""
 
-def prepare(client: Client, bars: Progress) -> tuple[Branch, ...]:
-    """Return the branches once all services have received the unit tree.
+WELCOMED_TARGET = 0.75
+AGREEMENTS = (
+    ("1293", "Distriktet ordnar en ringkväll för att nå fler väljare.", -24, 50),
+    ("1293", "Distriktet utbildar tio nya dörrknackare.", -190, -110),
+    ("1283", "Ombudsmannen hjälper till att hitta en medlemsansvarig.", -40, 20),
+    ("1287", "Distriktet kallar till ett årsmöte, så att en ordförande kan väljas.", -60, -5),
+)
+"""The branch, the text, and the first and last day, counted from the first run."""
 
-    The reference organisation is loaded first if no units exist. The tried branch gets its
-    associations.
-    """
-    task = bars.add_task("Organisation", total=len(SERVICES))
-    units = list(client.pages("membership", "/units"))
-    if not units:
-        load(client, read_table(REFERENCE))
-        units = list(client.pages("membership", "/units"))
-    units += _add_associations(client, {unit["code"] for unit in units})
-    for service in SERVICES:
-        deadline = time.monotonic() + TIMEOUT_SECONDS
-        while client.get(service, "/health/ready")["units"] < len(units):
-            if time.monotonic() > deadline:
-                raise click.ClickException(
-                    f"{service} has not received the organisation. Run samtal doctor to see why."
-                )
-            time.sleep(POLL_SECONDS)
-        bars.advance(task)
-    return branches(units)
+ENDED_AFTER_DAYS = 30
 
 
-def name_party(client: Client) -> None:
-    """Give the party an invented name, unless a visitor has named it."""
+def units(plan: Plan) -> Iterator[Fact]:
+    """Close the reference organisation's branches where the party has none, and add its own."""
+    codes = {branch.code for branch in plan.branches}
+    edition = [asdict(unit) for unit in plan.units if unit.kind != "branch" or unit.code in codes]
+    steps: list[Step] = [
+        Request("membership", "/units/editions", {"national": False, "units": edition})
+    ]
+    for code, (name, _) in ASSOCIATIONS.items():
+        body = {"code": code, "name": name, "kind": "association", "parent": plan.demo.code}
+        steps.append(Request("membership", "/units", {**body, "on": "1952-01-01"}))
+    yield Fact(plan.started_on, [*steps, _name_party])
+
+
+def _name_party(client: Client) -> None:
     settings = client.get("access", "/organisation")
     if settings["name"] is None:
         client.put("access", "/organisation", {**settings, "name": PARTY_NAME})
 
 
-def _add_associations(client: Client, known: set[str]) -> list[dict[str, Any]]:
-    common = {"kind": "association", "parent": TRIED_BRANCH, "on": ASSOCIATIONS_FOUNDED_ON}
-    return [
-        client.post("membership", "/units", {"code": code, "name": name, **common})
-        for word, (name, _) in ASSOCIATIONS.items()
-        if (code := f"{TRIED_BRANCH}-{word}") not in known
+def party_targets(plan: Plan, year: int) -> dict[str, int]:
+    targets = ELECTION_YEAR_TARGETS if is_election_year(year) else TARGETS
+    return {key: plan.scaled(figure) for key, figure in targets.items()}
+
+
+def targets(plan: Plan) -> Iterator[Fact]:
+    """Yield the baselines and the party's targets, which are set a year ahead."""
+    for (key, figure), unit in product(BASELINES.items(), plan.demo.path):
+        members = sum(branch.size for branch in plan.branches if unit in branch.path)
+        value = max(1, round(figure * members / MEMBERS))
+        baseline = {"unit": unit, "value": value, "source": "Programmet, i demons skala"}
+        yield Fact(plan.first_day, [Request("metrics", f"/baselines/{key}", baseline, "PUT")])
+    for year in (*plan.years, plan.today.year + 1):
+        steps = [_target(key, year, ROOT, n) for key, n in party_targets(plan, year).items()]
+        steps += [_target("members_welcomed", year, u, WELCOMED_TARGET) for u in plan.demo.path]
+        yield Fact(date(year - 1, 1, 1), steps)
+    # Later years must exceed the year before, but the first year has none.
+    year, counts = plan.years[0], meetings.yearly_counts(plan, plan.years[0] - 1)
+    for unit, branches in {ROOT: plan.branches, **plan.districts}.items():
+        target = sum(counts[branch] for branch in branches)
+        yield Fact(plan.first_day, [_target("local_activities", year, unit, target)])
+    for branch, target in counts.items():
+        yield Fact(plan.first_day, [_target("local_activities", year, branch.code, target)])
+
+
+def breakdowns(plan: Plan) -> Iterator[Fact]:
+    """Divide each year's targets among the districts and their branches, by size."""
+    sizes = {branch.code: branch.size for branch in plan.branches}
+    for year in plan.years:
+        day = date(year, 1, 1)
+        for key, target in party_targets(plan, year).items():
+            if key == "members_total" and year < plan.started_on.year:
+                continue
+            parts = apportion(target, sizes)
+            shares = {
+                district: {branch.code: parts[branch.code] for branch in branches}
+                for district, branches in plan.districts.items()
+            }
+            sums = {district: sum(each.values()) for district, each in shares.items()}
+            steps = [_parts(key, year, unit, each) for unit, each in {ROOT: sums, **shares}.items()]
+            yield Fact(day, steps, [Count("campaign.break_down", day, (ROOT,))])
+
+
+def _target(key: str, year: int, unit: str, target: float) -> Request:
+    return Request("metrics", f"/targets/{key}/{year}/{unit}", {"target": target}, "PUT")
+
+
+def _parts(key: str, year: int, unit: str, parts: Mapping[str, int]) -> Request:
+    body = {"parts": [{"unit": code, "target": target} for code, target in parts.items()]}
+    return Request("metrics", f"/targets/{key}/{year}/{unit}/break-down", body, "PUT")
+
+
+def commitments(plan: Plan) -> Iterator[Fact]:
+    """Yield the commitments that units mark as fulfilled by hand."""
+    reporting: list[tuple[str, Path, float]] = [
+        ("party", (ROOT,), 0.85),
+        *(("district", (district, ROOT), 0.25) for district in plan.districts),
+        *(("branch", branch.path, 0.7) for branch in plan.featured),
+        *(("association", (code, *plan.demo.path), 0.5) for code in ASSOCIATIONS),
     ]
+    for unit_kind, path, share in reporting:
+        for kind in CATALOGUE.values():
+            if kind.fact is not None or LEVEL_OF_KIND[unit_kind] not in kind.levels:
+                continue
+            for year in plan.years if kind.yearly else plan.years[:1]:
+                rng = plan.random(path[0], kind.key, year)
+                day = date(year, 1, 10) + timedelta(days=rng.randrange(300))
+                if rng.random() < (0.85 if path[0] in plan.demo.path else share):
+                    url = f"/units/{path[0]}/commitments/{kind.key}"
+                    request = Request("membership", url, {"fulfilled_on": day})
+                    yield Fact(day, [request], [Count(kind.key, day, path)])
 
 
-def branches(units: list[dict[str, Any]]) -> tuple[Branch, ...]:
-    parents = {unit["code"]: unit["parent"] for unit in units}
-    return tuple(
-        Branch(
-            unit["code"], unit["name"], _path(parents, unit["code"]), unit.get("population") or 1
-        )
-        for unit in sorted(units, key=lambda unit: str(unit["code"]))
-        if unit["kind"] == "branch" and unit["open"]
-    )
+def agreements(plan: Plan) -> Iterator[Fact]:
+    """Yield what the demo branch's district has agreed with its branches."""
+    for unit, text, first, last in AGREEMENTS:
+        follow_up_id, agreed_on, until = plan.id("follow-up", text), plan.day(first), plan.day(last)
+        body = {"id": follow_up_id, "unit": unit, "agreed_on": agreed_on, "until": until}
+        steps = [Request("membership", "/follow-ups", {**body, "text": text})]
+        if last < -ENDED_AFTER_DAYS:
+            path = f"/follow-ups/{follow_up_id}/end"
+            steps.append(Request("membership", path, {"ended_on": until}))
+        count = Count("organise.weak_areas", agreed_on, plan.demo.path[1:])
+        yield Fact(plan.started_on, steps, [count])
 
 
-def _path(parents: dict[str, str | None], code: str) -> tuple[str, ...]:
-    parent = parents[code]
-    return (code,) if parent is None else (code, *_path(parents, parent))
+def reports(plan: Plan) -> Iterator[Fact]:
+    """Freeze the follow-up reports of past years, for the demo branch and the units above it."""
+    for year in plan.years:
+        for unit in plan.demo.path:
+            body = {"id": plan.id("report", unit, year), "unit": unit, "year": year}
+            yield Fact(date(year + 1, 1, 1), [Request("metrics", "/snapshots", body)])

@@ -1,6 +1,5 @@
 """Generates fictional personal data for the demo's members and prospects."""
 
-from collections.abc import Iterable
 from datetime import date, timedelta
 from random import Random
 from typing import Any
@@ -36,17 +35,9 @@ Person = dict[str, Any]
 """The personal fields of `POST /members/batch`."""
 
 
-def give_numbers(people: Iterable[Person], numbers: Iterable[str]) -> None:
-    """Assign each person a unique phone number until the numbers run out."""
-    for person, number in zip(people, numbers, strict=False):
-        person["phone"] = number
-
-
-def give_addresses(people: Iterable[Person]) -> None:
-    """Assign each person a unique e-mail address in a domain that is reserved for examples."""
-    for number, person in enumerate(people, start=1):
-        name = person["name"].lower().translate(str.maketrans("åäö ", "aao."))
-        person["email"] = f"{name}{number}@example.org"
+def address_of(name: str, number: int) -> str:
+    """Return an e-mail address in a domain that is reserved for examples."""
+    return f"{name.lower().translate(str.maketrans('åäö ', 'aao.'))}{number}@example.org"
 
 
 def draw_name(rng: Random) -> str:

@@ -1,185 +1,175 @@
-"""The demo's parameters: its date range, scale and yearly totals."""
+"""The demo's parameters, its branches, and how the yearly totals fall on branches and days."""
 
+from bisect import bisect_right
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from functools import cached_property
-from itertools import accumulate
+from itertools import accumulate, cycle
 from random import Random
 from uuid import UUID, uuid5
 
 from infra.organisation.apportion import apportion
-from samtal.demo.calendar import days_of
+from infra.organisation.tree import ROOT
+from samtal.demo.profiles import FEATURED, OTHERS, Profile
 from services.access.demo_roles.schemas import TRIED_BRANCH
-from services.metrics.programme.goals import is_election_year
+from services.membership.units.organisation_file import reference_units
+from services.membership.units.schemas import EditionUnit
 
 NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")
-DEFAULT_SEED = 1
-DEFAULT_SCALE = 0.015
-ALL_UNITS_SCALE = 0.05
-"""Below this scale, the demo generates data for only some of the units."""
-
 MEMBERS = 95_000
-JOINS = 9_237
-LEAVES = 3_200
-TRANSFERS = 300
-CONVERSATIONS = 212_000
-ELECTION_YEAR_CONVERSATIONS = 1_600_000
-TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations": 200_000}
-BASELINES = {"members_recruited": 9_237, "members_total": 95_000, "members_left": 3_300}
-"""Baselines from the party's reform programme. The `members_left` figure is invented."""
+MEMBERS_PER_BRANCH = 54
+"""A smaller party has fewer branches, so that they keep this average size."""
 
-TRIED_MEMBERS = 470
-"""The tried branch's real share of MEMBERS, by population."""
+MIN_BRANCHES = 4
+MIN_BRANCH_SIZE = 30
+DEMO_BRANCH_SIZE, DEMO_BRANCH_SHARE = 220, 0.12
+"""The demo branch has this many members, but at most this share of the party."""
 
-ASSOCIATIONS = {
-    "tyringe": ("Tyringe förening", 16),
-    "vinslov": ("Vinslövs förening", 13),
-    "bjarnum": ("Bjärnums förening", 9),
-    "sosdala": ("Sösdala förening", 5),
-}
-"""The tried branch's associations: their names, and their percentages of its members."""
+Path = tuple[str, ...]
+"""The codes of a unit and of the units above it."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Branch:
-    """A branch or an association. `path` holds the codes of the unit and its ancestors."""
+    """`size` is the number of members when the first year begins."""
 
     code: str
     name: str
-    path: tuple[str, ...]
-    population: int
+    district: str
+    size: int
+    profile: Profile
 
     @property
-    def district(self) -> str:
-        return self.path[-2]
+    def path(self) -> Path:
+        return self.code, self.district, ROOT
 
     @property
-    def is_tried(self) -> bool:
-        """Whether this is the tried branch or one of its associations."""
-        return TRIED_BRANCH in self.path
+    def is_demo(self) -> bool:
+        """Whether this is the branch that visitors enter."""
+        return self.code == TRIED_BRANCH
 
 
 @dataclass(frozen=True)
 class Plan:
-    """The parameters of one demo.
+    """The parameters of a demo. The same plan always generates the same facts.
 
-    The same plan always generates the same data and ids. Advancing the `today` field adds data
-    without changing earlier data.
-
-    `imported_on` is the day of the first demo run. Data that cannot be backdated, such as survey
-    answers, gets this date.
-
-    Visitors sign in to the tried branch. It has its real size from the default scale upwards, and
-    the other branches share what is left of the party's figures.
+    The demo begins on 1 January of the year before `started_on`, the day of the first run. What
+    cannot be backdated happens on that day. A later `today` adds facts, and changes none.
     """
 
     scale: float
     seed: int
-    first_year: int
+    started_on: date
     today: date
-    imported_on: date
-    branches: tuple[Branch, ...]
 
     @property
     def years(self) -> range:
-        return range(self.first_year, self.today.year + 1)
+        return range(self.started_on.year - 1, self.today.year + 1)
 
-    def days(self, year: int) -> list[date]:
-        return [day for day in days_of(year) if day <= self.today]
+    @property
+    def first_day(self) -> date:
+        return date(self.years[0], 1, 1)
+
+    def day(self, offset: int) -> date:
+        """Return the day that is `offset` days after the first run."""
+        return self.started_on + timedelta(days=offset)
 
     def scaled(self, figure: int) -> int:
         return max(1, round(figure * self.scale))
 
-    def conversations(self, year: int) -> int:
-        return self.scaled(ELECTION_YEAR_CONVERSATIONS if is_election_year(year) else CONVERSATIONS)
-
-    def targets(self, year: int) -> dict[str, int]:
-        """Return the year's targets at the demo's scale.
-
-        Election years have no conversation target.
-        """
-        return {
-            key: self.scaled(figure)
-            for key, figure in TARGETS.items()
-            if not (key == "conversations" and is_election_year(year))
-        }
-
-    def id(self, kind: str, *parts: object) -> str:
-        """Return a deterministic id that is the same in every run."""
-        return str(uuid5(NAMESPACE, ":".join(map(str, (self.scale, self.seed, kind, *parts)))))
+    def id(self, *about: object) -> str:
+        return str(uuid5(NAMESPACE, ":".join(map(str, (self.scale, self.seed, *about)))))
 
     def random(self, *about: object) -> Random:
-        """Return a new random generator, seeded with the plan's seed and the arguments.
-
-        Each part of the demo uses its own generator, so the parts do not affect each other.
-        """
+        """Return a generator of its own for one subject, so that subjects don't affect others."""
         return Random(":".join(map(str, (self.seed, *about))))
 
     @cached_property
-    def districts(self) -> dict[str, list[Branch]]:
-        """The branches by district, both sorted by code."""
-        districts: dict[str, list[Branch]] = {}
-        for branch in sorted(self.branches, key=lambda branch: (branch.district, branch.code)):
-            districts.setdefault(branch.district, []).append(branch)
-        return districts
-
-    @property
-    def unit_share(self) -> float:
-        """The fraction of units that get demo data at this scale."""
-        return min(1.0, self.scale / ALL_UNITS_SCALE)
+    def units(self) -> list[EditionUnit]:
+        return reference_units()
 
     @cached_property
-    def tried(self) -> Branch:
-        return next(branch for branch in self.branches if branch.code == TRIED_BRANCH)
-
-    @cached_property
-    def others(self) -> list[Branch]:
-        return [branch for branch in self.branches if branch != self.tried]
-
-    @cached_property
-    def associations(self) -> list[Branch]:
-        """The tried branch's associations. Their `population` is a percentage."""
+    def branches(self) -> list[Branch]:
+        """The party's branches, with the demo branch first."""
+        members = self.scaled(MEMBERS)
+        count = max(MIN_BRANCHES, round(members / MEMBERS_PER_BRANCH))
+        units = _in_order_of_founding(self.units)[:count]
+        weights = {unit.code: unit.population or 0 for unit in units if unit.code != TRIED_BRANCH}
+        own = max(MIN_BRANCH_SIZE, min(DEMO_BRANCH_SIZE, round(members * DEMO_BRANCH_SHARE)))
+        rest = apportion(max(0, members - own - MIN_BRANCH_SIZE * len(weights)), weights)
+        sizes = {TRIED_BRANCH: own} | {code: MIN_BRANCH_SIZE + n for code, n in rest.items()}
+        profiles = cycle(OTHERS)
         return [
-            Branch(code := f"{TRIED_BRANCH}-{word}", name, (code, *self.tried.path), percentage)
-            for word, (name, percentage) in ASSOCIATIONS.items()
+            Branch(
+                unit.code,
+                unit.name,
+                unit.parent or ROOT,
+                sizes[unit.code],
+                FEATURED.get(unit.code) or next(profiles),
+            )
+            for unit in units
         ]
 
     @property
-    def tried_size(self) -> float:
-        """The tried branch's fraction of its real size."""
-        return min(1.0, self.scale / DEFAULT_SCALE)
+    def demo(self) -> Branch:
+        return self.branches[0]
 
-    def split(self, total: int) -> tuple[int, int]:
-        """Divide one of the party's scaled figures between the tried branch and the others."""
-        tried = round(total * self.tried_size * TRIED_MEMBERS / MEMBERS / self.scale)
-        return tried, total - tried
+    @property
+    def featured(self) -> list[Branch]:
+        """The active branches that also have details, such as areas and tasks."""
+        return [each for each in self.branches if each.code in FEATURED and each.profile.has_chair]
 
-    def by_district(self, tried: int, others: int) -> dict[str, int]:
-        """Divide `others` among the districts by population, and add the tried branch's part."""
-        population = dict.fromkeys(self.districts, 0)
-        for branch in self.others:
-            population[branch.district] += branch.population
-        parts = apportion(others, population)
-        return {**parts, self.tried.district: parts[self.tried.district] + tried}
-
-    def largest(self, count: int) -> list[Branch]:
-        """Return the tried branch, then the most populous ones. Small demos get fewer."""
-        return [self.tried, *self._by_population][: max(1, round(count * self.unit_share))]
-
-    def draw_others(self, rng: Random, count: int) -> list[Branch]:
-        return rng.choices(self.others, cum_weights=self._cumulative_population, k=count)
-
-    def draw_in_tried(self, rng: Random, count: int) -> list[Branch]:
-        """Draw the units of members of the tried branch: an association, or the branch itself."""
-        weights = [each.population for each in self.associations]
-        return rng.choices(
-            [*self.associations, self.tried], [*weights, 100 - sum(weights)], k=count
-        )
+    def welcomes_from(self, branch: Branch) -> date:
+        """Return the day from which a branch has a welcome officer. Most got one a year ago."""
+        if not branch.profile.welcomes:
+            return date.max
+        return self.first_day if branch.code in FEATURED else self.day(-365)
 
     @cached_property
-    def _by_population(self) -> list[Branch]:
-        return sorted(self.others, key=lambda branch: (-branch.population, branch.code))
+    def districts(self) -> dict[str, list[Branch]]:
+        districts: dict[str, list[Branch]] = {}
+        for branch in self.branches:
+            districts.setdefault(branch.district, []).append(branch)
+        return districts
 
-    @cached_property
-    def _cumulative_population(self) -> list[int]:
-        return list(accumulate(branch.population for branch in self.others))
+    def divide(self, total: int, weight: Callable[[Profile], int]) -> dict[Branch, int]:
+        """Divide a total among the branches, by their size times their profile's weight."""
+        parts = apportion(total, {b.code: b.size * weight(b.profile) for b in self.branches})
+        return {branch: parts[branch.code] for branch in self.branches}
+
+    def schedule(
+        self, counts: Mapping[Branch, int], year: int, weight: Callable[[date], float]
+    ) -> Iterator[tuple[date, Branch, int]]:
+        """Yield the day, the branch and the number within the branch of each counted thing.
+
+        The party's things follow the days' weights closely, and each branch's are spread over the
+        year. The demo branch comes first, so that it has something to show on 2 January.
+        """
+        rng, first = self.random("schedule", year, weight.__name__), date(year, 1, 1)
+        turns = []
+        for branch, count in counts.items():
+            phase = 0 if branch.is_demo else rng.random()
+            turns += [((number + phase) / count, branch, number) for number in range(count)]
+        turns.sort(key=lambda turn: turn[0])
+        days = [first + timedelta(days=n) for n in range((date(year + 1, 1, 1) - first).days)]
+        sums = list(accumulate(map(weight, days)))
+        for rank, (_, branch, number) in enumerate(turns):
+            yield days[bisect_right(sums, sums[-1] * rank / len(turns))], branch, number
+
+
+def election_day(year: int) -> date:
+    """Return the second Sunday of September."""
+    first = date(year, 9, 1)
+    return first + timedelta(days=(6 - first.weekday()) % 7 + 7)
+
+
+def _in_order_of_founding(units: list[EditionUnit]) -> list[EditionUnit]:
+    """Return the featured branches, the largest of each other district, and the rest by size."""
+    branches = [unit for unit in units if unit.kind == "branch"]
+    branches.sort(key=lambda unit: -(unit.population or 0))
+    by_code = {unit.code: unit for unit in branches}
+    seats: dict[str | None, str] = {}
+    for unit in branches:
+        seats.setdefault(unit.parent, unit.code)
+    return [by_code[code] for code in dict.fromkeys([*FEATURED, *seats.values(), *by_code])]

@@ -1,127 +1,122 @@
-"""Sends the demo data to the HTTP APIs with idempotent requests."""
+"""Sends facts to the HTTP APIs, at the pace of the services."""
 
-from collections.abc import Iterable, Sequence
+import time
+from collections import defaultdict
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 from functools import partial
-from itertools import chain
+from http import HTTPStatus
+from typing import NamedTuple
 
 import click
-from rich.progress import Progress
 
 from infra.errors import describe_errors
-from samtal.client import BATCH_SIZE, Client
-from samtal.demo import (
-    applications,
-    campaigns,
-    consultations,
-    conversations,
-    courses,
-    harassment,
-    mailings,
-    organisation,
-    panel,
-    targets,
-    wheel,
-)
-from samtal.demo.facts import Fact
-from samtal.demo.pacing import PARALLEL_BATCHES, run_all, wait_for_events
-from samtal.demo.panel_links import PanelLinks
-from samtal.demo.plan import Plan
-from samtal.demo.story import Story
+from samtal.client import Client, Refused
+from samtal.demo.facts import BatchItem, Stage, Step
+from samtal.demo.progress import Progress
+
+PARALLEL_REQUESTS = 4
+"""Enough to keep the services busy. They share one process, so further requests would only wait."""
+
+BATCH_SIZE = 250
+"""Small enough that a visitor's requests get through between the batches."""
+
+ITEM_COST = 0.3
+"""The time that an item of a batch takes, in requests."""
+
+STALLED_SECONDS = 30.0
+POLL_SECONDS = 0.1
+MAX_POLL_SECONDS = 3.0
+EVENTS_PER_SECOND = 5000
+"""More than a service handles in embedded mode."""
+
+SKIPPED_STATUSES = (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT, HTTPStatus.UNPROCESSABLE_ENTITY)
+
+
+class Task(NamedTuple):
+    """Steps that run in order, and the cost of each."""
+
+    steps: Sequence[Step]
+    cost: float = 1
 
 
 class Player:
-    """Sends the demo events that earlier runs have not sent.
+    """Plays the facts after a given day.
 
-    `played_until` is the last day that an earlier run completed.
+    A visitor can change what the demo builds on, such as by cancelling a meeting. So a refused
+    request is skipped, and its reason is added to `refusals`.
     """
 
-    def __init__(self, client: Client, bars: Progress, played_until: date | None) -> None:
+    def __init__(self, client: Client, progress: Progress, played_until: date | None) -> None:
+        self.refusals: list[str] = []
         self._client = client
-        self._bars = bars
+        self._progress = progress
         self._played_until = played_until or date.min
-        self._links = PanelLinks(client.settings.home / "mailbox")
 
-    def play(self, plan: Plan) -> Story:
-        story = Story(plan)
-        if self._is_new(plan.today):
-            self._prepare(plan)
-            self._play(story)
-        return story
+    def play(self, stages: Sequence[Stage]) -> None:
+        tasks = [self._tasks(stage) for stage in stages]
+        self._progress.expect(sum(len(t.steps) * t.cost for each in tasks for t in each))
+        pool = ThreadPoolExecutor(PARALLEL_REQUESTS)
+        try:
+            for stage, own in zip(stages, tasks, strict=True):
+                if own:
+                    self._progress.begin(stage.title)
+                    for service in stage.after:
+                        wait_for_events(self._client, service)
+                    list(pool.map(self._run, own))
+        finally:
+            # After a signal or an error, the running tasks fail once the services have stopped.
+            pool.shutdown(wait=False, cancel_futures=True)
 
-    def _prepare(self, plan: Plan) -> None:
-        organisation.name_party(self._client)
-        sources = (
-            wheel.generate,
-            consultations.generate,
-            conversations.workplaces,
-            campaigns.generate,
-            courses.catalogue,
-        )
-        self._play_facts("Plans", chain.from_iterable(generate(plan) for generate in sources))
+    def _tasks(self, stage: Stage) -> list[Task]:
+        tasks, batches = [], defaultdict(list)
+        for fact in stage.facts:
+            if fact.on <= self._played_until or not fact.steps:
+                continue
+            if isinstance(item := fact.steps[0], BatchItem):
+                batches[item.service, item.path].append(item.body)
+            else:
+                tasks.append(Task(fact.steps))
+        for (service, path), items in batches.items():
+            # One task sends all batches, because a service refuses to run many at a time.
+            parts = [items[n : n + BATCH_SIZE] for n in range(0, len(items), BATCH_SIZE)]
+            steps = [partial(self._send_batch, service, path, part) for part in parts]
+            tasks.append(Task(steps, ITEM_COST * len(items) / len(parts)))
+        return tasks
 
-    def _play(self, story: Story) -> None:
-        """Send the demo data in dependency order."""
-        self._play_facts("Prospects", story.registrations)
-        members = [each.body() for each in story.members if self._is_new(each.joined_on)]
-        self._send_batches("Members", "membership", "/members/batch", members)
-        # Mail sends the invitations while the rest is played.
-        waves = story.waves if self._is_new(story.plan.imported_on) else []
-        invited = [(wave, panel.invite(self._client, story.plan, wave)) for wave in waves]
-        reports = [each.body for each in story.reports if self._is_new(each.held_on)]
-        self._send_batches("Conversations", "campaign", "/conversations/batch", reports)
-        self._wait_for("metrics")
-        requests = targets.set_for_party(self._client, story.plan)
-        run_all(self._bars, "Targets", requests, lambda request: request(self._client))
-        # Campaign rejects the attendance and answers of members that it does not know yet.
-        self._wait_for("campaign")
-        self._play_facts("Officers, activities, doors", story.activities)
-        self._play_facts("Results", consultations.closings(story.plan))
-        self._play_facts("Mentorships", story.mentorships)
-        # Training rejects an offer until it has opened the obligation.
-        self._wait_for("training")
-        self._play_facts("Course sessions", courses.monthly_sessions(story.plan))
-        offered = [each for each in story.obligations if self._is_new(each.offered_on)]
-        offers = [each.body(story.plan) for each in offered]
-        self._send_batches("Offers", "training", "/offers/batch", offers)
-        self._play_facts("Courses", story.courses)
-        for wave, count in invited:
-            self._play_panel(wave, min(count, len(wave.answers)))
-        self._play_facts("Transfers and leaves", story.endings)
-        self._play_facts("Applications", applications.generate(story.plan, story.members))
-        self._play_facts("Harassment reports", harassment.generate(story.plan, story.assignments))
-        self._play_facts("Mailings", mailings.generate(story.plan))
-
-    def _is_new(self, day: date | None) -> bool:
-        return day is not None and day > self._played_until
-
-    def _play_facts(self, title: str, facts: Iterable[Fact]) -> None:
-        def play(fact: Fact) -> None:
-            for step in fact.steps:
+    def _run(self, task: Task) -> None:
+        for step in task.steps:
+            try:
                 step(self._client)
+            except Refused as refusal:
+                if refusal.status not in SKIPPED_STATUSES:
+                    raise
+                self.refusals.append(refusal.message)
+            self._progress.advance(task.cost)
 
-        run_all(self._bars, title, [fact for fact in facts if self._is_new(fact.on)], play)
+    def _send_batch(self, service: str, path: str, items: Sequence[object], client: Client) -> None:
+        response = client.post(service, path, {"items": items})
+        for result in response["results"] if response["rejected"] else ():
+            if result["status"] == "rejected":
+                reason = describe_errors(f"{service} refused an item of {path}", result["errors"])
+                self.refusals.append(reason)
 
-    def _send_batches(
-        self, title: str, service: str, path: str, bodies: Sequence[dict[str, object]]
-    ) -> None:
-        def send(start: int) -> None:
-            batch = bodies[start : start + BATCH_SIZE]
-            response = self._client.post(service, path, {"items": batch})
-            for result in response["results"] if response["rejected"] else ():
-                if result["status"] == "rejected":
-                    errors = describe_errors("no reason given", result["errors"])
-                    raise click.ClickException(f"{service} rejected {title.lower()}: {errors}")
 
-        run_all(self._bars, title, range(0, len(bodies), BATCH_SIZE), send, PARALLEL_BATCHES)
-
-    def _play_panel(self, wave: panel.Wave, count: int) -> None:
-        pairs = zip(self._links.wait_for(wave.id, count), wave.answers, strict=False)
-        bodies: list[dict[str, object]] = [{"token": token, **answer} for token, answer in pairs]
-        run_all(self._bars, "Panel", bodies, partial(panel.answer, self._client))
-        self._client.post("membership", f"/panel/waves/{wave.id}/close", {})
-
-    def _wait_for(self, service: str) -> None:
-        task = self._bars.add_task(f"Waiting for {service}", total=None)
-        wait_for_events(self._client, service)
-        self._bars.update(task, total=1, completed=1)
+def wait_for_events(client: Client, service: str) -> None:
+    """Wait until the service has handled every published event. Fails only if it stalls."""
+    last_positions, changed_at = None, time.monotonic()
+    while True:
+        sources = client.get(service, "/freshness")["sources"]
+        if all(source["behind_events"] == 0 for source in sources):
+            return
+        lag = sum(source["behind_events"] or 0 for source in sources)
+        positions = [source["position"] for source in sources]
+        if positions != last_positions:
+            last_positions, changed_at = positions, time.monotonic()
+        elif time.monotonic() - changed_at > STALLED_SECONDS:
+            raise click.ClickException(
+                f"{service} has stopped handling events. Run samtal doctor to see why."
+            )
+        # Measuring a large lag takes time from the service, so ask less often then.
+        time.sleep(min(MAX_POLL_SECONDS, POLL_SECONDS + lag / EVENTS_PER_SECOND))

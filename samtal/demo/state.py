@@ -1,4 +1,4 @@
-"""Stores the demo's progress in `demo.json`, so that a later run adds only new data."""
+"""Stores the demo's settings and progress in `demo.json`, so that a later run can go on."""
 
 from dataclasses import asdict, dataclass, replace
 from datetime import date
@@ -8,25 +8,26 @@ import click
 import orjson
 
 from infra.config import DEMO_FILE
-from samtal.demo.plan import DEFAULT_SCALE, DEFAULT_SEED
 
-VERSION = 6
+DEFAULT_SCALE = 0.02
+DEFAULT_SEED = 1
+PARTY_NAME = "Exempelpartiet"
+VERSION = 7
 """Increment this when a code change makes the same seed generate different data."""
 
 
 @dataclass(frozen=True)
 class State:
-    """The saved settings and progress of this installation's demo.
+    """`played_until` is the last day that a run has completed.
 
-    `imported_on` is the day of the first demo run. `played_until` is the last day for which all
-    data was sent. It is None until a run completes.
+    The access service shows `progress` to visitors. It is 1 once everything is played and counted.
     """
 
     scale: float
     seed: int
-    first_year: int
-    imported_on: date
+    started_on: date
     played_until: date | None = None
+    progress: float = 0
     version: int = VERSION
 
     def save(self, home: Path) -> None:
@@ -35,12 +36,9 @@ class State:
         draft.write_bytes(orjson.dumps(asdict(self)))
         draft.replace(home / DEMO_FILE)
 
-    def finished(self, today: date) -> "State":
-        return replace(self, played_until=today)
 
-
-def load(home: Path, scale: float | None, seed: int | None, today: date, *, empty: bool) -> State:
-    """Return the saved demo state, or create a new state.
+def begin(home: Path, scale: float | None, seed: int | None, today: date, *, empty: bool) -> State:
+    """Save and return the state in which today's run begins.
 
     `empty` means that the installation has no members. Any saved state is then ignored.
 
@@ -49,14 +47,14 @@ def load(home: Path, scale: float | None, seed: int | None, today: date, *, empt
     """
     state = None if empty else _read(home / DEMO_FILE)
     if state is None:
-        seed = DEFAULT_SEED if seed is None else seed
-        state = State(scale or DEFAULT_SCALE, seed, today.year - 1, today)
-        state.save(home)
+        state = State(scale or DEFAULT_SCALE, DEFAULT_SEED if seed is None else seed, today)
     elif scale not in (None, state.scale) or seed not in (None, state.seed):
         raise click.ClickException(
             f"This installation plays the demo at scale {state.scale} with seed {state.seed} "
             "already. Use the same values, or another SAMTAL_HOME."
         )
+    state = replace(state, progress=int(today <= (state.played_until or date.min)))
+    state.save(home)
     return state
 
 
@@ -72,7 +70,7 @@ def _read(path: Path) -> State | None:
             f"{path.parent} has the demo of another version of Samtal. Delete that folder, with "
             "everything that was recorded in it, or set SAMTAL_HOME to another one."
         )
-    for name in ("imported_on", "played_until"):
+    for name in ("started_on", "played_until"):
         if fields[name] is not None:
             fields[name] = date.fromisoformat(fields[name])
     return State(**fields)

@@ -1,111 +1,96 @@
-"""Generates all data for one demo, and the numbers expected on the goal board."""
+"""All facts of a demo, in the order in which they can be played."""
 
-from collections.abc import Iterable, Iterator
-from functools import cached_property
+from collections.abc import Iterable
 from itertools import chain
 
+from infra.config import SERVICES
 from samtal.demo import (
-    activities,
-    areas,
-    assignments,
-    commitments,
-    consultations,
     conversations,
-    courses,
-    fees,
-    follow_ups,
+    education,
     meetings,
     members,
-    mentorships,
-    obligations,
-    panel,
-    people,
-    policy_inputs,
-    prospects,
-    tasks,
-    union_contacts,
-    welcome_calls,
+    organisation,
+    posts,
+    replies,
+    voice,
     wheel,
 )
-from samtal.demo.expected import Expected
+from samtal.demo.facts import Fact, Stage
 from samtal.demo.members import Member
-from samtal.demo.people import Person
-from samtal.demo.plan import Plan
-from samtal.demo.prospects import Prospect
-
-NUMBERS_OF_RECRUITS = 200
-WITHOUT_ADDRESS_EVERY = 9
+from samtal.demo.plan import Branch, Plan
 
 
-def _tried(people_of_party: Iterable[Member | Prospect]) -> Iterator[Person]:
-    return (each.person for each in people_of_party if each.branch.is_tried)
+def stages(plan: Plan) -> list[Stage]:
+    """Return the facts until today. What a visitor needs to sign in comes first."""
 
+    def stage(title: str, *facts: Iterable[Fact], after: tuple[str, ...] = ()) -> Stage:
+        return Stage(title, [fact for fact in chain(*facts) if fact.on <= plan.today], after)
 
-class Story:
-    """All demo data up to today. The same plan always generates the same data."""
-
-    def __init__(self, plan: Plan) -> None:
-        self.plan = plan
-        self.members = members.generate(plan)
-        self.prospects = prospects.generate(plan, self.members)
-        members.add_duplicates(self.members)
-        self._give_contacts()
-        self.reports = list(conversations.generate(plan, self.members))
-        self.assignments = assignments.generate(plan, self.members)
-        self.obligations = list(obligations.generate(plan, self.members, self.assignments))
-        self.waves = panel.generate(plan)
-        self.registrations = [prospect.fact(plan) for prospect in self.prospects]
-        self.mentorships = list(mentorships.generate(plan, self.members, self.assignments))
-        self.activities = [
-            *(assignment.fact() for assignment in self.assignments),
-            *commitments.generate(plan),
-            # List the slowest events first, so that they run in parallel with the rest.
-            *areas.generate(plan),
-            *activities.conferences(plan),
-            *activities.generate(plan, self.members),
-            *meetings.generate(plan, self.members),
-            *follow_ups.generate(plan),
-            *welcome_calls.generate(plan, self.members),
-            *fees.calls(plan, self.members),
-            *policy_inputs.generate(plan),
-            *(report.void() for report in self.reports if report.void_reason),
-            *consultations.answers(plan, self.members),
-            *tasks.generate(plan, self.members),
-            *union_contacts.generate(plan, self.members),
-            *wheel.responses(plan),
-        ]
-        self.courses = list(obligations.sessions(plan, self.obligations))
-        self.courses += courses.own_sessions(plan, self.obligations)
-        self.endings = [each.departure() for each in self.members if each.moved_on or each.left_on]
-
-    def _give_contacts(self) -> None:
-        """Give most members e-mail addresses, and the people of the tried branch phone numbers.
-
-        There are too few numbers for all, so those whom an officer calls come first. Each person
-        keeps the same details in later runs.
-        """
-        people.give_addresses(each.person for each in self.members)
-        ordinary = list(_tried(each for each in self.members if not each.core))
-        for person in ordinary[WITHOUT_ADDRESS_EVERY::WITHOUT_ADDRESS_EVERY]:
-            del person["email"]
-        waiting = [each for each in self.prospects if each.joined_on is None]
-        people.give_numbers(_tried(waiting), people.MOBILE_NUMBERS[meetings.GUESTS :])
-        recruits = [each for each in self.members if not each.imported]
-        people.give_numbers(_tried(recruits), people.FIXED_NUMBERS[:NUMBERS_OF_RECRUITS])
-        old = [each for each in self.members if each.imported]
-        old.sort(key=lambda each: (not each.core, each.paid_until))
-        people.give_numbers(_tried(old), people.FIXED_NUMBERS[NUMBERS_OF_RECRUITS:])
-
-    @cached_property
-    def expected(self) -> Expected:
-        facts = (*self.registrations, *self.activities, *self.mentorships, *self.courses)
-        counts = list(
-            chain(
-                *(fact.counts for fact in facts),
-                *(member.counts() for member in self.members),
-                *(report.counts() for report in self.reports),
-                *(obligation.counts() for obligation in self.obligations),
-            )
-        )
-        counts += commitments.fulfilled_by_facts(self.plan, self.assignments, counts)
-        return Expected(self.plan, counts, self.waves[-1])
+    everybody = members.generate(plan)
+    by_branch: dict[Branch, list[Member]] = {branch: [] for branch in plan.branches}
+    for member in everybody:
+        by_branch[member.branch].append(member)
+    own, size = by_branch[plan.demo], plan.demo.size
+    held = posts.generate(plan, by_branch)
+    first_posts = [post for post in held if post.member.branch.is_demo and post.member.is_active]
+    other_posts = [post for post in held if post not in first_posts]
+    calendar = meetings.generate(plan)
+    waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
+    return [
+        stage("Units", organisation.units(plan)),
+        stage("The demo branch", map(members.join, everybody[:size])),
+        stage("The demo branch", (posts.appointment(plan, post) for post in first_posts)),
+        stage(
+            "Targets and plans",
+            conversations.campaign(plan),
+            organisation.targets(plan),
+            wheel.templates(plan),
+            education.catalogue(plan),
+            members.prospects(plan, everybody),
+            after=SERVICES,
+        ),
+        stage(
+            "Targets and plans",
+            organisation.breakdowns(plan),
+            wheel.wheels(plan),
+            education.sessions(plan),
+        ),
+        stage("Members", map(members.join, everybody[size:])),
+        stage("Conversations", conversations.reports(plan, by_branch)),
+        stage(
+            "Posts and calls",
+            (wave.invitation() for wave in waves),
+            (posts.appointment(plan, post) for post in other_posts),
+            members.calls(plan, everybody),
+            posts.mentorships(plan, own, held),
+            posts.tasks(plan, by_branch),
+            organisation.commitments(plan),
+            organisation.agreements(plan),
+        ),
+        stage(
+            "Meetings and doors",
+            voice.consultations(plan, everybody),
+            voice.policy_inputs(plan),
+            conversations.areas(plan),
+            meetings.series(plan, own),
+            meetings.conferences(plan),
+            (meetings.planning(plan, meeting, own) for meeting in calendar),
+            after=("campaign",),
+        ),
+        stage(
+            "Meetings and doors",
+            meetings.reports(plan, calendar, by_branch),
+            meetings.guests(plan, calendar),
+        ),
+        stage("Courses", education.offers(plan, everybody, held), after=("training",)),
+        stage("Courses", education.completions(plan, everybody), education.own_sessions(plan, own)),
+        stage(
+            "The panel",
+            (wave.answers() for wave in waves),
+            replies.application(plan, own),
+            voice.harassment(plan, held),
+        ),
+        stage("Leavers", members.leaves(plan, everybody)),
+        stage("Mailings", voice.mailings(plan, meetings.next_open(plan, calendar))),
+        stage("Counting", organisation.reports(plan), after=("training", "membership", "metrics")),
+    ]

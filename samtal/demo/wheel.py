@@ -1,113 +1,68 @@
-"""Generates demo data for the party's yearly activity plan (the wheel).
+"""The party's templates and yearly wheels, and what branches make of them."""
 
-The data includes templates, plan entries and feedback from branches.
-"""
-
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from datetime import date
-from typing import NamedTuple
 
 from infra.organisation.tree import ROOT
 from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Plan
 from samtal.first_wheel import material_of, read_templates
 
-KINDS = ("theme_meeting", "door_knocking", "study_circle", "language_evening", "social")
-TEMPLATES = {
-    template["kind"]: (template["title"], material_of(template))
-    for template in read_templates()
-    if template["kind"] in KINDS
+SEASONS = {
+    "social": (((1, 1), (12, 31)),),
+    "theme_meeting": (((2, 1), (5, 31)), ((9, 1), (11, 30))),
+    "door_knocking": (((3, 1), (6, 15)), ((8, 10), (10, 31))),
+    "study_circle": (((1, 10), (4, 30)),),
+    "language_evening": (((9, 1), (12, 15)),),
 }
-"""Title and material by kind of activity."""
+"""The first and last days of the wheel's entries, by kind of activity."""
 
-SEASONS = {"vår": ((2, 1), (6, 15)), "höst": ((8, 20), (11, 30))}
-BRANCHES_ADAPTING = 12
-REVIEWS_PER_TEMPLATE = 6
-BRANCHES_REVIEWING = 60
+TEMPLATES = {each["kind"]: each for each in read_templates() if each["kind"] in SEASONS}
 
 
-class Entry(NamedTuple):
-    id: str
-    kind: str
-    season: str
-    first: date
-    last: date
-
-
-def entries(plan: Plan) -> Iterator[Entry]:
-    """Yield the entries up to the end of next year."""
-    for year in range(plan.first_year, plan.today.year + 2):
-        for season, (first, last) in SEASONS.items():
-            for kind in TEMPLATES:
-                entry_id = plan.id("entry", year, season, kind)
-                yield Entry(entry_id, kind, season, date(year, *first), date(year, *last))
-
-
-def find_entry(entries: Iterable[Entry], kind: str, day: date) -> str | None:
-    matching = (each.id for each in entries if each.kind == kind and each.first <= day <= each.last)
-    return next(matching, None)
-
-
-def generate(plan: Plan) -> Iterator[Fact]:
-    """Yield the templates, and one published wheel for each year up to the next.
-
-    The wheels of later years are made on 1 January of the year before.
-    """
-    steps = [_create_template(plan, kind) for kind in TEMPLATES]
-    for year in range(plan.first_year, plan.imported_on.year + 2):
-        steps += _publish_wheel(plan, year)
-    yield Fact(plan.imported_on, steps)
-    for year in range(plan.imported_on.year + 2, plan.today.year + 2):
-        yield Fact(date(year - 1, 1, 1), _publish_wheel(plan, year))
-
-
-def responses(plan: Plan) -> Iterator[Fact]:
-    """Yield the branches' changes to yearly plan entries, and their template reviews."""
-    adapted = [entry for entry in entries(plan) if entry.first.year == plan.imported_on.year]
-    for number, branch in enumerate(plan.largest(BRANCHES_ADAPTING)):
-        entry = adapted[number % len(adapted)]
-        wheel_id = plan.id("wheel", entry.first.year)
-        path = f"/wheels/{wheel_id}/entries/{entry.id}/adaptations/{branch.code}"
-        title = f"{TEMPLATES[entry.kind][0]} på torget"
-        body: dict[str, object] = {"dropped": True} if number % 6 == 5 else {"title": title}
-        yield Fact(plan.imported_on, [Request("campaign", path, body, "PUT")])
-    reviewing = plan.largest(BRANCHES_REVIEWING)
-    for kind in TEMPLATES:
-        rng = plan.random(kind, "reviews")
-        for branch in rng.sample(reviewing, min(REVIEWS_PER_TEMPLATE, len(reviewing))):
-            tried_on = date(plan.first_year, rng.randint(2, 11), 20)
-            grade = rng.choice((3, 4, 4, 5))
-            review = {"unit": branch.code, "grade": grade, "tried_on": tried_on}
-            path = f"/templates/{plan.id('template', kind)}/reviews"
-            yield Fact(plan.imported_on, [Request("campaign", path, review)])
-
-
-def _create_template(plan: Plan, kind: str) -> Request:
-    title, material = TEMPLATES[kind]
-    template_id = plan.id("template", kind)
-    body = {"id": template_id, "unit": ROOT, "kind": kind, "title": title, "material": material}
-    return Request("campaign", "/templates", body)
-
-
-def _publish_wheel(plan: Plan, year: int) -> list[Request]:
-    wheel_id = plan.id("wheel", year)
-    term = {"starts_on": f"{year}-01-01", "ends_on": f"{year}-12-31"}
-    body = {"id": wheel_id, "unit": ROOT, "title": f"Årshjul {year}", **term}
-    return [
-        Request("campaign", "/wheels", body),
-        *(_create_entry(plan, entry) for entry in entries(plan) if entry.first.year == year),
-        Request("campaign", f"/wheels/{wheel_id}/publish", {}),
-    ]
-
-
-def _create_entry(plan: Plan, entry: Entry) -> Request:
-    body = {
-        "id": entry.id,
-        "template_id": plan.id("template", entry.kind),
-        "title": f"{TEMPLATES[entry.kind][0]}, {entry.season}",
-        "from": entry.first,
-        "to": entry.last,
-        "units": [ROOT],
-        "unit_kind": "branch",
+def links(plan: Plan, kind: str, day: date) -> dict[str, str | None]:
+    """Return the template and the wheel's entry that an activity follows."""
+    seasons = SEASONS.get(kind, ()) if day.year >= plan.started_on.year else ()
+    starts = [first for first, last in seasons if first <= (day.month, day.day) <= last]
+    return {
+        "template_id": plan.id("template", kind) if kind in TEMPLATES else None,
+        "entry_id": plan.id("entry", kind, day.year, starts[0]) if starts else None,
     }
-    return Request("campaign", f"/wheels/{plan.id('wheel', entry.first.year)}/entries", body)
+
+
+def templates(plan: Plan) -> Iterator[Fact]:
+    rng = plan.random("reviews")
+    for kind, template in TEMPLATES.items():
+        body = {"id": plan.id("template", kind), "unit": ROOT, "kind": kind}
+        body |= {"title": template["title"], "material": material_of(template)}
+        steps = [Request("campaign", "/templates", body)]
+        for branch in rng.sample(plan.featured, 2):
+            tried_on = date(plan.years[0], rng.randint(2, 11), 20)
+            review = {"unit": branch.code, "grade": rng.choice((3, 4, 4, 5)), "tried_on": tried_on}
+            steps.append(Request("campaign", f"/templates/{body['id']}/reviews", review))
+        yield Fact(plan.started_on, steps)
+
+
+def wheels(plan: Plan) -> Iterator[Fact]:
+    """Yield the wheels from the year of the first run. Each is published a year ahead."""
+    for year in range(plan.started_on.year, plan.today.year + 2):
+        wheel = {"id": plan.id("wheel", year), "unit": ROOT, "title": "Partiets årshjul"}
+        term = {"starts_on": date(year, 1, 1), "ends_on": date(year, 12, 31)}
+        path, steps = f"/wheels/{wheel['id']}", [Request("campaign", "/wheels", {**wheel, **term})]
+        for kind, seasons in SEASONS.items():
+            for first, last in seasons:
+                entry = {
+                    "id": plan.id("entry", kind, year, first),
+                    "template_id": plan.id("template", kind),
+                    "title": TEMPLATES[kind]["title"],
+                    "from": date(year, *first),
+                    "to": date(year, *last),
+                    "units": [ROOT],
+                    "unit_kind": "branch",
+                }
+                steps.append(Request("campaign", f"{path}/entries", entry))
+        steps.append(Request("campaign", f"{path}/publish", {}))
+        entry_id = plan.id("entry", "theme_meeting", year, SEASONS["theme_meeting"][0][0])
+        adaptation = f"{path}/entries/{entry_id}/adaptations/{plan.demo.code}"
+        steps.append(Request("campaign", adaptation, {"title": "Öppet möte på torget"}, "PUT"))
+        yield Fact(date(year - 1, 1, 1), steps)

@@ -5,7 +5,6 @@ import { get } from "../api/client.js";
 import { readTopicsOfYear, topicBars } from "../doors/topics.js";
 import { addressOf, addressWith } from "../frame/address.js";
 import { redraw } from "../frame/drawing.js";
-import { IS_DEMO } from "../frame/session.js";
 import { formatValue } from "../goals/goal_card.js";
 import { html, nothing } from "../parts/html.js";
 import { card, countBars, empty, yearMenu } from "../parts/layout.js";
@@ -54,7 +53,7 @@ function topicsCard({ session, unit }, year) {
   const draw = () => {
     const all = html`<a href=${addressOf("/doors/topics", { year: year() })}>${t("overview.all_topics")}</a>`;
     const about = html`<small class="soft">${t("overview.topics_about", { year: String(year()) })}</small>`;
-    const none = empty(t(IS_DEMO ? "topics.demo" : "topics.none"));
+    const none = empty(t("topics.none"));
     return card(
       { title: t("overview.topics"), actions: session.scopes.includes("campaign:write") && all },
       part(topics, (rows) => (rows.length ? html`${topicBars(rows.slice(0, MAX_TOPICS))}${about}` : none)),

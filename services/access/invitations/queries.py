@@ -1,3 +1,5 @@
+from dataclasses import replace
+
 from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
@@ -35,7 +37,10 @@ def find_invitation(session: Session, key: str) -> Invitation:
     return invitation
 
 
-def list_holders(session: Session, tree: Tree, query: HoldersQuery) -> Page[Holder]:
+def list_holders(
+    session: Session, tree: Tree, query: HoldersQuery, *, is_demo: bool = False
+) -> Page[Holder]:
+    """In the demo, holders sign in without an invitation, and are shown as having a passkey."""
     statement = select(Post).where(
         Post.is_held(),
         Post.role != RECIPIENT,
@@ -45,7 +50,10 @@ def list_holders(session: Session, tree: Tree, query: HoldersQuery) -> Page[Hold
         *matches(Post, query, "role"),
     )
     posts = page(session, statement, (Post.assignment_id,), query, ascending=True)
-    return Page(describe_holders(session, tree, [*posts.items]), posts.next)
+    holders = describe_holders(session, tree, [*posts.items])
+    if is_demo:
+        holders = [replace(h, state="passkey") if h.state == "uninvited" else h for h in holders]
+    return Page(holders, posts.next)
 
 
 def describe_holders(session: Session, tree: Tree, posts: list[Post]) -> list[Holder]:

@@ -26,7 +26,7 @@ class InvitationRoutes(AccessBase):
         """List the posts of a unit and the units below, and whether each holder can sign in."""
         with self.read_only_in(query.unit) as (session, tree):
             check_caller(session, self.caller)
-            return list_holders(session, tree, query)
+            return list_holders(session, tree, query, is_demo=self.settings.plays_demo)
 
     @route("POST", "/invitations", "membership:appoint", response=schemas.InvitationResponse)
     def invite_again(self, body: schemas.InvitationRequest) -> Invitation:

@@ -1,3 +1,4 @@
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -22,7 +23,7 @@ class ConversationCountRoutes(Service):
 
         Reports that are logged or voided today do not affect the counts until tomorrow.
         """
-        return self.list_page(list_topic_months, query)
+        return self.list_page(partial(list_topic_months, is_demo=self.settings.plays_demo), query)
 
     @route("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
     def get_campaign_progress(

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, time
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, exists, func, or_, select
+from sqlalchemy import ColumnElement, and_, exists, func, or_, select, true
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -14,11 +14,13 @@ from services.campaign.conversation_counts.schemas import TopicMonthsQuery
 from services.campaign.conversations.models import Conversation, TopicCount
 
 
-def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> Page[Any]:
+def list_topic_months(
+    session: Session, tree: Tree, query: TopicMonthsQuery, *, is_demo: bool = False
+) -> Page[Any]:
     """Return conversation counts by topic and month for a unit and the units below it.
 
     Rows are sorted by topic. Reports logged or voided today do not affect the counts until
-    tomorrow.
+    tomorrow, except in the demo, whose households are invented.
     """
     first_month, last_month = query.first_day.replace(day=1), query.last_day.replace(day=1)
     total = func.sum(TopicCount.conversations).label("conversations")
@@ -27,7 +29,7 @@ def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> 
         .where(
             TopicCount.month.between(first_month, last_month),
             is_within(TopicCount.unit, tree, query.unit),
-            is_topic_visible(),
+            true() if is_demo else is_topic_visible(),
         )
         .group_by(TopicCount.month, TopicCount.topic)
     )

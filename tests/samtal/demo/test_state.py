@@ -1,38 +1,63 @@
 """Tests that `demo.json` lets a later run continue the first run's demo."""
 
+from contextlib import closing
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
 import click
+import orjson
 import pytest
+from sqlalchemy import text
 
 from infra.config import DEMO_FILE
+from infra.database import Database
 from samtal.demo import state
 
 FIRST, LATER = date(2026, 11, 23), date(2027, 2, 1)
+NORMAL, FULL = 1, 2
 
 
-def test_later_run_loads_state_of_first_run(tmp_path: Path) -> None:
-    state.load(tmp_path, 0.05, 1, FIRST, empty=True).finished(FIRST).save(tmp_path)
-    loaded = state.load(tmp_path, 0.05, 1, LATER, empty=False)
-    assert (loaded.first_year, loaded.imported_on, loaded.played_until) == (2025, FIRST, FIRST)
+def complete_first_run(home: Path) -> None:
+    replace(state.begin(home, 0.05, 1, FIRST, empty=True), played_until=FIRST).save(home)
+
+
+@pytest.mark.parametrize(("today", "progress"), [(FIRST, 1), (LATER, 0)])
+def test_later_run_is_complete_unless_days_are_new(
+    tmp_path: Path, today: date, progress: int
+) -> None:
+    complete_first_run(tmp_path)
+    begun = state.begin(tmp_path, 0.05, 1, today, empty=False)
+    assert (begun.started_on, begun.played_until) == (FIRST, FIRST)
+    assert orjson.loads((tmp_path / DEMO_FILE).read_bytes())["progress"] == progress
 
 
 def test_state_is_reset_if_there_are_no_members(tmp_path: Path) -> None:
-    state.load(tmp_path, 0.05, 1, FIRST, empty=True).finished(FIRST).save(tmp_path)
-    loaded = state.load(tmp_path, 0.05, 2, LATER, empty=True)
-    assert (loaded.seed, loaded.first_year, loaded.played_until) == (2, 2026, None)
+    complete_first_run(tmp_path)
+    begun = state.begin(tmp_path, 0.05, 2, LATER, empty=True)
+    assert (begun.seed, begun.started_on, begun.played_until) == (2, LATER, None)
+
+
+def test_only_demo_databases_skip_waiting_for_disk(tmp_path: Path) -> None:
+    def synchronous() -> int:
+        database = Database(f"sqlite:///{tmp_path}/campaign.db", "campaign")
+        with closing(database), database.read_only() as session:
+            return int(session.scalar(text("PRAGMA synchronous")))
+
+    assert synchronous() == FULL
+    complete_first_run(tmp_path)
+    assert synchronous() == NORMAL
 
 
 def test_different_scale_is_refused(tmp_path: Path) -> None:
-    state.load(tmp_path, 0.05, 1, FIRST, empty=True)
+    state.begin(tmp_path, 0.05, 1, FIRST, empty=True)
     with pytest.raises(click.ClickException, match=r"at scale 0\.05 with seed 1 already"):
-        state.load(tmp_path, 0.1, 1, FIRST, empty=False)
+        state.begin(tmp_path, 0.1, 1, FIRST, empty=False)
 
 
 def test_scale_and_seed_are_remembered_from_first_run(tmp_path: Path) -> None:
-    state.load(tmp_path, 0.1, 0, FIRST, empty=True)
-    loaded = state.load(tmp_path, None, None, LATER, empty=False)
+    state.begin(tmp_path, 0.1, 0, FIRST, empty=True)
+    loaded = state.begin(tmp_path, None, None, LATER, empty=False)
     assert (loaded.scale, loaded.seed) == (0.1, 0)
 
 
@@ -41,4 +66,4 @@ def test_state_of_another_demo_version_is_refused(tmp_path: Path) -> None:
     old = '{"scale": 0.05, "seed": 1, "first_year": 2025, "imported_on": "2026-11-23"}'
     (tmp_path / DEMO_FILE).write_text(old)
     with pytest.raises(click.ClickException, match="Delete that folder"):
-        state.load(tmp_path, 0.05, 1, FIRST, empty=False)
+        state.begin(tmp_path, 0.05, 1, FIRST, empty=False)

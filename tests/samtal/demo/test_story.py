@@ -1,213 +1,167 @@
-"""Tests that the demo data is reproducible, consistent and only grows over time."""
+"""Rules about the invented party, tested on the generated facts without any service."""
 
-from collections import Counter
+from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
+from functools import cache
+from typing import Any
 
+import orjson
 import pytest
 
-from infra.organisation.posts import CHAIR
-from samtal.demo.expected import GOALS, SHARES
+from samtal.demo import conversations, members, organisation, people, profiles, story
+from samtal.demo.check import Expected
 from samtal.demo.facts import Fact, Request
-from samtal.demo.obligations import EDUCATION, INTRODUCTION, LEADERS
-from samtal.demo.story import Story
-from tests.samtal.demo.sample_plan import plan
+from samtal.demo.plan import Plan
+from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
+from services.access.demo_roles.schemas import TRIALS
+from services.metrics.programme.goals import GOALS
+from services.metrics.programme.pace import pace_of_goal
+from tests.process import PROJECT
 
-SUMMER, AUTUMN = date(2026, 7, 1), date(2026, 11, 23)
-
-
-@pytest.fixture(scope="module")
-def story() -> Story:
-    return Story(plan())
-
-
-def facts(story: Story) -> list[Fact]:
-    """Return all demo events that are not sent in batches."""
-    early = [*story.registrations, *story.activities, *story.mentorships]
-    return [*early, *story.courses, *story.endings]
+NEW_YEAR, SUMMER, CHRISTMAS = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12, 29)
+on_any_day = pytest.mark.parametrize("today", [NEW_YEAR, SUMMER, CHRISTMAS], ids=str)
+TEXT_FIELDS = {
+    *("title", "name", "text", "description", "question", "options", "subject", "place"),
+    *("address", "worked", "improve", "workplace"),
+}
+PEOPLE = ("/members/batch", "/prospects", "/interest", "/units/editions")
 
 
-def played(story: Story, until: date) -> Counter[str]:
-    """Count the demo's requests and batch items up to the given date, keyed by their text."""
-    items = [
-        *((member.joined_on, member.body()) for member in story.members),
-        *((report.held_on, report.body) for report in story.reports),
-        *(
-            (owed.offered_on, owed.body(story.plan))
-            for owed in story.obligations
-            if owed.offered_on
-        ),
-    ]
-    steps = (step for fact in facts(story) if fact.on <= until for step in fact.steps)
-    requests = Counter(str(step) for step in steps if isinstance(step, Request))
-    return requests + Counter(str(body) for day, body in items if day <= until)
+def plan_of(today: date, scale: float = DEFAULT_SCALE) -> Plan:
+    return Plan(scale, DEFAULT_SEED, today, today)
 
 
-def test_same_plan_generates_same_data(story: Story) -> None:
-    assert played(Story(plan()), AUTUMN) == played(story, AUTUMN)
+def facts_of(plan: Plan) -> list[Fact]:
+    return [fact for stage in story.stages(plan) for fact in stage.facts]
 
 
-def test_different_seed_generates_different_member_ids() -> None:
-    ids = [{member.id for member in Story(plan(seed=seed)).members} for seed in (1, 2)]
-    assert ids[0].isdisjoint(ids[1])
+@cache
+def first_run(today: date) -> list[Fact]:
+    return facts_of(plan_of(today))
 
 
-def test_later_run_only_adds_events() -> None:
-    """A later run skips days that are already loaded, so their data must not change."""
-    earlier = played(Story(plan(today=SUMMER, imported=SUMMER)), SUMMER)
-    story = Story(plan(today=AUTUMN, imported=SUMMER))
-    assert played(story, SUMMER) <= earlier < played(story, AUTUMN)
+@cache
+def board(today: date) -> Expected:
+    return Expected(count for fact in first_run(today) for count in fact.counts)
 
 
-def test_run_in_next_year_only_adds_events(story: Story) -> None:
-    later = Story(plan(today=date(2027, 2, 1), imported=AUTUMN))
-    assert played(later, AUTUMN) <= played(story, AUTUMN) < played(later, date(2027, 2, 1))
+def requests_of(facts: list[Fact]) -> list[Request]:
+    return [step for fact in facts for step in fact.steps if isinstance(step, Request)]
 
 
-def test_dates_are_in_order_and_never_in_future(story: Story) -> None:
-    for member in story.members:
-        days = [member.joined_on, member.moved_on, member.left_on]
-        known = [day for day in days if day is not None]
-        assert known == sorted(set(known)) or known[0] == known[1] == member.moved_on
-    assert max(fact.on for fact in facts(story)) <= AUTUMN
-    assert max(report.held_on for report in story.reports) <= AUTUMN
-    for owed in story.obligations:
-        if owed.offered_on is not None:
-            assert owed.member.joined_on <= owed.offered_on <= AUTUMN
-            assert owed.member.left_on is None or owed.offered_on < owed.member.left_on
+def bodies(today: date, path: str) -> list[Any]:
+    return [each.body for each in requests_of(first_run(today)) if each.path == path]
 
 
-def test_totals_are_proportional_to_programme_figures(story: Story) -> None:
-    assert sum(member.imported for member in story.members) == 950
-    by_year = Counter(m.joined_on.year for m in story.members if not m.imported)
-    assert by_year[2025] == 92
-    assert sum(r.count for r in story.reports if r.held_on.year == 2025) == 2_120
-    assert 15_000 < sum(r.count for r in story.reports if r.held_on.year == 2026) < 16_000
-    assert all(1 <= report.count <= 150 for report in story.reports)
-
-
-def test_other_members_are_distributed_by_population(story: Story) -> None:
-    by_branch = Counter(m.branch.path[-3] for m in story.members if m.imported)
-    assert by_branch == {"1293": 313, "1280": 318, "1281": 64, "2584": 255}
-
-
-def test_closed_branches_get_no_demo_data(story: Story) -> None:
-    units = {m.branch.path[-3] for m in story.members} | {r.branch.code for r in story.reports}
-    assert units == {"1280", "1281", "1293", "2584"}
-
-
-@pytest.mark.parametrize("year", [2025, 2026])
-def test_expected_totals_add_up_across_unit_levels(story: Story, year: int) -> None:
-    # Skip goals that also count a district's or the party's own activity, because their totals
-    # exceed the sum of the branches.
-    own = {"local_activities", "conference_attendance", "commitments_fulfilled", "welcome_officers"}
-
-    def goals(*units: str) -> Counter[str]:
-        result: Counter[str] = Counter()
-        for unit in units:
-            values = {name: story.expected.value(name, unit, year) for name in GOALS}
-            result.update({k: int(v) for k, v in values.items() if v and k not in own | {*SHARES}})
-        return result
-
-    assert goals("SE") == goals("skane", "norrbotten") == goals("1280", "1281", "1293", "2584")
-    board = story.expected.board("SE", year)
-    arenas = [
-        int(value or 0) for name, value in board.items() if name.startswith("conversations, ")
-    ]
-    assert sum(arenas) == goals("SE")["conversations"]
-
-
-def test_member_count_equals_registrations_minus_leavers(story: Story) -> None:
-    def members(day: date) -> int:
-        joined = sum(m.joined_on <= day for m in story.members)
-        return joined - sum(m.left_on is not None and m.left_on <= day for m in story.members)
-
-    assert story.expected.value("members_total", "SE", 2025) == members(date(2025, 12, 31))
-    assert story.expected.value("members_total", "SE", 2026) == members(AUTUMN)
-
-
-def test_leaver_count_includes_only_resignations_and_unpaid_fees(story: Story) -> None:
-    left = Counter(m.reason for m in story.members if m.left_on and m.left_on.year == 2025)
-    counted = left["own_request"] + left["unpaid"]
-    assert story.expected.value("members_left", "SE", 2025) == counted < left.total()
-
-
-def test_training_obligations_depend_on_member_origin_and_role(story: Story) -> None:
-    kinds = Counter((owed.member.imported, owed.kind) for owed in story.obligations)
-    joined = sum(not member.imported for member in story.members)
-    posts = sum(each.role == "elected_post" for each in story.assignments)
-    assert kinds == {
-        (False, INTRODUCTION): joined,
-        (False, EDUCATION): joined,
-        (True, EDUCATION): 950,
-        (True, LEADERS): posts,
+def statuses(today: date, key: str, district: str) -> dict[str, str]:
+    (body,) = bodies(today, f"/targets/{key}/{today.year}/{district}/break-down")
+    return {
+        (unit := part["unit"]): pace_of_goal(
+            GOALS[key], board(today).value(key, unit, today.year), part["target"], today.year, today
+        ).status
+        for part in body["parts"]
     }
 
 
-def test_education_is_due_six_months_after_member_import(story: Story) -> None:
-    imported = [o for o in story.obligations if o.member.imported and o.kind == EDUCATION]
-    assert {owed.due_on for owed in imported} == {date(2027, 5, 23)}
+@on_any_day
+def test_party_has_2000_members_in_35_branches(today: date) -> None:
+    plan = plan_of(today)
+    sizes = [board(today).value("members_total", b.code, today.year) or 0 for b in plan.branches]
+    assert (len(plan.districts), len(sizes)) == (26, 35)
+    assert 1_900 < sum(sizes) < 2_200
+    assert 25 <= min(sizes) <= max(sizes) <= 300
 
 
-def test_on_time_rate_excludes_cancelled_obligations(story: Story) -> None:
-    kind = [o for o in story.obligations if o.kind == INTRODUCTION]
-    due = [o for o in kind if o.due_on is not None and o.due_on.year == 2025 and not o.cancelled]
-    on_time = [o for o in due if o.on_time]
-    result = story.expected.value("digital_introduction_offered", "SE", 2025)
-    assert result is not None
-    assert result == round(len(on_time) / len(due), 6)
-    assert 0.7 < result < 1.0
+@pytest.mark.parametrize("today", [SUMMER, CHRISTMAS], ids=str)
+@pytest.mark.parametrize("key", ["members_recruited", "conversations"])
+def test_statuses_are_mixed(today: date, key: str) -> None:
+    for unit in ("SE", "skane"):
+        found = list(statuses(today, key, unit).values())
+        assert "no_target" not in found
+        assert 0.15 < found.count("behind") / len(found) < 0.7
 
 
-def test_only_non_election_years_have_conversation_target() -> None:
-    assert plan().targets(2025) == {
-        "members_recruited": 100,
-        "members_total": 1_000,
-        "conversations": 2_000,
-    }
-    assert "conversations" not in plan().targets(2026)
+def test_nobody_is_behind_on_2_january() -> None:
+    assert set(statuses(NEW_YEAR, "members_recruited", "skane").values()) == {"on_pace"}
+    for key in ("members_recruited", "conversations"):
+        target = organisation.party_targets(plan_of(NEW_YEAR), 2027)[key]
+        value = board(NEW_YEAR).value(key, "SE", 2027)
+        assert pace_of_goal(GOALS[key], value, target, 2027, NEW_YEAR).status == "on_pace"
+        assert board(NEW_YEAR).value(key, "1293", 2027)
+    assert board(NEW_YEAR).value("local_activities", "SE", 2027) == 1
 
 
-def test_members_get_assignments_soon_after_joining(story: Story) -> None:
-    """The demo gives assignments only to recent members.
+def test_results_follow_from_posts_and_doors() -> None:
+    def per_member(key: str, profile: profiles.Profile) -> float:
+        branches = [each for each in plan_of(CHRISTMAS).branches if each.profile == profile]
+        total = sum(board(CHRISTMAS).value(key, each.code, 2026) or 0 for each in branches)
+        return total / sum(each.size for each in branches)
 
-    A first assignment for a long-standing member would skew the median time from joining to first
-    assignment.
-    """
-    assert story.assignments
-    for each in story.assignments:
-        wait = each.started_on - each.member.joined_on
-        years_before = story.plan.first_year - each.started_on.year
-        assert wait >= timedelta(14)
-        assert years_before <= 2
-        assert wait <= timedelta(120) or years_before > 0
-    members = Counter(each.member.id for each in story.assignments if each.role != CHAIR)
-    assert set(members.values()) == {1}
+    assert per_member("members_welcomed", profiles.UNWELCOMING) == 0
+    left = [per_member("members_left", p) for p in (profiles.UNWELCOMING, profiles.STEADY)]
+    assert left[0] > 2 * left[1]
+    recruited = [per_member("members_recruited", p) for p in (profiles.THRIVING, profiles.INDOORS)]
+    assert recruited[0] > 2 * recruited[1]
+    assert per_member("conversations.door", profiles.INDOORS) == 0
+    assert per_member("local_activities", profiles.LEADERLESS) == 0
 
 
-def test_prospects_are_registered_and_asked_before_joining(story: Story) -> None:
-    joined = {p.id: p for p in story.prospects if p.joined_on is not None}
-    members = {m.prospect_id: m for m in story.members if m.prospect_id is not None}
-    assert joined.keys() == members.keys()
-    for prospect in joined.values():
-        assert prospect.asked_on is not None
-        assert prospect.registered_on < prospect.asked_on < members[prospect.id].joined_on
+@on_any_day
+def test_demo_branch_has_things_to_do(today: date) -> None:
+    paths = {request.path for request in requests_of(first_run(today))}
+    meetings = [each for each in bodies(today, "/activities") if each["unit"] == "1293"]
+    unreported = [m for m in meetings if f"/activities/{m['id']}/attendance" not in paths]
+    coming = [each for each in unreported if each["starts_at"] > str(today)]
+    assert len(coming) >= 2
+    assert len(unreported) - len(coming) == 2
+    assert "/interest" in paths
+    own = [each for each in bodies(today, "/members/batch") if each["unit"].startswith("1293")]
+    new = [each for each in own if (today - each["joined_on"]).days < 30]
+    assert sum(f"/members/{each['id']}/calls" not in paths for each in new) >= 3
+    assert {each["phone"] for each in own} <= set(people.FIXED_NUMBERS)
+    assert all("email" in each for each in own if (today - each["joined_on"]).days > 180)
 
 
-def test_second_survey_wave_scores_higher_than_first(story: Story) -> None:
-    first, second = story.waves
-    assert first.id < second.id
-    assert first.share("voice_matters") == pytest.approx(0.41, abs=0.02)
-    assert second.share("voice_matters") == pytest.approx(0.52, abs=0.02)
+def test_posts_to_try_are_filled_in_first_stages() -> None:
+    first = [fact for stage in story.stages(plan_of(SUMMER, 0.0005))[:3] for fact in stage.facts]
+    posts = {(r.body["role"], r.body["unit"]) for r in requests_of(first) if "role" in r.body}
+    assert {role for role, _ in set(TRIALS) - posts} == {"member", "volunteer"}
 
 
-def test_imported_members_need_introduction_only_if_recently_joined() -> None:
-    first_run = date(2026, 2, 1)
-    story = Story(replace(plan(today=first_run, imported=first_run), first_year=2026))
+def test_later_run_adds_facts_and_changes_none() -> None:
+    def played(plan: Plan) -> list[object]:
+        """Leave out sign-ups, which are sent only while their meeting is to come."""
+        facts = [fact for fact in facts_of(plan) if fact.on <= SUMMER]
+        sent = [r for r in requests_of(facts) if not r.path.endswith("/signups")]
+        return [[(r.path, r.body) for r in sent], [fact.counts for fact in facts]]
 
-    owed = {each.member.id for each in story.obligations if each.kind == INTRODUCTION}
+    first = plan_of(SUMMER, 0.004)
+    later = replace(first, today=date(2028, 3, 1))
+    assert played(later) == played(first)
+    assert played(replace(first, seed=2)) != played(first)
+    assert max(fact.on for fact in facts_of(later)) > date(2028, 2, 20)
 
-    imported = [member for member in story.members if member.imported]
-    recent = {member.id for member in imported if member.joined_on >= date(2025, 8, 1)}
-    assert recent
-    assert owed & {member.id for member in imported} == recent
+
+def test_full_scale_has_the_programmes_figures() -> None:
+    plan = plan_of(CHRISTMAS, 1)
+    assert (len(plan.branches), sum(each.size for each in plan.branches)) == (290, 95_000)
+    assert sum(members.yearly_joins(plan).values()) == 9_237
+    totals = [sum(conversations.yearly_totals(plan, year).values()) for year in plan.years]
+    assert totals == [212_000, 1_600_000]
+    assert organisation.party_targets(plan, 2025)["members_recruited"] == 10_000
+
+
+def test_every_text_has_english() -> None:
+    def texts() -> Iterator[Any]:
+        yield PARTY_NAME
+        for request in requests_of(first_run(CHRISTMAS)):
+            fields = TEXT_FIELDS | ({"source"} if "baselines" in request.path else set())
+            for field in fields & request.body.keys() if request.path not in PEOPLE else ():
+                value = request.body[field]
+                yield from value if isinstance(value, tuple) else [value]
+
+    english = orjson.loads((PROJECT / "web/demo/en.json").read_bytes())
+    assert set(texts()) == set(english)
+    # The page translates back, so two texts cannot share a translation.
+    assert len(set(english.values())) == len(english)

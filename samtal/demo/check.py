@@ -1,0 +1,126 @@
+"""Compares the goal board with what was played."""
+
+import time
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
+from itertools import product
+from typing import NamedTuple
+
+from infra.organisation.commitments import CATALOGUE
+from infra.organisation.tree import ROOT
+from samtal.client import Client
+from samtal.demo.conversations import ARENAS
+from samtal.demo.facts import Count
+from samtal.demo.plan import Path, Plan
+from samtal.demo.player import wait_for_events
+from services.metrics.programme.goals import ratio
+
+STOCKS = (
+    *("members_total", "welcome_officers", "programme_officers", "union_leaders", "mentorships"),
+    *("commitments_fulfilled", "leader_education.due", "leader_education.on_time"),
+    *("panel.due", "panel.on_time"),
+)
+"""Counters that carry over to the next year. All other counters restart at 0."""
+
+EDUCATIONS = ("member_education", "digital_introduction", "leader_education")
+SHARES = {
+    "members_welcomed": "welcome_call",
+    "local_participation": "panel",
+    **{f"{kind}_offered": kind for kind in EDUCATIONS},
+}
+GOALS = (
+    *("members_recruited", "members_left", "members_total", "members_welcomed", "conversations"),
+    *("local_activities", "conference_attendance", "commitments_fulfilled", "welcome_officers"),
+    *("programme_officers", "union_leaders", *(f"{kind}_offered" for kind in EDUCATIONS)),
+)
+FIGURES = (
+    *("prospects", "prospects_asked", "prospects_joined", "participants", "guests", "mentorships"),
+    *("member_education.took_part", *(f"conversations.{arena}" for arena in ARENAS)),
+)
+LEVELS = ("party", "district", "branch", "branch")
+"""The level of a unit's commitments, by the number of units above it."""
+
+SETTLED_SECONDS = 4.0
+"""How long wrong totals may stand. A service can report no lag before it notices a new event."""
+
+POLL_SECONDS = 0.2
+
+
+class Difference(NamedTuple):
+    unit: str
+    year: int
+    name: str
+    board: float | None
+    expected: float | None
+
+    def __str__(self) -> str:
+        return f"{self.unit} {self.year} {self.name}: board {self.board}, expected {self.expected}"
+
+
+class Expected:
+    """Totals by name, unit and year. A count with a commitment's key fulfils that commitment."""
+
+    def __init__(self, counts: Iterable[Count]) -> None:
+        self._totals: dict[tuple[str, str], Counter[int]] = defaultdict(Counter)
+        fulfilled: dict[tuple[str, Path], set[int]] = defaultdict(set)
+        for name, day, path, change in counts:
+            if name not in CATALOGUE:
+                self._add(name, day.year, path, change)
+            elif LEVELS[len(path) - 1] in CATALOGUE[name].levels:
+                fulfilled[name, path].add(day.year)
+        for (key, path), years in fulfilled.items():
+            for year in years if CATALOGUE[key].yearly else [min(years)]:
+                self._add("commitments_fulfilled", year, path, 1)
+                self._add("commitments_fulfilled", year + 1, path, -CATALOGUE[key].yearly)
+
+    def _add(self, name: str, year: int, path: Path, change: int) -> None:
+        for unit in path:
+            self._totals[name, unit][year] += change
+
+    def value(self, name: str, unit: str, year: int) -> float | None:
+        """Return the value of a goal or a figure. A share of nothing is None."""
+        if name not in SHARES:
+            return self._total(name, unit, year)
+        on_time, due = (self._total(f"{SHARES[name]}.{n}", unit, year) for n in ("on_time", "due"))
+        return ratio(on_time, due)
+
+    def _total(self, name: str, unit: str, year: int) -> int:
+        totals = self._totals[name, unit]
+        return sum(n for y, n in totals.items() if y <= year) if name in STOCKS else totals[year]
+
+
+def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Difference]:
+    """Wait until the party's numbers are right. Returns those that stay wrong."""
+    last_wrong, changed_at = None, time.monotonic()
+    while True:
+        for service in ("training", "membership", "metrics"):
+            wait_for_events(client, service)
+        wrong = [each for year in plan.years for each in _board(client, expected, ROOT, year)]
+        if wrong != last_wrong:
+            last_wrong, changed_at = wrong, time.monotonic()
+        if not wrong or time.monotonic() - changed_at > SETTLED_SECONDS:
+            return wrong
+        time.sleep(POLL_SECONDS)
+
+
+def compare_units(client: Client, expected: Expected, plan: Plan) -> Iterator[Difference]:
+    """Yield the wrong numbers of the districts and the branches."""
+    for district, year in product(plan.districts, plan.years):
+        yield from _board(client, expected, district, year)
+    for goal, year in product(GOALS, plan.years):
+        path = f"/goals/{goal}/breakdown"
+        for child in client.get("metrics", path, unit=ROOT, level="branch", year=year)["children"]:
+            if child["value"] != (value := expected.value(goal, child["unit"], year)):
+                yield Difference(child["unit"], year, goal, child["value"], value)
+
+
+def _board(client: Client, expected: Expected, unit: str, year: int) -> Iterator[Difference]:
+    board = client.get("metrics", "/goals", unit=unit, year=year)
+    values = board["counters"] | {goal["key"]: goal["value"] for goal in board["goals"]}
+    for goal in board["goals"]:
+        prefix = goal["key"].removesuffix("_offered")
+        values |= {f"{prefix}.{part}": count for part, count in goal["split"].items()}
+    # The panel's sample is drawn by the service, so only the party's result is known.
+    for name in (*GOALS, *FIGURES, *(["local_participation"] if unit == ROOT else [])):
+        if values.get(name, 0) != (value := expected.value(name, unit, year)):
+            yield Difference(unit, year, name, values.get(name, 0), value)

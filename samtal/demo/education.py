@@ -1,0 +1,148 @@
+"""Courses, their sessions, and what members are owed, are offered and complete."""
+
+from collections.abc import Iterator
+from datetime import date, datetime, time, timedelta
+
+from infra import clock
+from infra.clock import add_months
+from infra.organisation.tree import ROOT
+from samtal.demo.facts import BatchItem, Count, Fact, Request
+from samtal.demo.members import Member
+from samtal.demo.plan import Plan
+from samtal.demo.posts import ELECTED, Post
+from services.training.courses.models import INTRODUCTION_ID
+
+INTRODUCTION, EDUCATION = "digital_introduction", "member_education"
+LEADERS, SPEAKING = "leader_education", "argument_training"
+COURSES = {
+    EDUCATION: ("Medlemsutbildning", "Partiets idéer och historia, och hur du påverkar."),
+    LEADERS: ("Ledarutbildning", "Att leda möten, fördela arbete och ta hand om nya."),
+    SPEAKING: ("Våga ta samtalet", "Öva på att lyssna och svara, vid dörren och på jobbet."),
+}
+PLANNED_IN_BRANCHES = {EDUCATION: 2, SPEAKING: 1}
+OWN_SESSIONS = (
+    (EDUCATION, 12, 6, 8),
+    (EDUCATION, 33, 16, 3),
+    (SPEAKING, 20, 12, 5),
+    (SPEAKING, -1, 12, 5),
+)
+"""The kind, the days after the first run, the seats and the number of members who enrol."""
+
+
+def catalogue(plan: Plan) -> Iterator[Fact]:
+    """Yield the courses, and how often each branch should hold them."""
+    for kind, (title, description) in COURSES.items():
+        course = {"id": plan.id("course", kind), "title": title, "description": description}
+        steps = [Request("training", "/courses", {**course, "kind": kind})]
+        if kind in PLANNED_IN_BRANCHES:
+            path = f"/study-plans/{plan.started_on.year}/{ROOT}/courses/{course['id']}"
+            body = {"sessions": PLANNED_IN_BRANCHES[kind], "level": "branch"}
+            steps.append(Request("training", path, body, "PUT"))
+        yield Fact(plan.started_on, steps)
+
+
+def sessions(plan: Plan) -> Iterator[Fact]:
+    """Yield the party's remote sessions. Each is planned when the quarter before it begins."""
+    for months in range(0, 12 * len(plan.years), 3):
+        planned_on = add_months(plan.first_day, months)
+        day = _next_session(planned_on)
+        for kind in (EDUCATION, LEADERS):
+            ids = {"id": plan.id("session", kind, day), "course_id": plan.id("course", kind)}
+            body = {**ids, "unit": ROOT, "starts_on": day, "mode": "remote"}
+            yield Fact(planned_on, [Request("training", "/sessions", body)])
+
+
+def _next_session(day: date) -> date:
+    return add_months(date(day.year, day.month - (day.month - 1) % 3, 20), 3)
+
+
+def offers(plan: Plan, members: list[Member], posts: list[Post]) -> Iterator[Fact]:
+    for member in members:
+        for kind, due_on, offered_on in _obligations(plan, member):
+            due = Count(f"{kind}.due", due_on, member.path)
+            yield Fact(member.joined_on, [], [due])
+            if offered_on is not None:
+                on_time = Count(f"{kind}.on_time", due_on, member.path, offered_on <= due_on)
+                yield Fact(offered_on, [_offer(plan, member, kind, offered_on)], [on_time])
+            elif member.left_on is not None:
+                yield Fact(member.left_on, [], [due._replace(change=-1)])
+    for post in posts:
+        if post.role == ELECTED and post.member.branch.profile.knocks_doors:
+            day = plan.first_day + timedelta(days=plan.random(post.member.id).randrange(360))
+            count = Count(f"{LEADERS}.on_time", day, post.path)
+            yield Fact(day, [_offer(plan, post.member, LEADERS, day)], [count])
+
+
+def _obligations(plan: Plan, member: Member) -> Iterator[tuple[str, date, date | None]]:
+    """Yield the kind, the deadline and the day of the offer, if one is ever made."""
+    joined_on, is_offered = member.joined_on, member.branch.profile.welcomes
+    if member.is_recruit:
+        # The welcome mail offers the introduction.
+        yield (
+            INTRODUCTION,
+            add_months(joined_on, 1),
+            joined_on if "email" in member.person else None,
+        )
+        due_on = add_months(joined_on, 6)
+        offered_on = joined_on + timedelta(days=plan.random(member.id).randint(10, 60))
+    else:
+        # Training counts an imported member's six months from the import.
+        due_on, offered_on = add_months(plan.started_on, 6), plan.started_on
+    yield EDUCATION, due_on, offered_on if is_offered and member.is_member_on(offered_on) else None
+
+
+def _offer(plan: Plan, member: Member, kind: str, day: date) -> BatchItem:
+    body = {"id": plan.id("offer", member.id, kind), "offered_on": day}
+    return BatchItem("training", "/offers/batch", body | _seat(plan, member, kind, day))
+
+
+def _seat(plan: Plan, member: Member, kind: str, offered_on: date) -> dict[str, str]:
+    session_id = plan.id("session", kind, _next_session(offered_on))
+    return {
+        "member_id": member.id,
+        "session_id": str(INTRODUCTION_ID) if kind == INTRODUCTION else session_id,
+    }
+
+
+def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    """Yield the courses that new members complete. They do the introduction at home."""
+    rng = plan.random("completions")
+    for member in members:
+        is_welcomed = member.joined_on >= plan.welcomes_from(member.branch)
+        share = 0.5 if member.branch.is_demo else 0.15
+        for kind, due_on, offered_on in _obligations(plan, member) if is_welcomed else ():
+            if offered_on is None or rng.random() >= share:
+                continue
+            day = _next_session(offered_on) if kind == EDUCATION else offered_on + timedelta(days=4)
+            if member.is_member_on(day):
+                body = {"id": plan.id("completion", member.id, kind), "completed_on": day}
+                body |= _seat(plan, member, kind, offered_on)
+                item = BatchItem("training", "/completions/batch", body)
+                yield Fact(day, [item], [Count(f"{kind}.took_part", due_on, member.path)])
+
+
+def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    """Yield the demo branch's sessions. The first has a waiting list, and the last is held.
+
+    Only members who have had their offer enrol, so that the seats change no goal.
+    """
+    offered = [each.id for each in members if not each.is_recruit and not each.left_on]
+    for kind, offset, capacity, enrolled in OWN_SESSIONS:
+        starts_at = datetime.combine(plan.day(offset), time(18), clock.STOCKHOLM)
+        session_id = plan.id("own session", offset)
+        body = {
+            "id": session_id,
+            "course_id": plan.id("course", kind),
+            "unit": plan.demo.code,
+            "starts_at": clock.rfc3339(starts_at),
+            "ends_at": clock.rfc3339(starts_at + timedelta(hours=3)),
+            "mode": "physical",
+            "address": "Folkets hus",
+            "capacity": capacity,
+        }
+        enrolments = {"member_ids": [offered.pop() for _ in range(enrolled)]}
+        steps = [
+            Request("training", "/sessions", body),
+            Request("training", f"/sessions/{session_id}/enrolments", enrolments),
+        ]
+        yield Fact(plan.started_on, steps)

@@ -1,0 +1,67 @@
+"""Why some branches do well and others badly. Each difference has a cause that a screen shows."""
+
+from dataclasses import dataclass, replace
+
+from infra.organisation.posts import CHAIR
+from services.access.demo_roles.schemas import TRIED_BRANCH
+
+
+@dataclass(frozen=True)
+class Profile:
+    """How a branch works.
+
+    `recruiting` and `talking` are percentages of an average branch's joins and conversations per
+    member. `leaving` is the share of members who leave in a year. `meetings` is the number that a
+    branch of 50 members holds in the first year, and `growth` is its change per year.
+    """
+
+    posts: tuple[str, ...] = (CHAIR, "welcome_officer", "programme_officer", "union_leader")
+    knocks_doors: bool = True
+    recruiting: int = 105
+    talking: int = 112
+    leaving: float = 0.03
+    meetings: int = 2
+    growth: int = 1
+
+    @property
+    def has_chair(self) -> bool:
+        return CHAIR in self.posts
+
+    @property
+    def welcomes(self) -> bool:
+        """Whether somebody calls new members and offers them education."""
+        return "welcome_officer" in self.posts
+
+
+STEADY = Profile()
+THRIVING = Profile(recruiting=160, talking=160, leaving=0.02, meetings=3)
+UNWELCOMING = Profile(
+    posts=(CHAIR, "programme_officer", "union_leader"), recruiting=70, leaving=0.1
+)
+INDOORS = Profile(
+    posts=(CHAIR, "welcome_officer"),
+    knocks_doors=False,
+    recruiting=35,
+    talking=30,
+    leaving=0.045,
+    growth=-1,
+)
+LEADERLESS = Profile(
+    posts=(), knocks_doors=False, recruiting=15, talking=8, leaving=0.08, meetings=1, growth=-1
+)
+
+FEATURED = {
+    TRIED_BRANCH: replace(THRIVING, recruiting=140, talking=88, meetings=13, growth=4),
+    "1280": STEADY,  # Malmö
+    "1283": UNWELCOMING,  # Helsingborg
+    "1287": LEADERLESS,  # Trelleborg
+    "1281": THRIVING,  # Lund
+    "1282": INDOORS,  # Landskrona
+    "1290": STEADY,  # Kristianstad
+    "1286": THRIVING,  # Ystad
+    "0180": STEADY,  # Stockholm
+}
+"""The branches that visitors see first. The demo branch's district has every profile."""
+
+OTHERS = (STEADY, THRIVING, INDOORS, STEADY, UNWELCOMING, STEADY, THRIVING, STEADY, LEADERLESS)
+"""The profiles that the other branches get in turn."""

@@ -1,0 +1,130 @@
+"""What people do with a link or a code from the demo's mailbox: answer the panel, or apply."""
+
+import re
+import time
+from base64 import urlsafe_b64decode
+from collections.abc import Iterator
+from email import message_from_bytes
+from functools import partial
+from pathlib import Path
+from uuid import UUID, uuid4
+
+import click
+
+from infra.organisation.tree import ROOT
+from samtal.client import Client
+from samtal.demo.facts import Count, Fact, Request, Step
+from samtal.demo.members import Member
+from samtal.demo.plan import Plan
+from samtal.demo.player import POLL_SECONDS, STALLED_SECONDS
+
+WAVES = ("Medlemspanel, omgång 1", "Medlemspanel, omgång 2")
+GOOD_SHARES = {
+    "participated": (0.52, 0.6),
+    "rewarding": (0.66, 0.75),
+    "voice_matters": (0.41, 0.52),
+    "influence_local": (0.48, 0.55),
+    "influence_regional": (0.33, 0.38),
+    "influence_national": (0.3, 0.25),
+}
+"""The share of positive answers to each question, by wave."""
+
+GRADES = {True: (4, 4, 5), False: (1, 2, 3, 3)}
+ANSWERS = 1_200
+REPLY_SHARE = 0.8
+MIN_PUBLISHED_ANSWERS = 10
+PANEL_LINK = re.compile(rb"/svara#p=([\w-]{64})")
+JOINING_CODE = re.compile(r"kod för att bli medlem i .*:\s+(\d{6})".encode())
+
+
+class Mailbox:
+    """Finds a pattern in the demo's messages, and reads each message once."""
+
+    def __init__(self, pattern: re.Pattern[bytes]) -> None:
+        self._pattern = pattern
+        self._read: set[Path] = set()
+
+    def read_new(self, client: Client) -> Iterator[str]:
+        """Yield the matches in the messages that have arrived since the last call, oldest first."""
+        new = set((client.settings.home / "mailbox" / "new").glob("*")) - self._read
+        self._read |= new
+        for path in sorted(new, key=lambda each: (each.stat().st_mtime_ns, each.name)):
+            for part in message_from_bytes(path.read_bytes()).walk():
+                content = part.get_payload(decode=True)
+                if isinstance(content, bytes) and (match := self._pattern.search(content)):
+                    yield match[1].decode()
+                    break
+
+    def wait_for_new(self, client: Client) -> list[str]:
+        deadline = time.monotonic() + STALLED_SECONDS
+        while not (matches := list(self.read_new(client))):
+            if time.monotonic() > deadline:
+                raise click.ClickException("Mail does not arrive. Run samtal doctor to see why.")
+            time.sleep(POLL_SECONDS)
+        return matches
+
+
+class Wave:
+    """A wave of the member panel. It opens and closes at the first run, since it takes no dates."""
+
+    def __init__(self, plan: Plan, number: int) -> None:
+        self._plan, self._number = plan, number
+        # Metrics orders the waves of one day by id.
+        self._id = sorted(plan.id("wave", name) for name in WAVES)[number]
+        self._mailbox = Mailbox(PANEL_LINK)
+        self._tokens: list[str] = []
+
+    def invitation(self) -> Fact:
+        plan = self._plan
+        wave = {"id": self._id, "name": WAVES[self._number]}
+        term = {"opens_on": plan.started_on, "closes_on": plan.day(14)}
+        sample = {"seed": 0, "size": round(plan.scaled(ANSWERS) / REPLY_SHARE) + 2}
+        steps = [
+            Request("membership", "/panel/waves", {**wave, **term}),
+            Request("membership", f"/panel/waves/{self._id}/invitations", sample),
+        ]
+        return Fact(plan.started_on, steps)
+
+    def answers(self) -> Fact:
+        count, rng = self._plan.scaled(ANSWERS), self._plan.random("wave", self._number)
+        columns = {}
+        for question, shares in GOOD_SHARES.items():
+            columns[question] = [n < count * shares[self._number] for n in range(count)]
+            rng.shuffle(columns[question])
+        steps: list[Step] = []
+        for n, participated in enumerate(columns["participated"]):
+            body: dict[str, object] = {q: rng.choice(GRADES[c[n]]) for q, c in columns.items()}
+            body["participated"] = participated
+            if not participated:
+                body["rewarding"] = None
+            steps.append(partial(self._answer, n, body))
+        steps.append(Request("membership", f"/panel/waves/{self._id}/close", {}))
+        day, counts = self._plan.started_on, []
+        if self._number == len(WAVES) - 1 and count >= MIN_PUBLISHED_ANSWERS:
+            counts.append(Count("panel.due", day, (ROOT,), count))
+            counts.append(Count("panel.on_time", day, (ROOT,), sum(columns["participated"])))
+        return Fact(day, steps, counts)
+
+    def _answer(self, number: int, body: dict[str, object], client: Client) -> None:
+        while len(self._tokens) <= number:
+            # A token begins with the id of its wave.
+            tokens, prefix = self._mailbox.wait_for_new(client), UUID(self._id).bytes
+            self._tokens += [each for each in tokens if urlsafe_b64decode(each).startswith(prefix)]
+        client.post("membership", "/panel/answers", {"token": self._tokens[number], **body})
+
+
+def application(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    """Yield a relative who applies with a member's address, which the registrar must approve."""
+    person = next(m.person for m in members if not m.is_active and not m.left_on)
+    form = {"unit": plan.demo.code, "name": f"Tuva {person['name'].split()[-1]}"}
+    yield Fact(plan.started_on, [partial(_apply, {**form, "email": person["email"]})])
+
+
+def _apply(form: dict[str, str], client: Client) -> None:
+    if client.get("membership", "/applications", unit=form["unit"])["total"]:
+        return
+    key, mailbox = uuid4().hex, Mailbox(JOINING_CODE)
+    list(mailbox.read_new(client))  # An interrupted run can have left a code.
+    client.post("membership", "/joining", {**form, "key": key, "consent": True})
+    code = mailbox.wait_for_new(client)[-1]
+    client.post("membership", "/joining/confirm", {"key": key, "code": code})

@@ -1,0 +1,125 @@
+"""What members and their party tell each other: consultations, proposals and mailings."""
+
+from collections.abc import Iterator
+from functools import partial
+from uuid import UUID, uuid4
+
+from infra.organisation.posts import CHAIR
+from infra.organisation.tree import ROOT
+from infra.security.auth import Tokens
+from infra.security.caller import NO_UNIT, Person
+from samtal.client import TOKEN_LIFE_SECONDS
+from samtal.demo.facts import Fact, Request
+from samtal.demo.meetings import Meeting
+from samtal.demo.members import Member
+from samtal.demo.plan import Plan
+from samtal.demo.posts import Post
+
+BRANCH, DISTRICT, PARTY = range(3)
+"""Positions in the path of the demo branch."""
+
+CONSULTATIONS = (
+    (
+        PARTY,
+        "Vilken fråga är viktigast just nu?",
+        ("Skolan", "Vården", "Jobben", "Klimatet"),
+        1_400,
+    ),
+    (PARTY, "Vad ska vi lägga mest kraft på?", ("Samtal vid dörren", "Öppna möten"), 300),
+    (DISTRICT, "Ska bussen bli gratis för unga?", ("Ja", "Nej"), 300),
+    (BRANCH, "Ska skoldagen börja senare?", ("Ja", "Nej", "Vet inte"), 700),
+)
+"""Who asks, the question, its options, and the answers at full scale. The first one is closed."""
+
+POLICY_INPUTS = (
+    (DISTRICT, "skola", "conversation", "Mindre klasser är det vi hör oftast vid dörren."),
+    (PARTY, "vård", "conversation", "Många väntar för länge på en tid hos vårdcentralen."),
+    (DISTRICT, "bostad", "meeting", "Mötet vill ha fler hyresrätter nära stationen."),
+    (BRANCH, "trygghet", "member", "Bättre belysning på vägen mellan torget och skolan."),
+    (DISTRICT, "kollektivtrafik", "consultation", "De flesta vill ha senare bussar på helgen."),
+    (PARTY, "äldre", "meeting", "Öppna en mötesplats för äldre även på kvällarna."),
+)
+"""Who gets the input, its topic, its origin and its text. The first one is answered."""
+
+ANSWER = "Tack! Förslaget är med i förslaget till kommunalt handlingsprogram."
+HARASSMENT = (
+    "På de två senaste mötena har samma person avbrutit och hånat en ny medlem. "
+    "Hon har slutat komma. Kan ni prata med styrelsen?"
+)
+SUBJECT = "Tre sätt att komma igång"
+TEXT = """\
+Hej!
+
+Vad roligt att du har gått med! Här är tre sätt att komma igång:
+
+1. Kom på ett möte. Vi ses på tisdagar klockan 18, och det finns alltid fika.
+2. Följ med och knacka dörr en lördag. Du går tillsammans med någon som har gjort det förut.
+3. Berätta vad du vill förändra i kommunen när vi ringer.
+
+Vi ses!
+Styrelsen"""
+
+
+def consultations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    """Yield the consultations with their answers. The first option is the most popular."""
+    staying = [member for member in members if not member.is_recruit and not member.left_on]
+    for number, (level, question, options, answers) in enumerate(CONSULTATIONS):
+        unit, consultation_id = plan.demo.path[level], plan.id("consultation", number)
+        body = {"id": consultation_id, "unit": unit, "question": question, "options": options}
+        term = {"opens_at": f"{plan.day(-7)}T08:00:00Z", "closes_at": f"{plan.day(90)}T20:00:00Z"}
+        steps = [Request("campaign", "/consultations", {**body, **term})]
+        rng, path = plan.random("consultation", number), f"/consultations/{consultation_id}"
+        asked = [member for member in staying if unit in member.path]
+        for member in rng.sample(asked, min(len(asked) // 2, plan.scaled(answers))):
+            (option,) = rng.choices(range(len(options)), range(len(options) + 1, 1, -1))
+            answer = {"id": plan.id("answer", number, member.id), "option": option}
+            token = partial(_answer_token, member.id, consultation_id)
+            steps.append(Request("campaign", f"{path}/answers", answer, token=token))
+        if number == 0:
+            steps.append(Request("campaign", f"{path}/close", {}))
+        yield Fact(plan.started_on, steps)
+
+
+def _answer_token(member_id: str, consultation_id: str, tokens: Tokens) -> str:
+    scope = "campaign:answer"
+    return tokens.sign(member_id, scope, ROOT, TOKEN_LIFE_SECONDS, resource=consultation_id)
+
+
+def policy_inputs(plan: Plan) -> Iterator[Fact]:
+    for number, (level, topic, origin, text) in enumerate(POLICY_INPUTS):
+        branch = plan.branches[number // 4]
+        body = {"id": plan.id("input", number), "unit": branch.code, "to_unit": branch.path[level]}
+        body |= {"topic": topic, "from": origin, "text": text}
+        steps = [Request("campaign", "/policy-inputs", body)]
+        if number == 0:
+            answer = {"text": ANSWER, "answered_on": plan.started_on}
+            steps.append(Request("campaign", f"/policy-inputs/{body['id']}/answer", answer))
+        yield Fact(plan.started_on, steps)
+
+
+def harassment(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
+    """Name two chairs as recipients of harassment reports, and give them one to read."""
+    chairs = {post.path[0]: post.member.id for post in posts if post.role == CHAIR}
+    reporter, *recipients = (chairs[unit] for unit in plan.demo.path)
+    report = {"id": plan.id("harassment report"), "unit": ROOT, "text": HARASSMENT}
+    token = partial(_own_token, reporter)
+    steps = [
+        Request("membership", f"/units/{ROOT}/harassment-contacts", {"members": recipients}, "PUT"),
+        Request("membership", "/me/harassment-reports", report, token=token),
+    ]
+    yield Fact(plan.started_on, steps)
+
+
+def _own_token(member_id: str, tokens: Tokens) -> str:
+    person = Person(UUID(member_id), uuid4())
+    return tokens.sign(member_id, "me", NO_UNIT, TOKEN_LIFE_SECONDS, person=person)
+
+
+def mailings(plan: Plan, open_meetings: list[Meeting]) -> Iterator[Fact]:
+    """Yield what the demo branch sends to its new members. More would bury the demo's mailbox."""
+    audience = {"unit": plan.demo.code, "member_list": "new"}
+    mailing = {"id": plan.id("mailing"), "subject": SUBJECT, "text": TEXT, **audience}
+    yield Fact(plan.started_on, [Request("mail", "/mailings", mailing)])
+    for meeting in open_meetings[:1]:
+        invitation = {"id": plan.id("invitation"), "kind": "meeting", "about_id": meeting.id}
+        yield Fact(plan.started_on, [Request("mail", "/invitations", invitation | audience)])

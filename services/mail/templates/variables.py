@@ -17,7 +17,7 @@ _SWEDISH = {
 }
 
 _ENGLISH = _SWEDISH | {
-    "unit": "The party in Exempelby",
+    "unit": "Example Party in Exempelby",
     "title": "A conversation about schools",
     "when": "Tuesday 12 January 2027 at 18:00–20:00",
     "details": "When: Tuesday 12 January 2027 at 18:00–20:00\nWhere: Folkets hus",

@@ -65,7 +65,7 @@ def test_goal_with_upper_limit_cannot_be_met_before_year_ends(
 
 
 def test_small_target_is_on_pace_early_in_year() -> None:
-    assert pace_of_goal(RECRUITED, 0, 1, 2025, date(2025, 1, 2)).status == "on_pace"
+    assert pace_of_goal(RECRUITED, 0, 150, 2025, date(2025, 1, 2)).status == "on_pace"
     assert pace_of_goal(RECRUITED, 0, 1, 2025, date(2025, 12, 1)).status == "behind"
 
 

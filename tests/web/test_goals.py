@@ -59,6 +59,9 @@ def test_reader_drills_down_and_downloads_a_past_year(page: Page, embedded: Syst
     for unit in ("2303", "2305", "2309", "2313", "2321", "2326"):
         path = f"/targets/members_recruited/{year}/{unit}"
         assert embedded.call("PUT", "metrics", path, {"target": 100}).ok
+        member = {"unit": unit, "name": "Gun Provsson", "joined_on": f"{year - 1}-05-06"}
+        assert embedded.call("POST", "membership", "/members", {**member, "source": "digital"}).ok
+    embedded.settle()
     page.goto(with_token(embedded))
     page.get_by_label("År", exact=True).select_option(str(year))
     page.wait_for_url(f"**year={year}")

@@ -35,12 +35,12 @@ async function readResults({ board, goal, request: { path, query } }) {
 }
 
 /** The districts' results, for municipalities without members. @param {Subject} subject */
-async function readDistricts({ request: { path, query } }) {
+async function readDistricts({ board, goal, request: { path, query } }) {
   try {
     return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit: PARTY } })).children;
   } catch (error) {
-    if (error instanceof ApiError && error.status === 403) return [];
-    throw error;
+    if (!(error instanceof ApiError && error.status === 403)) throw error;
+    return board.above.length === 1 ? [{ ...goal, unit: board.unit, name: board.name }] : [];
   }
 }
 

@@ -57,7 +57,7 @@ def directly(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
         yield running
 
 
-@pytest.fixture(params=["directly", "by_broker"])
+@pytest.fixture(params=["directly", pytest.param("by_broker", id="real")])
 def access(request: pytest.FixtureRequest) -> Running:
     running: Running = request.getfixturevalue(request.param)
     return running

@@ -100,7 +100,7 @@ def test_total_equals_sum_of_child_units_plus_remainder(system: System) -> None:
     assert sum(c["value"] for c in result["children"]) + result["remainder"]["value"] == total
     assert result["remainder"]["value"] >= 4
     expected_fields = {"unit", "parent", "name", "value", "target", "local_target", "status"}
-    assert set(result["children"][0]) == expected_fields
+    assert set(result["children"][0]) == {*expected_fields, "members"}
 
 
 def test_unit_can_have_both_assigned_and_local_target(system: System) -> None:

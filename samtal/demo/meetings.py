@@ -13,6 +13,7 @@ from samtal.demo import people, wheel
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Plan
+from samtal.demo.profiles import FEATURED
 
 
 class Subject(NamedTuple):
@@ -58,14 +59,15 @@ WISHES = ("come", "come", "join", "come")
 
 
 def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
-    """Return how many meetings each branch holds. The numbers settle after three years."""
-    years = min(2, year - plan.years[0])
-    return {
-        each: max(
-            0, round(each.profile.meetings * sqrt(each.size / 50)) + each.profile.growth * years
-        )
-        for each in plan.branches
-    }
+    """Return the number of meetings that each branch reports. Most begin in the second year."""
+    reporting = [each for each in plan.branches if year > plan.years[0] or each.code in FEATURED]
+    return {branch: usual_count(plan, branch, year) for branch in reporting}
+
+
+def usual_count(plan: Plan, branch: Branch, year: int) -> int:
+    """Return how many meetings a branch holds. The number settles after three years."""
+    growth = branch.profile.growth * min(2, year - plan.years[0])
+    return max(0, round(branch.profile.meetings * sqrt(branch.size / 50)) + growth)
 
 
 def generate(plan: Plan) -> list[Meeting]:

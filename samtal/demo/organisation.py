@@ -1,5 +1,6 @@
 """The party's units, its targets, what its units have committed to, and its yearly reports."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict
 from datetime import date, timedelta
@@ -70,13 +71,13 @@ def targets(plan: Plan) -> Iterator[Fact]:
         steps = [_target(key, year, ROOT, n) for key, n in party_targets(plan, year).items()]
         steps += [_target("members_welcomed", year, u, WELCOMED_TARGET) for u in plan.demo.path]
         yield Fact(date(year - 1, 1, 1), steps)
-    # Later years must exceed the year before, but the first year has none.
-    year, counts = plan.years[0], meetings.yearly_counts(plan, plan.years[0] - 1)
-    for unit, branches in {ROOT: plan.branches, **plan.districts}.items():
-        target = sum(counts[branch] for branch in branches)
-        yield Fact(plan.first_day, [_target("local_activities", year, unit, target)])
-    for branch, target in counts.items():
-        yield Fact(plan.first_day, [_target("local_activities", year, branch.code, target)])
+    # Later years must exceed the year before, but these two have no complete year before them.
+    for year in plan.years[:2]:
+        counts: Counter[str] = Counter()
+        for branch in meetings.yearly_counts(plan, year):
+            counts.update(dict.fromkeys(branch.path, meetings.usual_count(plan, branch, year - 1)))
+        for unit, target in counts.items():
+            yield Fact(plan.first_day, [_target("local_activities", year, unit, target)])
 
 
 def breakdowns(plan: Plan) -> Iterator[Fact]:

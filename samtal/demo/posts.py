@@ -10,6 +10,7 @@ from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import ASSOCIATIONS, Member
 from samtal.demo.people import INTERESTS
 from samtal.demo.plan import Branch, Path, Plan
+from samtal.demo.profiles import THRIVING
 
 ELECTED = "elected_post"
 FIRST_TASKS = ("volunteer_campaign", "volunteer_organisation", "activity_leader")
@@ -54,7 +55,9 @@ def _of_active(plan: Plan, branch: Branch, active: list[Member]) -> Iterator[Pos
     annual_meeting = date(plan.years[0] - 1, 3, 15)
     roles: list[tuple[str, Path]] = [(role, branch.path) for role in branch.profile.posts]
     if branch is plan.districts[branch.district][0]:
-        roles += [(role, branch.path[1:]) for role in (CHAIR, "welcome_officer")]
+        roles.append((CHAIR, branch.path[1:]))
+        if branch.is_demo or branch.profile is THRIVING:
+            roles.append(("welcome_officer", branch.path[1:]))
     if branch.is_demo:
         roles += [(role, branch.path) for role in MORE_IN_DEMO]
         roles += [(CHAIR, (ROOT,)), ("registrar", (ROOT,))]

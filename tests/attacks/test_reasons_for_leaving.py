@@ -20,6 +20,9 @@ from tests.conftest import System
 
 YEAR, DAY = 2026, "2026-04-04"
 BRANCH, OTHER_BRANCH, DISTRICT = "1280", "1281", "skane"
+PEERS = [str(code) for code in (*range(1282, 1288), *range(1290, 1294))]
+"""Branches without members are in no peer group, so these get one each."""
+
 CHAIR = scopes_of(["chair"])
 CHANGING_FIELDS = ("taken_at", "current", "behind_seconds")
 
@@ -42,8 +45,8 @@ def snapshot_id(unit: str) -> str:
 
 def populate(system: System, reason: str) -> None:
     member = {"joined_on": f"{YEAR}-02-03", "source": "digital", "name": "Ali Öz"}
-    leaver = uuid4()
-    for member_id, unit in ((leaver, BRANCH), (uuid4(), BRANCH), (uuid4(), OTHER_BRANCH)):
+    leaver, staying = uuid4(), (BRANCH, OTHER_BRANCH, *PEERS)
+    for member_id, unit in [(leaver, BRANCH), *((uuid4(), unit) for unit in staying)]:
         body = {**member, "id": str(member_id), "unit": unit}
         assert system.call("POST", "membership", "/members", body).ok
     leave = {"left_on": DAY, "reason": reason}

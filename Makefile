@@ -1,5 +1,5 @@
 MAKEFLAGS += --no-print-directory
-# Files or folders to run in place of a target's own tests.
+# The files or folders that test, test-host or containers runs, in place of its own.
 TESTS ?=
 PYTEST_ARGS ?=
 CHAOS_ARGS ?=
@@ -29,9 +29,9 @@ test: setup ## run the short tests; TESTS=tests/metrics runs a part of them
 
 test-all: setup ## run all tests, including upgrades and faults; with Docker, also the containers
 	@failed=0; \
-	if docker version >/dev/null 2>&1 && docker compose version >/dev/null 2>&1; then $(MAKE) containers || failed=1; \
+	if docker version >/dev/null 2>&1 && docker compose version >/dev/null 2>&1; then $(MAKE) containers TESTS= || failed=1; \
 	else echo "No Docker engine with Compose answers, so the compose files are not tested."; fi; \
-	$(MAKE) test-host || failed=1; \
+	$(MAKE) test-host TESTS= || failed=1; \
 	exit $$failed
 
 test-host: setup ## run all tests except those of the containers

@@ -28,6 +28,11 @@ def check(settings: Config) -> None:
             raise click.ClickException(
                 f"The database of {name} has data, and a restore overwrites nothing: {remedy}."
             )
+    if settings.plays_demo:
+        raise click.ClickException(
+            f"{settings.home} belongs to the demo, which anybody at this computer can sign in to: "
+            "move it aside, or set SAMTAL_HOME to a new folder."
+        )
     if not settings.embedded:
         ManagementApi(settings).get("users")
 

@@ -46,7 +46,8 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
     adds only the new days.
 
     After playing, the demo checks the party's goal board against the data. With --exit, the check
-    covers every unit and runs even if no data was added. The exit status is 1 if a number differs.
+    covers every unit and runs even if no data was added. The exit status is 1 if a number differs,
+    or if a request was refused.
 
     The demo works only in embedded mode, and refuses a folder that contains real data.
     """
@@ -71,7 +72,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
 
 
 def _play(client: Client, scale: float | None, seed: int | None, *, exits: bool) -> bool:
-    """Return whether the board shows what was played."""
+    """Return whether all was played, and the board shows it."""
     settings, today, is_right = client.settings, clock.today(), True
     empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]
     begun = state.begin(settings.home, scale, seed, today, empty=empty)
@@ -82,7 +83,8 @@ def _play(client: Client, scale: float | None, seed: int | None, *, exits: bool)
         is_right = run.play(
             client, begun, max(today, begun.played_until or today), every_unit=exits
         )
-    click.echo(f"The demo is complete. {address}".strip())
+    outcome = "The demo is complete." if is_right else "The demo is played, with the faults above."
+    click.echo(f"{outcome} {address}".strip())
     return is_right
 
 

@@ -17,7 +17,7 @@ MAX_PRINTED = 20
 
 
 def play(client: Client, state: State, today: date, *, every_unit: bool) -> bool:
-    """Return whether the board shows what was played, for the party or for every unit."""
+    """Return whether all was played and the board shows it, for the party or for every unit."""
     home, plan = client.settings.home, Plan(state.scale, state.seed, state.started_on, today)
 
     def save(share: float) -> None:
@@ -38,7 +38,7 @@ def play(client: Client, state: State, today: date, *, every_unit: bool) -> bool
     if not differences:
         where = "in every unit" if every_unit else "for the whole party"
         click.echo(f"The board shows every number that was played, {where}.")
-    return not differences
+    return not (differences or player.refusals)
 
 
 def _warn(what: str, cause: str, items: Sequence[object]) -> None:

@@ -12,6 +12,9 @@ from infra.config import DEMO_FILE
 DEFAULT_SCALE = 0.02
 DEFAULT_SEED = 1
 PARTY_NAME = "Exempelpartiet"
+RESUME_DAYS = 7
+"""How long an interrupted first run can be resumed. The services refuse its older deadlines."""
+
 VERSION = 7
 """Increment this when a code change makes the same seed generate different data."""
 
@@ -42,8 +45,8 @@ def begin(home: Path, scale: float | None, seed: int | None, today: date, *, emp
 
     `empty` means that the installation has no members. Any saved state is then ignored.
 
-    Raises ClickException if the saved state has a different version, scale or seed. Pass None to
-    accept the saved scale or seed.
+    Raises ClickException if the saved state has a different version, scale or seed, or if its
+    first run was interrupted long ago. Pass None to accept the saved scale or seed.
     """
     state = None if empty else _read(home / DEMO_FILE)
     if state is None:
@@ -52,6 +55,11 @@ def begin(home: Path, scale: float | None, seed: int | None, today: date, *, emp
         raise click.ClickException(
             f"This installation plays the demo at scale {state.scale} with seed {state.seed} "
             "already. Use the same values, or another SAMTAL_HOME."
+        )
+    elif state.played_until is None and (today - state.started_on).days > RESUME_DAYS:
+        raise click.ClickException(
+            f"The demo in {home} was interrupted on {state.started_on}, too long ago to go on. "
+            "Delete that folder, or set SAMTAL_HOME to another one."
         )
     state = replace(state, progress=int(today <= (state.played_until or date.min)))
     state.save(home)

@@ -1650,7 +1650,6 @@ export default {
   "topics.by_month": "Month by month",
   "topics.topic": "Topic",
   "topics.total": "Total",
-  "topics.demo": "In the demo, topics appear from the day after it was first started.",
   "topics.none":
     "No topics in this year. They are chosen when a conversation is reported, and appear here on the next day.",
   "topics.too_many": "Choose at most 20 topics.",

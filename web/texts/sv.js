@@ -1635,7 +1635,6 @@ export default {
   "topics.by_month": "Månad för månad",
   "topics.topic": "Ämne",
   "topics.total": "Totalt",
-  "topics.demo": "I demon syns ämnena från och med dagen efter att den startades första gången.",
   "topics.none": "Inga ämnen det här året. De väljs när ett samtal rapporteras, och visas här dagen efter.",
   "topics.too_many": "Välj högst 20 ämnen.",
   "campaigns.campaign": "Kampanj",

@@ -14,7 +14,7 @@ from zipfile import ZipFile
 import pytest
 from cryptography.fernet import Fernet
 
-from infra.config import SERVICES
+from infra.config import DEMO_FILE, SERVICES
 from tests import fork_server
 from tests.databases import copy_empty_file
 from tests.samtal.backup.installation import Installation
@@ -158,3 +158,9 @@ def test_backup_removes_only_old_drafts(source: Installation, tmp_path: Path) ->
     os.utime(old, (0, 0))
     source.samtal("backup", tmp_path)
     assert list(tmp_path.glob(".unfinished-*")) == [running]
+
+
+def test_restore_refuses_folder_of_interrupted_demo(backup: Path) -> None:
+    backup.with_name("target").mkdir()
+    (backup.with_name("target") / DEMO_FILE).write_text("{}")
+    assert "belongs to the demo" in restore_refusal(backup)

@@ -55,9 +55,15 @@ def test_different_scale_is_refused(tmp_path: Path) -> None:
         state.begin(tmp_path, 0.1, 1, FIRST, empty=False)
 
 
+def test_old_interrupted_run_is_refused(tmp_path: Path) -> None:
+    state.begin(tmp_path, 0.05, 1, FIRST, empty=True)
+    with pytest.raises(click.ClickException, match="interrupted on 2026-11-23"):
+        state.begin(tmp_path, 0.05, 1, LATER, empty=False)
+
+
 def test_scale_and_seed_are_remembered_from_first_run(tmp_path: Path) -> None:
     state.begin(tmp_path, 0.1, 0, FIRST, empty=True)
-    loaded = state.begin(tmp_path, None, None, LATER, empty=False)
+    loaded = state.begin(tmp_path, None, None, FIRST, empty=False)
     assert (loaded.scale, loaded.seed) == (0.1, 0)
 
 

@@ -3,7 +3,6 @@
 /** @import { Screen } from "../../frame/types.js" */
 /** @import { TopicYear as Row } from "../topics.js" */
 import { addressWith } from "../../frame/address.js";
-import { IS_DEMO } from "../../frame/session.js";
 import { html } from "../../parts/html.js";
 import { button, card, empty } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
@@ -57,6 +56,6 @@ export default function topics(context) {
     all.length
       ? html`${card({ title }, html`<p class="soft">${t("topics.about")}</p>${topicBars(all.slice(0, TOP))}`)}
           ${card({ title: t("topics.by_month") }, html`<div class="months">${table.view(all)}</div>`)}`
-      : card({ title }, empty(t(IS_DEMO ? "topics.demo" : "topics.none")));
+      : card({ title }, empty(t("topics.none")));
   return () => sectionPage(context, "topics", years, part(rows, view));
 }

@@ -26,10 +26,10 @@ SYSTEMS = {
 """Maps a fixture to the system that it shares. A test belongs to the first one that it uses."""
 
 LARGE_FOLDERS = {"attacks", "contract", "web"}
-"""These get systems of their own, or one worker would be left with most of the work."""
+"""These start first, on systems of their own, or one worker would be left with most of the work."""
 
-SLOW_FOLDERS = {"chaos", "deploy", "e2e", "samtal", *LARGE_FOLDERS}
-"""These start early, so that quick tests fill the end of the run."""
+SLOW_FOLDERS = {"chaos", "deploy", "e2e", "samtal"}
+"""These start next, so that quick tests fill the end of the run."""
 
 CACHE_KEY = "samtal/groups"
 
@@ -57,6 +57,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         if needs(item) & SERVERS:
             item.add_marker(pytest.mark.long)
     items.sort(key=lambda item: not (group_of(item) or folder_of(item) in SLOW_FOLDERS))
+    items.sort(key=lambda item: folder_of(item) not in LARGE_FOLDERS)
 
 
 @pytest.hookimpl(tryfirst=True)

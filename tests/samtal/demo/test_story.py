@@ -77,12 +77,12 @@ def test_party_has_2000_members_in_35_branches(today: date) -> None:
 @pytest.mark.parametrize("key", ["members_recruited", "conversations"])
 def test_statuses_are_mixed(today: date, key: str) -> None:
     for unit in ("SE", "skane"):
-        found = list(statuses(today, key, unit).values())
-        assert "no_target" not in found
-        assert 0.15 < found.count("behind") / len(found) < 0.7
+        by_unit = list(statuses(today, key, unit).values())
+        assert "no_target" not in by_unit
+        assert 0.15 < by_unit.count("behind") / len(by_unit) < 0.7
 
 
-def test_nobody_is_behind_on_2_january() -> None:
+def test_no_branch_is_behind_on_2_january() -> None:
     assert set(statuses(NEW_YEAR, "members_recruited", "skane").values()) == {"on_pace"}
     for key in ("members_recruited", "conversations"):
         target = organisation.party_targets(plan_of(NEW_YEAR), 2027)[key]

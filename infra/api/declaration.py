@@ -42,7 +42,7 @@ class Route:
     url: str
     _: KW_ONLY
     scope: str | None
-    """The scope that the token needs, or None for a public route."""
+    """The scope that the token needs, or None if the route needs no token."""
     body: type[Any] | None = None
     query: type[Any] | None = None
     headers: type[Any] | None = None
@@ -52,6 +52,8 @@ class Route:
     """Whether the method returns a Page. If so, `response` describes one item."""
     creates: bool = False
     """Whether the route can respond with 201 Created."""
+    public: bool = False
+    """Whether other systems may rely on it. Other routes serve Samtal itself, and may change."""
     anonymous: bool = False
     """If true, requests are not logged and their correlation headers are ignored."""
     polled: bool = False

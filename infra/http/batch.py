@@ -41,6 +41,7 @@ class Batch:
     """A batch of up to 1,000 items. Each subclass names the class of its items."""
 
     items: Annotated[list[Any], BatchItems()]
+    """The items. Each is stored or rejected on its own."""
 
 
 @dataclass(frozen=True)

@@ -3,7 +3,6 @@
 import base64
 import hashlib
 import mimetypes
-import re
 import sys
 from functools import cache
 from importlib import metadata, resources
@@ -79,16 +78,21 @@ PROBLEM = {
 _building = Semaphore()
 
 
-def document(service_cls: type) -> dict[str, Any]:
-    """Return a service's OpenAPI 3.1 document. It is built once and then cached."""
+def document(service_cls: type, *, public: bool = False) -> dict[str, Any]:
+    """Return a service's OpenAPI 3.1 document. It is built once and then cached.
+
+    With `public`, it is the published reference: the public operations, with descriptions.
+    """
     with _building:
-        return _build_document(service_cls)
+        return _build_document(service_cls, public)
 
 
 @cache
-def _build_document(service_cls: type) -> dict[str, Any]:
+def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
     name = service_cls.name  # type: ignore[attr-defined]
     routes = [pair for pair in list_routes(service_cls) if is_documented(pair[1])]
+    if public:
+        routes = [pair for pair in routes if pair[1].public]
     tags = dict(_tag(method) for method, _ in routes)
     plugin = SchemaPlugin(schema_name_resolver=lambda schema: type(schema).__name__)
     spec = APISpec(
@@ -105,6 +109,7 @@ def _build_document(service_cls: type) -> dict[str, Any]:
     spec.components.security_scheme("token", bearer)
     spec.components.schema("Problem", PROBLEM)
     schemas = plugin.converter
+    schemas.describes = public
     # Requests come first, so that the remaining classes are known to be responses.
     for _, route in routes:
         if route.body is not None:
@@ -166,7 +171,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
         "summary": summary,
         "description": f"{details}\n\n{access}".strip(),
         "parameters": [
-            *map(_path_parameter, PATH_VARIABLE.finditer(route.url)),
+            *map(schemas.path_parameter, PATH_VARIABLE.finditer(route.url)),
             *schemas.parameters(route.query, "query"),
             *schemas.parameters(route.headers, "header"),
         ],
@@ -181,13 +186,6 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
         content = {"application/json": {"schema": schemas.reference(route.body)}}
         operation["requestBody"] = {"required": True, "content": content}
     return {route.method.lower(): operation}
-
-
-def _path_parameter(match: re.Match[str]) -> dict[str, Any]:
-    schema = {"type": "integer"} if match["kind"] == "int" else {"type": "string"}
-    if match["kind"] == "uuid":
-        schema["format"] = "uuid"
-    return {"in": "path", "name": match["name"], "required": True, "schema": schema}
 
 
 def _content(route: Route, schemas: Schemas) -> dict[str, Any]:

@@ -1,6 +1,7 @@
 """Converts request and response classes to schemas that client generators understand."""
 
 import json
+import re
 from dataclasses import fields as dataclass_fields
 from inspect import cleandoc
 from typing import Any
@@ -10,8 +11,9 @@ from apispec.ext.marshmallow.openapi import OpenAPIConverter
 from marshmallow import fields
 
 from infra.http.batch import BatchItems
+from infra.http.openapi_descriptions import describe_name, field_docstring
 from infra.validation.fields import Day, Id, IdOrNew
-from infra.validation.schema import UNSET, schema_of
+from infra.validation.schema import UNSET, TypedSchema, schema_of
 
 JsonSchema = dict[str, Any]
 
@@ -21,6 +23,8 @@ class Schemas(OpenAPIConverter):
 
     in_responses = False
     """Whether the classes that are still to be added occur only in responses."""
+    describes = False
+    """Whether fields get their descriptions, which takes reading the source."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -35,13 +39,24 @@ class Schemas(OpenAPIConverter):
         """Return a reference to a page of `cls`."""
         name = cls.__name__.removesuffix("Response") + "Page"
         if name not in self.spec.components.schemas:
-            properties = {
+            properties: JsonSchema = {
                 "items": {"type": "array", "items": self.reference(cls)},
                 "next": {"type": ["string", "null"], "description": "The next page's `cursor`."},
             }
+            if self.describes:
+                properties["items"]["description"] = "The items of this page."
             page = {"type": "object", "properties": properties, "required": list(properties)}
             self.spec.components.schema(name, page)
         return {"$ref": f"#/components/schemas/{name}"}
+
+    def path_parameter(self, match: re.Match[str]) -> JsonSchema:
+        schema = {"type": "integer"} if match["kind"] == "int" else {"type": "string"}
+        if match["kind"] == "uuid":
+            schema["format"] = "uuid"
+        parameter = {"in": "path", "name": match["name"], "required": True, "schema": schema}
+        if self.describes:
+            parameter["description"] = describe_name(match["name"])
+        return parameter
 
     def parameters(self, cls: type[Any] | None, location: str) -> list[JsonSchema]:
         """Return the fields of `cls` as parameters. These can be left out, but cannot be null."""
@@ -61,9 +76,11 @@ class Schemas(OpenAPIConverter):
         if schema.get("enum", [])[:2] == ["true", "false"]:
             # A `QueryFlag`. Generated clients write booleans in a query as these two words.
             schema = {"type": "boolean", "default": field.load_default}
+        if self.describes and isinstance(field.parent, TypedSchema):
+            schema["description"] = self._describe(field.parent.loads_into, field)
         if isinstance(field, fields.Boolean) and "enum" in schema:
             # openapi-python-client cannot read an enum of booleans.
-            schema["description"] = f"Can only be `{json.dumps(schema.pop('enum')[0])}`."
+            _add_note(schema, f"Can only be `{json.dumps(schema.pop('enum')[0])}`.")
         if isinstance(field, IdOrNew) and self.in_responses:
             schema["type"] = "string"
         if isinstance(field, BatchItems):
@@ -72,6 +89,13 @@ class Schemas(OpenAPIConverter):
         if schema.get("default") in (None, UNSET):
             schema.pop("default", None)
         return schema
+
+    def _describe(self, cls: type[Any], field: fields.Field[Any]) -> str:
+        name = field.name or ""
+        shared: str = field.metadata.get("description", "")
+        if isinstance(field, IdOrNew) and not self.in_responses:
+            shared = "Choose the id yourself, so that a retry creates no duplicate."
+        return field_docstring(cls, name) or shared or describe_name(name)
 
     def schema2jsonschema(self, schema: Any) -> JsonSchema:
         converted: JsonSchema = super().schema2jsonschema(schema)  # type: ignore[no-untyped-call]
@@ -82,12 +106,15 @@ class Schemas(OpenAPIConverter):
         for field in converted["properties"].values():
             # openapi-typescript would make callers send every field that has a `default`.
             if (default := field.pop("default", None)) is not None and not self.in_responses:
-                note = f"The default is `{json.dumps(default, ensure_ascii=False)}`."
-                field["description"] = f"{field.get('description', '')} {note}".strip()
+                _add_note(field, f"The default is `{json.dumps(default, ensure_ascii=False)}`.")
         if self.in_responses:
             names = [field.name for field in dataclass_fields(cls) if field.default is not UNSET]
             converted["required"] = [schema.fields[name].data_key or name for name in names]
         return converted
+
+
+def _add_note(schema: JsonSchema, note: str) -> None:
+    schema["description"] = f"{schema.get('description', '')} {note}".strip()
 
 
 class SchemaPlugin(MarshmallowPlugin):

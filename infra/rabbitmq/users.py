@@ -112,7 +112,7 @@ def caller(name: str) -> User:
 
 
 def with_rpc(user: User) -> User:
-    """Return the user with the added permissions to call public methods and read the replies."""
+    """Return the user with the added permissions to call operations and read the replies."""
     rpc = rf"^(rpc\.reply-(?!({_any_of(SERVICES)})-).*|{RPC_EXCHANGE})$"
     patterns = (user.configure, user.write, user.read)
     configure, write, read = (rpc if each == "^$" else f"{each}|{rpc}" for each in patterns)

@@ -48,16 +48,18 @@ OVERRIDABLE = (
 
 @dataclass(frozen=True, kw_only=True)
 class FeedQuery:
-    """Where to start reading the feed: the last position read, and that position's epoch."""
-
     after: Annotated[int, QueryCount(0)] = 0
+    """The last position that you have read."""
     epoch: UUID | None = None
+    """That position's epoch. With it, you miss nothing after a restore from backup."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class EventsQuery(FeedQuery):
     limit: Annotated[int, QueryCount(1, 5000)] = 1000
+    """The maximum number of events on the page."""
     names: Annotated[list[str] | None, QueryNames()] = None
+    """Only events with these names, separated by commas."""
 
 
 class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
@@ -165,7 +167,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""
 
-    @route("GET", "/events", "events:read", response=FeedPage, polled=True)
+    @route("GET", "/events", "events:read", response=FeedPage, public=True, polled=True)
     def list_events(self, query: EventsQuery) -> Raw:
         """List the events that this service has published, in order of position."""
         after = self._start_position(query)
@@ -173,7 +175,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
             page = feed_table.read(session, after, query.limit, query.names)
         return Raw(feed.render(page), "application/json")
 
-    @route("GET", "/events.jsonl", "events:read")
+    @route("GET", "/events.jsonl", "events:read", public=True)
     def export_event_lines(self, query: FeedQuery) -> Raw:
         """Stream all events after a position as JSON Lines."""
         start = self._start_position(query)

@@ -67,7 +67,7 @@ class DatabaseProvider(Provider):
 
 
 class CallerProvider(DependencyProvider):
-    """Provides the `caller` of the context data. Jobs, handlers and public routes have None."""
+    """Provides the `caller` of the context data, or None if the worker runs without a token."""
 
     def worker_setup(self, worker_ctx: Any) -> None:
         """Set the context for the worker's log lines and events."""

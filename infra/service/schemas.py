@@ -22,30 +22,47 @@ class Readiness:
 
 @dataclass(frozen=True, kw_only=True)
 class FeedEvent:
-    """A CloudEvent. `dataschema` names the JSON Schema of `data`."""
+    """A CloudEvent."""
 
     specversion: str
+    """The version of CloudEvents."""
     id: UUID
+    """The event's id. Use it to detect duplicates."""
     source: str
+    """The service that published it."""
     type: str
+    """The service, the event's name and its version."""
     subject: str
+    """The id or code of the record that the event is about."""
     time: datetime
+    """When the event was stored."""
     datacontenttype: str
+    """The media type of `data`."""
     dataschema: str
+    """Names the JSON Schema of `data`."""
     correlationid: str = UNSET
+    """Shared by all events that follow from one request."""
     causationid: UUID = UNSET
+    """The id of the event that caused this one."""
     traceparent: str = UNSET
+    """The W3C trace context."""
     data: dict[str, Any]
+    """The fields of this type of event."""
     position: int
+    """The event's position in the feed."""
     epoch: str
+    """The feed's epoch, which changes when the service is restored from a backup."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class FeedPage:
-    """Send `next` as `after` to read on. `head` is the last position of the feed."""
-
     items: list[FeedEvent]
+    """The events, in order of position."""
     next: int
+    """Send it as `after` to read on."""
     head: int
+    """The last position of the feed."""
     epoch: str
+    """Send it as `epoch` to read on."""
     pending: int
+    """The number of stored events that have no position yet."""

@@ -16,28 +16,31 @@ DIFFERS = "Differs from what is stored."
 
 @dataclass(frozen=True, kw_only=True)
 class Result:
-    """The result of one batch item.
-
-    A rejected item has `errors`. `id` is null if the item has no valid id.
-    """
+    """The result of one batch item."""
 
     index: int
+    """The item's position in the batch, from 0."""
     id: UUID | None
+    """The record's id, or null if a rejected item has no valid id."""
     status: Annotated[str, Word("created", "changed", "exists", "rejected")]
+    """What became of the item. `exists` means that it was already stored."""
     errors: Annotated[
         dict[str, list[str]], fields.Dict(keys=fields.String(), values=fields.List(Text()))
     ] = UNSET
+    """The messages for each wrong field of a rejected item."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class BatchResponse:
-    """The result of each item, in order, and the number of items with each status.
-
-    `changed` counts updated records. It is 0 for endpoints that only create records.
-    """
+    """The result of each item, in order, and the number of items with each status."""
 
     results: Sequence[Result]
+    """One result for each item."""
     created: int
+    """The number of new records."""
     exists: int
+    """The number of items that were already stored."""
     rejected: int
+    """The number of items with errors."""
     changed: int
+    """The number of updated records. It is 0 for operations that only create records."""

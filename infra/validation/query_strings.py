@@ -13,7 +13,9 @@ from infra.validation.schema import UNSET
 @dataclass(frozen=True, kw_only=True)
 class Paging:
     limit: Annotated[int, QueryCount(1, 500)] = 100
+    """The maximum number of items on the page."""
     cursor: str | None = None
+    """The `next` of the previous page."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -31,7 +33,9 @@ class DaysQuery:
     """An inclusive date range. Either end may be left out."""
 
     first_day: Annotated[date | None, Day(data_key="from")] = None
+    """The first day to include."""
     last_day: Annotated[date | None, Day(data_key="to")] = None
+    """The last day to include."""
 
     def __post_init__(self) -> None:
         first, last = self.first_day, self.last_day

@@ -1,0 +1,49 @@
+"""Finds the description of each field and parameter for the published reference."""
+
+import ast
+import sys
+from functools import cache
+from inspect import getsource
+from itertools import pairwise
+from typing import Any
+
+COMMON = {
+    "id": "The record's id.",
+    "code": "The unit's code.",
+    "unit": "The code of the unit that it belongs to.",
+    "key": "The goal's key, as `GET /goals` lists it.",
+    "year": "The calendar year.",
+    "version": "A number that increases with each change.",
+    "created_at": "When it was stored.",
+    "voided_at": "When it was voided, or null if it counts.",
+    "void_reason": "Why it was voided.",
+}
+"""Names that mean the same in most places. A field's own docstring takes precedence."""
+
+
+def describe_name(name: str) -> str:
+    """Describe a common name, or a reference such as `member_id`. Other names give ""."""
+    if name.endswith("_id"):
+        return f"The {name.removesuffix('_id').replace('_', ' ')}'s id."
+    return COMMON.get(name, "")
+
+
+def field_docstring(cls: type[Any], name: str) -> str:
+    """Return the docstring below a field of a dataclass or of its bases, or ""."""
+    for base in cls.__mro__[:-1]:
+        if text := _read_docstrings(base.__module__).get((base.__name__, name)):
+            return text
+    return ""
+
+
+@cache
+def _read_docstrings(module: str) -> dict[tuple[str, str], str]:
+    """Python discards the docstrings of attributes, so they are read from the source."""
+    docstrings = {}
+    statements = ast.parse(getsource(sys.modules[module])).body
+    for cls in (each for each in statements if isinstance(each, ast.ClassDef)):
+        for pair in pairwise(cls.body):
+            match pair:
+                case ast.AnnAssign(ast.Name(name)), ast.Expr(ast.Constant(str(text))):
+                    docstrings[cls.name, name] = " ".join(text.split())
+    return docstrings

@@ -23,7 +23,7 @@ from bench import (
 )
 from bench.results import Results, Row
 from infra import clock
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 
 RESULTS = PROJECT / "bench/results.json"
 DOCUMENT = PROJECT / "docs/performance.md"

@@ -14,7 +14,7 @@ from bench.load import new_conversation
 from bench.results import Results, Row, interleave, median_ratio
 from bench.system import DISTRICT_OF, System, start_system
 from infra import clock
-from tests import bulk_data
+from tests.support import bulk_data
 
 HISTORY_SIZES = {"small": 160_000, "large": 16_000_000}
 SERVICES = ("membership", "campaign", "metrics")

@@ -21,8 +21,8 @@ from stdnum.luhn import calc_check_digit
 from bench.results import Results, Row, limit_row
 from bench.system import BRANCHES, start_system
 from infra.config import SERVICES
-from tests.process import Running, session
-from tests.uploads import Uploader
+from tests.support.process import Running, session
+from tests.support.uploads import Uploader
 
 MEMBERS = 95_000
 FIRST_JOIN = date(1990, 1, 1)

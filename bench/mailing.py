@@ -19,10 +19,10 @@ from bench.results import Results, Row, limit_row
 from bench.system import BRANCHES, System, start_system
 from infra import clock
 from infra.config import SERVICES
-from tests import process
-from tests.process import eventually
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
+from tests.support import process
+from tests.support.process import eventually
 
 MEMBERS = 100_000
 TEXT = "Välkommen på möte om skolan på torsdag. Ta gärna med en vän.\n\n" * 20

@@ -11,8 +11,8 @@ from playwright.sync_api import Browser, Page
 from bench.results import Results, Row, limit_row
 from infra.config import SERVICES
 from services.access.pages.files import WORKER, read_files, text_of
-from tests import browser, process
-from tests.process import Running
+from tests.support import browser, process
+from tests.support.process import Running
 
 BYTES_PER_SECOND = 700_000 / 8
 NETWORK_LATENCY_MS = 300

@@ -12,8 +12,8 @@ from pathlib import Path
 from bench.load import Load
 from bench.results import Results, Row, interleave, speed_row
 from bench.system import PARENTS, PEERS, start_system
-from tests.process import eventually
 from tests.servers import free_ports
+from tests.support.process import eventually
 
 CONNECTIONS = (1, 8, 32)
 ROUNDS = 10

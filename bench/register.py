@@ -33,8 +33,8 @@ from services.membership.members.models import Member
 from services.membership.personal_data.name_index import index_names
 from services.membership.personal_data.vault import Vault, Vaults
 from services.membership.tasks.consents import TaskConsent
-from tests import browser, process
-from tests.process import TIMEOUT_SECONDS, Running, eventually
+from tests.support import browser, process
+from tests.support.process import TIMEOUT_SECONDS, Running, eventually
 
 MEMBERS = 100_000
 ROUNDS = 3

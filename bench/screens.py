@@ -17,9 +17,9 @@ from bench.results import Results, Row, limit_row
 from infra.config import SERVICES
 from infra.security.secrets import stored_data_keys
 from samtal.demo.state import DEFAULT_SCALE
-from tests import browser, process
 from tests.access.authenticator import Authenticator
-from tests.process import Running
+from tests.support import browser, process
+from tests.support.process import Running
 
 SCALES = {"full": 1, "default": DEFAULT_SCALE}
 LARGEST_BRANCH = "0180"

@@ -10,9 +10,9 @@ from functools import partial
 from pathlib import Path
 
 from infra.config import SERVICES
-from tests import process
-from tests.process import ORGANISATION, PROJECT, Running, eventually
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
+from tests.support import process
+from tests.support.process import ORGANISATION, PROJECT, Running, eventually
 
 PEERS = PROJECT / "bench/peer"
 POSTGRES_SETTINGS = {"shared_buffers": "256MB"}

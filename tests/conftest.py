@@ -13,9 +13,9 @@ from hypothesis import HealthCheck, settings
 
 from infra.config import SERVICES
 from infra.observability import outages
-from tests import fork_server, process
-from tests.process import Running, eventually
 from tests.servers import PostgresServer, RabbitServer, free_ports, managed, postgres
+from tests.support import fork_server, process
+from tests.support.process import Running, eventually
 
 # A slow machine must not fail a test. In CI, Hypothesis turns its deadlines off by itself.
 settings.register_profile("unhurried", deadline=None, suppress_health_check=[HealthCheck.too_slow])

@@ -14,10 +14,10 @@ import requests
 from sqlalchemy.orm import Session
 
 from infra.config import DEMO_FILE
-from tests import process
 from tests.conftest import System
-from tests.databases import new_database
 from tests.mail.conftest import travel  # noqa: F401
+from tests.support import process
+from tests.support.databases import new_database
 
 
 class Device:

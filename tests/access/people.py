@@ -10,8 +10,8 @@ from infra.clock import today
 from tests.access.authenticator import Authenticator
 from tests.access.conftest import Device
 from tests.conftest import System
-from tests.process import eventually
-from tests.secret_mail import code_sent_to, invitation_sent_to
+from tests.support.process import eventually
+from tests.support.secret_mail import code_sent_to, invitation_sent_to
 
 
 def ok(response: requests.Response) -> Any:

@@ -11,7 +11,7 @@ from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.conftest import api, givens, stored, system, unchanged
 from tests.contract.given import Given
-from tests.rpc import PlainCaller
+from tests.support.rpc import PlainCaller
 
 __all__ = ["api", "givens", "stored", "system", "unchanged"]
 

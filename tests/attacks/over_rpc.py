@@ -9,8 +9,8 @@ import pytest
 
 from tests.contract.api import HEADERS, Api, Operation
 from tests.contract.client import Answer
-from tests.process import answer_token
-from tests.rpc import PlainCaller
+from tests.support.process import answer_token
+from tests.support.rpc import PlainCaller
 
 OVER_RPC = ("real", "rpc")
 BOTH_WAYS = pytest.mark.parametrize(

@@ -14,11 +14,11 @@ import pika
 import requests
 
 from infra.config import SERVICES
-from tests import fork_server, poison, process
 from tests.attacks.marks import word
 from tests.conftest import System, migrate, real_environment
-from tests.gateway import gateway
 from tests.servers import free_ports, postgres, rabbitmq
+from tests.support import fork_server, poison, process
+from tests.support.gateway import gateway
 
 Place = tuple[Path, str]
 """A folder and a glob pattern for the files in it."""

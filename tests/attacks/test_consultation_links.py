@@ -2,9 +2,9 @@
 
 from uuid import uuid4
 
-from tests.answer_links import consultation_key
 from tests.contract.api import Api
 from tests.contract.given import Given
+from tests.support.answer_links import consultation_key
 
 
 def token_of_a_link(given: Given, consultation_id: str) -> str:

@@ -31,16 +31,16 @@ from infra import clock
 from infra.config import SERVICES
 from infra.security.caller import Person as Reporter
 from infra.security.caller import Person as SignedIn
-from tests import fork_server, process
 from tests.access.people import Member, ok
-from tests.answer_links import consultation_key, panel_tokens
 from tests.attacks.marks import Person, Search, word
 from tests.attacks.sites import Site, embedded, real
-from tests.panel import GRADED
-from tests.process import eventually
-from tests.rpc import PlainCaller
-from tests.secret_mail import address_code_sent_to, code_sent_to, invitation_sent_to
-from tests.uploads import Uploader
+from tests.support import fork_server, process
+from tests.support.answer_links import consultation_key, panel_tokens
+from tests.support.panel import GRADED
+from tests.support.process import eventually
+from tests.support.rpc import PlainCaller
+from tests.support.secret_mail import address_code_sent_to, code_sent_to, invitation_sent_to
+from tests.support.uploads import Uploader
 
 WHY = {"X-Purpose": "Granskning"}
 LEAVING = {"left_on": "2024-09-01", "reason": "own_request"}

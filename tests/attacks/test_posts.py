@@ -25,8 +25,8 @@ from tests.attacks.officers import (
 )
 from tests.attacks.test_links import Phone, link_request
 from tests.conftest import System
-from tests.process import eventually
-from tests.secret_mail import code_sent_to, invitation_sent_to
+from tests.support.process import eventually
+from tests.support.secret_mail import code_sent_to, invitation_sent_to
 
 pytestmark = EMBEDDED
 

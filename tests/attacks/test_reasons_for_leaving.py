@@ -15,8 +15,8 @@ import pytest
 
 from infra.config import SERVICES
 from services.access.roles import scopes_of
-from tests import fork_server
 from tests.conftest import System
+from tests.support import fork_server
 
 YEAR, DAY = 2026, "2026-04-04"
 BRANCH, OTHER_BRANCH, DISTRICT = "1280", "1281", "skane"

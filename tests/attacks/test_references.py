@@ -19,7 +19,7 @@ from tests.attacks.test_rights import FROM_ANY_UNIT, is_party_wide, place
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.given import IN_PATHS, Given
-from tests.process import eventually
+from tests.support.process import eventually
 
 INSTANT = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z|\d{8}T\d{6}Z")
 

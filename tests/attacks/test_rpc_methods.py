@@ -8,7 +8,7 @@ from samtal.run import service_class
 from services.access.roles import SCOPES_OF_POSTS
 from tests.attacks.over_rpc import OVER_RPC, RpcApi
 from tests.contract.given import Given
-from tests.process import answer_token
+from tests.support.process import answer_token
 
 pytestmark = pytest.mark.parametrize(("system", "way"), [OVER_RPC], indirect=["system"])
 

@@ -18,12 +18,12 @@ from infra import clock
 from infra.database import Database
 from infra.organisation import units
 from infra.organisation.tree import Tree
-from tests import fork_server
 from tests.campaign.factories.databases import Sample, sample_database, sqlite_database
 from tests.campaign.factories.organisation import add_sample_units
-from tests.databases import copied
-from tests.process import Running
 from tests.servers import PostgresServer
+from tests.support import fork_server
+from tests.support.databases import copied
+from tests.support.process import Running
 
 
 @pytest.fixture(autouse=True)

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.process import eventually
 from tests.servers.process import folder_for
+from tests.support.process import eventually
 
 # From sched.h and mount.h.
 NEW_MOUNTS, NEW_USER = 0x00020000, 0x10000000

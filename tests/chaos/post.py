@@ -10,7 +10,7 @@ from infra import clock
 from tests.chaos.stage import Stage
 from tests.chaos.traffic import Reporter
 from tests.chaos.truth import Truth
-from tests.process import eventually
+from tests.support.process import eventually
 
 Letter = tuple[str, str]
 """A member's id, and `welcome`, `confirmation` or the subject of a mailing."""

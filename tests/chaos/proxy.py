@@ -6,8 +6,8 @@ from collections.abc import Coroutine, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any, Literal, NamedTuple
 
-from tests.process import eventually
 from tests.servers import free_ports
+from tests.support.process import eventually
 
 LOCALHOST = "127.0.0.1"
 CHUNK = 1 << 16

@@ -15,7 +15,7 @@ from tests.chaos.stage import Stage
 from tests.chaos.traffic import Traffic
 from tests.chaos.truth import Difference, Truth, lost_and_double
 from tests.chaos.watch import Watch
-from tests.process import eventually
+from tests.support.process import eventually
 
 SETTLED = 180.0
 

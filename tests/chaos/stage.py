@@ -16,17 +16,17 @@ from infra.config import SERVICES
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
 from infra.security.secrets import Secrets
-from tests import process
 from tests.chaos.clock import Clock
 from tests.chaos.disk import Disk
 from tests.chaos.proxy import Network
 from tests.chaos.watch import Watch
 from tests.e2e import scripted
-from tests.process import PROJECT, Running, eventually
 from tests.samtal import in_process
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 from tests.servers.guard import Guard
 from tests.servers.smtp import SmtpServer
+from tests.support import process
+from tests.support.process import PROJECT, Running, eventually
 
 NODES = 3
 # Make the cluster drop an unresponsive node within seconds, as docs/operating/configure.md

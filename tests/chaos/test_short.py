@@ -19,8 +19,8 @@ from tests.chaos.run import Outcome, Strike, conclude, conclude_mail, under_faul
 from tests.chaos.stage import Stage, stage, watched
 from tests.chaos.traffic import traffic
 from tests.chaos.truth import Difference, Truth, lost_and_double
-from tests.outbox import is_published
-from tests.process import eventually
+from tests.support.outbox import is_published
+from tests.support.process import eventually
 
 pytestmark = pytest.mark.timeout(1800)
 SEED = 20_261_123

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from tests.process import ORGANISATION
+from tests.support.process import ORGANISATION
 
 YEARS = (2025, 2026)
 SPLIT = {

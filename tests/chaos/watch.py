@@ -7,8 +7,8 @@ from itertools import pairwise
 
 import psycopg2
 
-from tests.process import eventually
 from tests.servers import PostgresServer
+from tests.support.process import eventually
 
 PACE = 0.05
 PUBLISHED = "SELECT position FROM published"

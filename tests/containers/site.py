@@ -17,8 +17,8 @@ import requests
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
 from infra.security.secrets import Secrets
-from tests.process import PROJECT, eventually
 from tests.servers import free_ports
+from tests.support.process import PROJECT, eventually
 
 BASE = ("docker-compose.yml", "tests/containers/ports.yml")
 CLUSTER = (

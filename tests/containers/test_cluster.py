@@ -11,7 +11,7 @@ import requests
 from infra.config import SERVICES
 from infra.rabbitmq.topology import queue_of
 from tests.containers.site import BRANCH, CLUSTER, DAY, Caller, Site
-from tests.process import eventually
+from tests.support.process import eventually
 
 pytestmark = pytest.mark.timeout(1800)
 NODES = {"rabbitmq", "rabbitmq-2", "rabbitmq-3"}

@@ -10,8 +10,8 @@ import requests
 from infra import clock
 from infra.config import DEFAULT_PORTS, SERVICES
 from tests.containers.site import BRANCH, Caller, Failed, Site, report
-from tests.process import eventually
-from tests.slow_clients import crowd, drip
+from tests.support.process import eventually
+from tests.support.slow_clients import crowd, drip
 
 pytestmark = pytest.mark.timeout(1800)
 

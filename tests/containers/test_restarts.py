@@ -9,7 +9,7 @@ import pika
 import pytest
 
 from tests.containers.site import Caller, Site, report
-from tests.process import eventually
+from tests.support.process import eventually
 
 pytestmark = pytest.mark.timeout(1800)
 CRASHING = ("campaign", "metrics", "rabbitmq", "postgres", "gateway")

@@ -21,7 +21,7 @@ from infra.security.scopes import SCOPES
 from samtal.run import service_class
 from tests.conftest import System
 from tests.contract.client import Answer, Client
-from tests.process import answer_token
+from tests.support.process import answer_token
 
 JSON_TYPES: dict[type, str] = {
     type(None): "null",

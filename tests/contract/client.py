@@ -12,7 +12,7 @@ from http.client import HTTPConnection, HTTPMessage
 from typing import Any
 from zipfile import ZipFile
 
-from tests.process import TIMEOUT_SECONDS
+from tests.support.process import TIMEOUT_SECONDS
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,7 @@ from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.given import Given
 from tests.contract.stored import Stored
-from tests.process import eventually
+from tests.support.process import eventually
 
 TIMERS = {
     "membership.reading_limit_passed.v1",

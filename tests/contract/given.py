@@ -22,17 +22,17 @@ from infra.security.auth import Tokens
 from infra.security.caller import Person
 from infra.security.secrets import Secrets
 from services.membership.units.organisation_file import reference_units
-from tests import people
 from tests.access.authenticator import Authenticator
 from tests.access.conftest import Device
 from tests.access.people import Member, ok, signed_in
-from tests.answer_links import consultation_key, panel_tokens
 from tests.attacks.officers import other_browser
 from tests.contract.api import HEADERS, Api, Operation
 from tests.mail.stored import key_sent_to
-from tests.process import TOKEN_KEY, eventually
-from tests.secret_mail import address_code_sent_to, code_sent_to, joining_code_sent_to
-from tests.uploads import BUSY, WAIT_SECONDS, Uploader
+from tests.support import people
+from tests.support.answer_links import consultation_key, panel_tokens
+from tests.support.process import TOKEN_KEY, eventually
+from tests.support.secret_mail import address_code_sent_to, code_sent_to, joining_code_sent_to
+from tests.support.uploads import BUSY, WAIT_SECONDS, Uploader
 
 TODAY = clock.today()
 TOMORROW = TODAY + timedelta(days=1)

@@ -16,7 +16,7 @@ from tests.contract.client import Answer
 from tests.contract.conftest import Unchanged
 from tests.contract.given import BODIES, IN_PATHS, Given
 from tests.contract.wrong import MARK, Spoiled, spoiled, wrong_query
-from tests.example_counts import some
+from tests.support.example_counts import some
 
 ON_POSTGRESQL = pytest.mark.parametrize("system", ["real"], indirect=True)
 """Validation is the same in both modes, and PostgreSQL refuses more of what slips through it."""

@@ -16,10 +16,10 @@ import pytest
 
 from infra import clock
 from infra.config import SERVICES
-from tests.calling_guide import examples
 from tests.conftest import System
-from tests.process import PROJECT
-from tests.workbooks import cells
+from tests.support.calling_guide import examples
+from tests.support.process import PROJECT
+from tests.support.workbooks import cells
 
 pytestmark = pytest.mark.long
 

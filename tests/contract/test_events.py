@@ -22,15 +22,15 @@ from infra.security.caller import Person
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from samtal.published import documents
 from services.mail.deliveries.use_cases import record_bounce, record_offer
-from tests.answer_links import database_of
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.conftest import IN_BOTH_MODES
 from tests.contract.given import LONG_AGO, RECENT, TODAY, TOMORROW, Body, Given
 from tests.mail.stored import key_sent_to, stored_delivery, stored_message
-from tests.panel import answered_wave
-from tests.process import PROJECT, eventually
 from tests.servers import PostgresServer, RabbitServer
+from tests.support.answer_links import database_of
+from tests.support.panel import answered_wave
+from tests.support.process import PROJECT, eventually
 
 PATTERNS = {
     "id": r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}",

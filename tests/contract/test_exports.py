@@ -17,8 +17,8 @@ from infra.config import SERVICES
 from tests.contract.api import Api
 from tests.contract.conftest import IN_BOTH_MODES
 from tests.contract.given import Given
-from tests.process import PROJECT, environment
-from tests.workbooks import cells
+from tests.support.process import PROJECT, environment
+from tests.support.workbooks import cells
 
 GUIDE = (PROJECT / "docs" / "exports.md").read_text("utf-8")
 NOUNS = {

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 import pytest
 
 from infra.config import SERVICES
-from tests import fork_server
 from tests.conftest import System
 from tests.contract.cases import send_many
+from tests.support import fork_server
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 CASES = int(os.environ.get("GENERATED_CASES", "400"))

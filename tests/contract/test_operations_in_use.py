@@ -9,9 +9,9 @@ from infra.api.declaration import PATH_VARIABLE
 from infra.config import SERVICES
 from infra.http.openapi import list_routes
 from samtal.run import service_class
-from tests.calling_guide import examples
 from tests.conftest import System
-from tests.process import PROJECT
+from tests.support.calling_guide import examples
+from tests.support.process import PROJECT
 
 REASONS = {
     "Probes and Prometheus poll it.": ["GET /health/ready", "GET /prometheus"],

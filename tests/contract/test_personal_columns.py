@@ -49,8 +49,8 @@ from services.membership.prospects.models import Prospect
 from services.metrics.privacy import export as metrics
 from services.training.member_changes.handlers import MemberHandlers
 from services.training.privacy import export as training
-from tests.databases import new_database
-from tests.process import PROJECT
+from tests.support.databases import new_database
+from tests.support.process import PROJECT
 from tests.training.factories import erased
 
 MEMBER, PROSPECT, SOMEBODY, THING = (UUID(digit * 32) for digit in "abcd")

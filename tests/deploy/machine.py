@@ -17,9 +17,9 @@ from uuid import uuid4
 import requests
 
 from infra.config import SERVICES
-from tests.process import PROJECT, TIMEOUT_SECONDS, eventually, session
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.servers.postgres import install_clients
+from tests.support.process import PROJECT, TIMEOUT_SECONDS, eventually, session
 
 GUIDE = (PROJECT / "docs/operating/install.md").read_text("utf-8")
 UNITS = PROJECT / "infra/deploy/systemd"

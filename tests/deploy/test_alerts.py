@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.process import PROJECT
 from tests.samtal.promql import unknown_names
+from tests.support.process import PROJECT
 
 PROMETHEUS = PROJECT / "infra/deploy/prometheus"
 DASHBOARDS = sorted((PROJECT / "infra/deploy/grafana/dashboards").glob("*.json"))

@@ -5,7 +5,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 
 SWEDISH = """export default {
   "a.count": { one: "{count} person", other: "{count} personer" },

@@ -15,7 +15,7 @@ import pytest
 import yaml
 
 from samtal.main import cli
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 
 SCRIPT = PROJECT / "scripts" / "check-documents"
 CONFIGURE = "docs/operating/configure.md"

@@ -14,10 +14,10 @@ import requests
 from werkzeug.wrappers import Request, Response
 
 from infra.config import SERVICES
-from tests.gateway import GATEWAY, gateway
-from tests.process import PROJECT, eventually
 from tests.samtal.doctor.test_cli import serve
-from tests.slow_clients import crowd
+from tests.support.gateway import GATEWAY, gateway
+from tests.support.process import PROJECT, eventually
+from tests.support.slow_clients import crowd
 
 COMPOSE_FILES = sorted(PROJECT.glob("docker-compose*.yml"))
 

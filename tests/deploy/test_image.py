@@ -2,7 +2,7 @@
 
 import re
 
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 
 
 def test_image_runs_as_non_root_on_pinned_base_image() -> None:

@@ -16,10 +16,10 @@ from infra.clock import today
 from infra.config import DEMO_FILE, SERVICES
 from infra.security.scopes import SCOPES
 from tests.access.authenticator import Authenticator
-from tests.browser import launched
 from tests.deploy.machine import UNITS, Machine, steps
-from tests.process import PROJECT, eventually
 from tests.servers import PostgresServer, RabbitServer
+from tests.support.browser import launched
+from tests.support.process import PROJECT, eventually
 
 MEMBER = {"unit": "1280", "joined_on": str(today()), "source": "digital", "name": "Åsa Öberg"}
 CHAIR = "--name 'Kim Öst' --email kim@example.org --branch Malmö"

@@ -14,8 +14,8 @@ import pytest
 import yaml
 
 from infra.config import DEFAULT_PORTS, SERVICES
-from tests.process import PROJECT
 from tests.samtal.promql import unknown_names
+from tests.support.process import PROJECT
 
 FOLDER = PROJECT / "infra/deploy/kubernetes"
 COMPOSE = yaml.safe_load((PROJECT / "docker-compose.yml").read_text(encoding="utf-8"))["services"]

@@ -15,13 +15,13 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from tests import fork_server
 from tests.conftest import System
-from tests.process import ORGANISATION, Running, eventually
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres
 from tests.servers.process import folder_for
+from tests.support import fork_server
+from tests.support.process import ORGANISATION, Running, eventually
 
 VHOST = "restore"
 PUBLISHERS = ("membership", "campaign")

@@ -22,11 +22,11 @@ from infra.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
 from infra.security.scopes import CALLING_SCOPES
 from samtal.migrate import open_database
-from tests.process import PROJECT
 from tests.samtal.in_process import samtal
 from tests.servers import PostgresServer, postgres
 from tests.servers.postgres import SUPERUSER
 from tests.servers.postgres import command as command_of_postgresql
+from tests.support.process import PROJECT
 
 COMPOSE = yaml.safe_load((PROJECT / "docker-compose.yml").read_text(encoding="utf-8"))["services"]
 DATABASES = (*SERVICES, "webhooks")

@@ -5,7 +5,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 
 SCRIPT = PROJECT / "scripts" / "check-services"
 

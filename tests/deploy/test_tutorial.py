@@ -11,8 +11,8 @@ import pytest
 import requests
 
 from infra.config import DEFAULT_PORTS, SERVICES
-from tests.process import PROJECT, environment, eventually
 from tests.servers import free_ports
+from tests.support.process import PROJECT, environment, eventually
 
 # Matches a command block and its optional expected output, where `…` is a wildcard.
 STEP = re.compile(r"```sh\n(.*?)```\n(?:\n```text\n(.*?)```\n)?", re.DOTALL)

@@ -5,8 +5,8 @@ from runpy import run_path
 
 import pytest
 
-from tests.process import PROJECT
 from tests.samtal import in_process
+from tests.support.process import PROJECT
 
 SCRIPT = PROJECT / "scripts" / "check-migrations"
 VERSIONS = "services/campaign/migrations/versions"

@@ -10,9 +10,9 @@ from unittest.mock import patch
 
 from infra.config import SERVICES
 from samtal.main import main
-from tests import fork_server, process
-from tests.process import Running
 from tests.servers import free_ports
+from tests.support import fork_server, process
+from tests.support.process import Running
 
 
 def with_constant(name: str, number: float) -> list[str]:

@@ -10,12 +10,12 @@ from uuid import uuid4
 import pika
 
 from infra.config import SERVICES
-from tests import fork_server
 from tests.chaos.proxy import Network
-from tests.outbox import is_published
-from tests.process import ORGANISATION, Running, eventually
 from tests.samtal import in_process
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
+from tests.support import fork_server
+from tests.support.outbox import is_published
+from tests.support.process import ORGANISATION, Running, eventually
 
 
 class Platform:

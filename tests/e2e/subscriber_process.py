@@ -6,7 +6,7 @@ from pathlib import Path
 from queue import Empty, Queue
 from threading import Thread
 
-from tests.process import TIMEOUT_SECONDS
+from tests.support.process import TIMEOUT_SECONDS
 
 SCRIPTS = Path(__file__).parent / "subscribers"
 

@@ -9,11 +9,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.calling_guide import examples
 from tests.conftest import System
-from tests.process import PROJECT, eventually
 from tests.samtal import in_process
 from tests.servers import RabbitServer
+from tests.support.calling_guide import examples
+from tests.support.process import PROJECT, eventually
 
 
 def run(command: list[str], folder: Path, env: dict[str, str]) -> str:

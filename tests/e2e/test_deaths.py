@@ -8,7 +8,7 @@ import pytest
 
 from tests.chaos.proxy import Withheld, withheld
 from tests.e2e.shared import Platform
-from tests.process import Running, eventually
+from tests.support.process import Running, eventually
 
 HEADERS = ({"nameko.call_id_stack": 5}, {"nameko.call_id_stack": ["x"] * 5000}, {"x-death": "?"})
 

@@ -13,9 +13,9 @@ import pika
 import pytest
 
 from tests.conftest import System, real_environment
-from tests.process import PROJECT, eventually
 from tests.samtal import in_process
 from tests.servers import PostgresServer, RabbitServer
+from tests.support.process import PROJECT, eventually
 
 EXAMPLES = PROJECT / "examples"
 COMMANDS = {

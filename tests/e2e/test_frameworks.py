@@ -16,8 +16,8 @@ from pika.exceptions import ChannelClosedByBroker
 
 from infra.rabbitmq import users
 from samtal.broker_definitions import external_users
-from tests.process import eventually
 from tests.servers import RabbitServer
+from tests.support.process import eventually
 
 VHOST, EXCHANGE, KEY = "frameworks", "campaign.events", "conversation_logged"
 ATLAS, NEIGHBOUR, PRODUCER = "fw_atlas", "fw_atlas_error", "fw_producer"

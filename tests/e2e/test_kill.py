@@ -13,10 +13,10 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from tests import fork_server
-from tests.example_counts import examples
-from tests.process import Running, eventually
 from tests.servers import free_ports
+from tests.support import fork_server
+from tests.support.example_counts import examples
+from tests.support.process import Running, eventually
 
 KILLS = 10
 SEED = 20_261_123

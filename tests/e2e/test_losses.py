@@ -6,7 +6,7 @@ import psycopg2
 
 from tests.chaos.proxy import Withheld, withheld
 from tests.e2e.shared import Platform
-from tests.process import eventually
+from tests.support.process import eventually
 
 FAILS = "the commit fails"
 

@@ -12,17 +12,17 @@ import pytest
 from pika.exceptions import ChannelClosedByBroker
 
 from infra.config import SERVICES
-from tests import fork_server, process
 from tests.conftest import System
-from tests.databases import copied_for_all
 from tests.e2e.subscriber_process import Subscriber
 from tests.membership.oversight.test_routes import read
 from tests.membership.requests import post_member
-from tests.process import eventually
-from tests.rpc import PlainCaller, payload, stock_proxy
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage
 from tests.servers import PostgresServer, RabbitServer, free_ports
+from tests.support import fork_server, process
+from tests.support.databases import copied_for_all
+from tests.support.process import eventually
+from tests.support.rpc import PlainCaller, payload, stock_proxy
 
 VHOST = "guarded"
 SUBSCRIBERS = ("plain_nameko", "bare_pika", "with_faststream")

@@ -1,7 +1,7 @@
 """With RabbitMQ and PostgreSQL, every event is counted once despite common failures."""
 
 from tests.e2e.shared import Platform
-from tests.process import eventually
+from tests.support.process import eventually
 
 
 def test_reports_sent_while_broker_is_down_are_counted_promptly(

@@ -13,14 +13,14 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from tests import fork_server
 from tests.conftest import System, real_environment
 from tests.contract.conftest import TIMERS
-from tests.databases import copy_empty_file
 from tests.e2e import scripted
-from tests.process import Running, eventually
 from tests.samtal import in_process
 from tests.servers import free_ports
+from tests.support import fork_server
+from tests.support.databases import copy_empty_file
+from tests.support.process import Running, eventually
 
 UNITS = ("1280", "0114", "2584", "1480", "0180")
 YEAR = 2023

@@ -14,11 +14,11 @@ import requests
 
 from infra.config import SERVICES
 from infra.rabbitmq.connections import connect
-from tests import fork_server, process
-from tests.databases import copied_for_all
-from tests.process import Running, eventually
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import PostgresServer, RabbitServer
+from tests.support import fork_server, process
+from tests.support.databases import copied_for_all
+from tests.support.process import Running, eventually
 
 QUEUE = "metrics.subscription"
 QUORUM = {"x-queue-type": "quorum"}

@@ -6,7 +6,7 @@ from contextlib import closing
 import pika
 
 from tests.e2e.shared import Platform
-from tests.process import eventually
+from tests.support.process import eventually
 
 QUEUE = "metrics.subscription"
 

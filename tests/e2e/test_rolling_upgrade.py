@@ -13,7 +13,7 @@ from typing import Any
 
 from infra.config import SERVICES
 from tests.e2e.shared import Platform
-from tests.process import PROJECT, Running, environment, eventually
+from tests.support.process import PROJECT, Running, environment, eventually
 
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-03-03", "count": 1}
 JOIN = {"unit": "1280", "joined_on": "2026-03-03", "source": "digital", "name": "Kim Öst"}

@@ -17,14 +17,14 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 from infra.config import SERVICES
 from infra.errors import ConfigError
 from infra.observability import tracing
-from tests import fork_server, process
 from tests.conftest import System
-from tests.databases import copied_for_all, copy_empty_file
 from tests.e2e import scripted
-from tests.process import Running, eventually
 from tests.samtal import in_process
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
+from tests.support import fork_server, process
+from tests.support.databases import copied_for_all, copy_empty_file
+from tests.support.process import Running, eventually
 
 TRACE, CALLER = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
 
@@ -46,7 +46,7 @@ class Traced:
 
 def start(home: Path, services: list[str], env: dict[str, str], ports: Any) -> tuple[Running, Path]:
     file = home / f"{services[0]}.spans"
-    script = [str(process.PROJECT / "tests/traced.py"), str(file)]
+    script = [str(process.PROJECT / "tests/support/traced.py"), str(file)]
     return scripted.start(script, services, home, env, ports), file
 
 

@@ -1,7 +1,7 @@
 """A pytest plugin that starts each test run's clock at the same date and time.
 
 The clock then runs normally. Python processes get the shifted clock from `sitecustomize.py`, and
-browser pages get it from `tests.browser`. All other programs use the system clock.
+browser pages get it from `tests.support.browser`. All other programs use the system clock.
 """
 
 import os

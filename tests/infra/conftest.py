@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from infra.database import Database
-from tests.databases import copied, new_database
 from tests.infra.takes import Takes
 from tests.servers import PostgresServer
+from tests.support.databases import copied, new_database
 
 PLUMBING = "campaign"
 """The service whose migrations these tests run.

@@ -19,7 +19,7 @@ from infra.security.scopes import SCOPES
 from services.campaign.service import CampaignService
 from services.membership.members import routes
 from services.membership.service import MembershipService
-from tests.process import eventually, session
+from tests.support.process import eventually, session
 
 PEOPLE = {
     "HttpEntrypoint": {"name": "Åsa Öberg", "email": "asa.oberg@example.org"},

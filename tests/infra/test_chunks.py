@@ -1,7 +1,7 @@
 import pytest
 
 from infra.chunks import in_chunks
-from tests.switches import count_switches
+from tests.support.switches import count_switches
 
 
 @pytest.mark.parametrize(("count", "parts"), [(0, []), (2, [[0, 1]]), (5, [[0, 1], [2, 3], [4]])])

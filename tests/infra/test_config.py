@@ -10,7 +10,7 @@ import pytest
 from infra import config
 from infra.errors import ConfigError
 from infra.map_tiles import read_map_tiles
-from tests.process import DATA_KEY, TOKEN_KEY
+from tests.support.process import DATA_KEY, TOKEN_KEY
 
 REAL = {
     "SAMTAL_AMQP_URI": "amqp://guest:guest@127.0.0.1/",

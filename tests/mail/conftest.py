@@ -11,12 +11,12 @@ from infra import clock, config
 from infra.config import SERVICES
 from infra.database import Database
 from services.mail.smtp import transports
-from tests import fork_server
-from tests.databases import new_database
 from tests.mail.office import Office
 from tests.mail.system import MailSystem
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
+from tests.support import fork_server
+from tests.support.databases import new_database
 
 
 @pytest.fixture

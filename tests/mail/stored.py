@@ -18,7 +18,7 @@ from services.mail.deliveries.models import Delivery
 from services.mail.messages.kinds import BULK
 from services.mail.messages.models import Message
 from tests.conftest import System
-from tests.process import eventually
+from tests.support.process import eventually
 
 
 def stored_message(session: Session, kind: str = "mailing", **fields: Any) -> Message:

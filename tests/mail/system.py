@@ -5,9 +5,9 @@ from typing import Any, NamedTuple
 from uuid import uuid4
 
 from tests.conftest import System
-from tests.people import somebody
-from tests.process import eventually
 from tests.servers.smtp import Received, SmtpServer
+from tests.support.people import somebody
+from tests.support.process import eventually
 
 
 class Person(NamedTuple):

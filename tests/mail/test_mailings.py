@@ -15,7 +15,7 @@ from services.mail.messages.use_cases import automatic_id
 from services.mail.smtp.transports import ServerDown
 from tests.mail.stored import stored_message
 from tests.mail.system import MailSystem, Person
-from tests.process import eventually
+from tests.support.process import eventually
 
 pytestmark = pytest.mark.long
 

@@ -9,8 +9,8 @@ import pytest
 
 from infra import clock
 from tests.mail.system import MailSystem, Person
-from tests.process import eventually
 from tests.servers.smtp import Received
+from tests.support.process import eventually
 
 pytestmark = pytest.mark.long
 

@@ -16,11 +16,11 @@ from services.membership.personal_data.blind_index import BlindIndex
 from services.membership.personal_data.vault import Vault
 from services.membership.units.organisation_file import reference_units
 from services.membership.units.use_cases import load_edition
-from tests import fork_server
-from tests.databases import copied, new_database
 from tests.membership.factories.members import clear_published, small_edition
-from tests.process import Running
 from tests.servers import PostgresServer
+from tests.support import fork_server
+from tests.support.databases import copied, new_database
+from tests.support.process import Running
 
 RESET_TABLES = (
     "member, unit, outbox, prospect, prospect_ask, segment_count, journey, journey_owed, "

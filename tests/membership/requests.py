@@ -5,7 +5,7 @@ from typing import Any
 from infra.security.auth import Tokens
 from infra.security.secrets import Secrets
 from tests.membership.factories.members import Row
-from tests.process import TOKEN_KEY, Running
+from tests.support.process import TOKEN_KEY, Running
 
 WRITING = "membership:read membership:write"
 

@@ -61,9 +61,9 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree
 from services.metrics.counters.models import YearCounter
-from tests.example_counts import examples
 from tests.membership.factories.members import edition_unit, join_request
 from tests.metrics.feeds import Metrics
+from tests.support.example_counts import examples
 
 STEPS, RUNS, PARTS = 50, 50, 4
 """The number of steps per run, of runs per test, and of tests.

@@ -11,10 +11,10 @@ import pytest
 
 from infra import clock
 from services.membership.units.organisation_file import reference_units
-from tests import fork_server, people
 from tests.membership.factories.members import Row
 from tests.membership.requests import feed_head, post
-from tests.process import Running
+from tests.support import fork_server, people
+from tests.support.process import Running
 
 TODAY = clock.today()
 TOMORROW = (TODAY + timedelta(days=1)).isoformat()

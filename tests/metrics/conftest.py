@@ -14,12 +14,12 @@ from infra.events.outbox import OutboxRow
 from services.metrics.counters.models import DayCounter, YearCounter
 from services.metrics.goals.models import Baseline, Target, TargetChange
 from services.metrics.statuses.models import GoalStatus
-from tests import fork_server
-from tests.databases import copied, new_database
 from tests.metrics.factories import create_metrics, on_postgresql
 from tests.metrics.feeds import Metrics
-from tests.process import Running
 from tests.servers import PostgresServer
+from tests.support import fork_server
+from tests.support.databases import copied, new_database
+from tests.support.process import Running
 
 
 @pytest.fixture

@@ -22,9 +22,9 @@ from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import GoalResponse
 from services.metrics.programme.period import Period
 from tests.conftest import System
-from tests.databases import copied, new_database
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
+from tests.support.databases import copied, new_database
 
 UNITS = {
     "SE": ("party", None),

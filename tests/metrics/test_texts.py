@@ -7,7 +7,7 @@ import pytest
 from services.metrics.counting.reported_totals import SEGMENTS, YEARLY_TOTALS
 from services.metrics.goals.board_figures import SUMMED_MEASURES
 from services.metrics.programme.goals import GOALS
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 
 KEYS = {*GOALS, *SUMMED_MEASURES, *YEARLY_TOTALS, *SEGMENTS, "days_to_first_task"}
 

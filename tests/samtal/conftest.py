@@ -6,8 +6,8 @@ from contextlib import closing
 import pytest
 
 from infra.config import SERVICES
-from tests import fork_server
-from tests.process import Running
+from tests.support import fork_server
+from tests.support.process import Running
 
 
 @pytest.fixture(scope="session")

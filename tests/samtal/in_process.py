@@ -14,7 +14,7 @@ from unittest.mock import patch
 from click.testing import CliRunner
 
 from samtal.main import main
-from tests.process import PROJECT, Running, environment
+from tests.support.process import PROJECT, Running, environment
 
 
 def samtal(
@@ -24,7 +24,7 @@ def samtal(
 
     The command must succeed. Pass `ok=False` to assert failure, or `ok=None` to accept both.
     """
-    assert "run" not in arguments[:2], "It would patch this process: use tests.fork_server."
+    assert "run" not in arguments[:2], "It would patch this process: use tests.support.fork_server."
     variables = dict.fromkeys(os.environ) | environment(home, {}, env)
     on_terminate, code = signal.getsignal(signal.SIGTERM), 0
     with (

@@ -16,9 +16,9 @@ from rich.console import Console
 
 from samtal.board import GOAL_NAMES, bar, board
 from services.metrics.programme.goals import GOALS
-from tests import process
-from tests.process import Running, eventually
 from tests.samtal.in_process import operate
+from tests.support import process
+from tests.support.process import Running, eventually
 
 GOAL = {
     "key": "conversations",

@@ -14,8 +14,8 @@ import pytest
 from infra import config
 from samtal import client as module
 from samtal.client import RETRY_DELAYS_SECONDS, Client, Refused, Unreachable
-from tests.process import TOKEN_KEY
 from tests.servers import free_ports
+from tests.support.process import TOKEN_KEY
 
 RETRY_AFTER_SECONDS = 3
 

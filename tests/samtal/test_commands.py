@@ -17,11 +17,11 @@ import pytest
 
 from infra.config import SERVICES
 from samtal.main import COMMANDS, cli
-from tests import fork_server, process
-from tests.databases import copy_empty_file
-from tests.process import Running, eventually
 from tests.samtal import in_process
 from tests.samtal.in_process import operate
+from tests.support import fork_server, process
+from tests.support.databases import copy_empty_file
+from tests.support.process import Running, eventually
 
 
 def conversations(folder: Path, *rows: str) -> str:

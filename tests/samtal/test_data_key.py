@@ -14,9 +14,9 @@ from infra import config
 from infra.errors import ConfigError
 from infra.security.secrets import stored_data_keys
 from samtal.data_key import command, exposure
-from tests import fork_server
-from tests.process import DATA_KEY, TOKEN_KEY
 from tests.samtal import in_process
+from tests.support import fork_server
+from tests.support.process import DATA_KEY, TOKEN_KEY
 
 GENERATED = {"SAMTAL_DATA_KEY": ""}
 

@@ -8,8 +8,8 @@ import pytest
 from infra import clock, config
 from samtal import first_wheel
 from samtal.client import Client, Refused
-from tests import fork_server
-from tests.process import Running, eventually
+from tests.support import fork_server
+from tests.support.process import Running, eventually
 
 
 @pytest.fixture

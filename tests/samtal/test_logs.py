@@ -13,8 +13,8 @@ import pytest
 from infra.config import SERVICES
 from samtal.published.log_events import LOG_EVENTS
 from tests.conftest import System
-from tests.process import PROJECT, eventually
 from tests.samtal.in_process import samtal
+from tests.support.process import PROJECT, eventually
 
 
 def logs(system: System) -> list[str]:

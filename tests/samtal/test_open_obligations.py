@@ -5,9 +5,9 @@ from datetime import date
 
 import pytest
 
-from tests import fork_server
-from tests.process import Running
 from tests.samtal.in_process import operate
+from tests.support import fork_server
+from tests.support.process import Running
 from tests.training.factories import create_database, deliver, joined, people
 
 pytestmark = pytest.mark.long

@@ -14,11 +14,11 @@ from infra.database import Database
 from infra.security.encryption import Cipher
 from samtal.webhook.store import Webhook
 from services.membership.privacy import key_rotation
-from tests import fork_server
-from tests.databases import copy_empty_file
-from tests.process import DATA_KEY, Running
 from tests.samtal import in_process
 from tests.samtal.webhook.sample_site import SECRET, with_atlas
+from tests.support import fork_server
+from tests.support.databases import copy_empty_file
+from tests.support.process import DATA_KEY, Running
 
 MANY = 30
 NEW = Fernet.generate_key().decode()

@@ -15,8 +15,8 @@ from tests.access.authenticator import Authenticator
 from tests.access.conftest import Device
 from tests.access.people import Member, ok
 from tests.conftest import System
-from tests.process import Running, eventually
 from tests.samtal.in_process import operate
+from tests.support.process import Running, eventually
 
 
 @pytest.fixture

@@ -16,9 +16,9 @@ from infra.security.auth import Tokens
 from infra.security.secrets import Secrets
 from samtal.subscriber import command
 from tests.conftest import System
-from tests.process import DATA_KEY, TOKEN_KEY, eventually
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import RabbitServer, free_ports
+from tests.support.process import DATA_KEY, TOKEN_KEY, eventually
 
 pytestmark = pytest.mark.long
 LOGGED = "campaign.conversation_logged"

@@ -13,10 +13,10 @@ from infra.database import Database
 from infra.organisation import units
 from infra.organisation.tree import Tree
 from services.training.courses.models import Course
-from tests import fork_server
-from tests.databases import copied, new_database
-from tests.process import Running
 from tests.servers import PostgresServer
+from tests.support import fork_server
+from tests.support.databases import copied, new_database
+from tests.support.process import Running
 from tests.training.factories import NOW, UNITS, course, create_database
 
 

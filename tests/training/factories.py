@@ -39,8 +39,8 @@ from services.training.service import TrainingService
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionRequest
 from services.training.sessions.use_cases import plan_session
-from tests.databases import new_database
-from tests.typed_requests import request_of
+from tests.support.databases import new_database
+from tests.support.typed_requests import request_of
 
 INTRODUCTION = "digital_introduction"
 EDUCATION = "member_education"

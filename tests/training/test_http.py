@@ -9,7 +9,7 @@ import pytest
 from infra import clock
 from infra.database import Database
 from infra.organisation.units import load_tree
-from tests.process import eventually
+from tests.support.process import eventually
 from tests.training.factories import EDUCATION, INTRODUCTION, course, deliver, joined, left
 
 TODAY = clock.today()

@@ -23,9 +23,9 @@ from playwright.sync_api import (
 
 from tests.access.conftest import Device, device, new_link  # noqa: F401
 from tests.access.people import Member, ok, signed_in
-from tests.browser import OPTIONS, installed
 from tests.conftest import System
-from tests.process import ORGANISATION
+from tests.support.browser import OPTIONS, installed
+from tests.support.process import ORGANISATION
 
 POLICY_VIOLATION = re.compile(".*Content Security Policy.*")
 WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]

@@ -11,9 +11,9 @@ from playwright.sync_api import Page, expect
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS, MIN_PEOPLE
 from tests.access.people import ok
 from tests.conftest import System
-from tests.panel import GRADED
-from tests.process import eventually
-from tests.secret_mail import texts_sent_to
+from tests.support.panel import GRADED
+from tests.support.process import eventually
+from tests.support.secret_mail import texts_sent_to
 from tests.web.conftest import check
 from tests.web.test_calls import add_member, press, row_of
 

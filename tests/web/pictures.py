@@ -17,8 +17,8 @@ from infra.database import Database
 from samtal.client import Client
 from services.access.consultation_links.use_cases import create_links
 from services.access.demo_roles.schemas import TRIED_BRANCH as BRANCH
-from tests.browser import launched
-from tests.process import PROJECT
+from tests.support.browser import launched
+from tests.support.process import PROJECT
 
 FOLDER = PROJECT / "docs" / "images" / "screens"
 TRIALS = "**/access/trials"

@@ -15,8 +15,8 @@ from infra.clock import today
 from tests.access.people import ok
 from tests.conftest import System
 from tests.membership.oversight.test_routes import read
-from tests.process import eventually
-from tests.secret_mail import joining_code_sent_to, texts_sent_to
+from tests.support.process import eventually
+from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 from tests.web.phone import ALL_SENT
 from tests.web.test_meetings import click, field, save

@@ -14,13 +14,13 @@ from playwright.sync_api import Locator, Page, Playwright, expect
 from infra.clock import now, rfc3339, today
 from infra.security.encryption import Cipher
 from services.membership.personal_data.vault import Vaults
-from tests.answer_links import database_of
 from tests.attacks.marks import Person, Search, word
-from tests.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.conftest import System
-from tests.course_sessions import plan_session
 from tests.membership.factories.mail import bounce, choose_calls
-from tests.process import DATA_KEY, eventually
+from tests.support.answer_links import database_of
+from tests.support.browser import OPTIONS, WHOLE_BROWSERS, installed
+from tests.support.course_sessions import plan_session
+from tests.support.process import DATA_KEY, eventually
 from tests.web.conftest import check, sign_in, site_of
 from tests.web.test_mailings import recipients
 

@@ -7,10 +7,10 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 from infra.clock import today
 from tests.access.people import Member, ok
-from tests.answer_links import consultation_key
 from tests.conftest import System
-from tests.process import eventually
-from tests.secret_mail import invitation_sent_to, texts_sent_to
+from tests.support.answer_links import consultation_key
+from tests.support.process import eventually
+from tests.support.secret_mail import invitation_sent_to, texts_sent_to
 from tests.web.conftest import add_authenticator, check, new_page, share_cookies, sign_in
 from tests.web.test_calls import figures
 

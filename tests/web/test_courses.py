@@ -9,8 +9,8 @@ from playwright.sync_api import Page, expect
 
 from infra.clock import add_months, today
 from tests.conftest import System
-from tests.course_sessions import plan_session
-from tests.process import eventually
+from tests.support.course_sessions import plan_session
+from tests.support.process import eventually
 from tests.web.conftest import check, sign_in
 from tests.web.test_calls import add_member, press, row_of
 from tests.web.test_mailings import recipients

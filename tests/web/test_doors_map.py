@@ -8,9 +8,9 @@ import pytest
 import requests
 from playwright.sync_api import Locator, Page, expect
 
-from tests import fork_server
 from tests.campaign.factories.areas import square
 from tests.conftest import System
+from tests.support import fork_server
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import row_of
 from tests.web.tiles import tile_server

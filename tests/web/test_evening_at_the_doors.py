@@ -9,10 +9,10 @@ from playwright.sync_api import Browser, Page, expect
 
 from infra import clock
 from infra.config import SERVICES
-from tests import fork_server, process
 from tests.campaign.election_districts.test_import import circle, square
 from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
+from tests.support import fork_server, process
 from tests.web.conftest import expect_on_board, new_page, sign_in
 from tests.web.phone import ALL_SENT, outlast_double_tap
 from tests.web.test_doors import click, row_of, start_evening

@@ -12,10 +12,10 @@ from xlsxwriter import Workbook
 
 from infra.clock import today
 from infra.config import SERVICES
-from tests import fork_server
 from tests.conftest import System
-from tests.process import PROJECT
-from tests.secret_mail import invitation_sent_to
+from tests.support import fork_server
+from tests.support.process import PROJECT
+from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import DESK, add_authenticator, check, new_page
 from tests.web.pictures import IS_DRAWN
 from tests.web.test_doors import click, row_of

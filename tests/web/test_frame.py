@@ -12,8 +12,8 @@ from infra.clock import now, rfc3339, today
 from infra.config import SERVICES
 from tests.access.people import ok
 from tests.conftest import System
-from tests.course_sessions import plan_session
-from tests.process import PROJECT, eventually
+from tests.support.course_sessions import plan_session
+from tests.support.process import PROJECT, eventually
 from tests.web.conftest import DESK, check, new_page, sign_in, site_of, wait_until_loaded
 
 PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())

@@ -9,7 +9,7 @@ from playwright.sync_api import Page, Route, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.panel import answered_wave
+from tests.support.panel import answered_wave
 from tests.web.conftest import check, sign_in, wait_until_loaded
 
 BRANCH = "2523"

@@ -8,8 +8,8 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 from infra.clock import today
 from infra.config import SERVICES
-from tests import fork_server
 from tests.conftest import System
+from tests.support import fork_server
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 from tests.web.head_office import (
     answer_policy_input,

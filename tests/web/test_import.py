@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.access.people import Member
 from tests.conftest import System
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of
 

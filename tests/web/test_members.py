@@ -8,8 +8,8 @@ from playwright.sync_api import Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.people import ok
 from tests.conftest import System
+from tests.support.workbooks import cells
 from tests.web.conftest import DESK, sign_in
-from tests.workbooks import cells
 
 BRANCH, SMALL_BRANCH = "2401", "2417"
 """Nordmaling and Norsjö, which no other test uses."""

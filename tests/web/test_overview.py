@@ -4,7 +4,7 @@ from playwright.sync_api import Page, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.people import somebody
+from tests.support.people import somebody
 from tests.web.conftest import sign_in
 
 BRANCH = "2422"

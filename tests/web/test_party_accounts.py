@@ -10,10 +10,10 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.config import SERVICES
-from tests import fork_server
 from tests.access.people import Member
 from tests.conftest import System
 from tests.servers import free_ports
+from tests.support import fork_server
 from tests.web.conftest import add_authenticator, check, new_page, site_of
 from tests.web.sessions import age_sessions
 

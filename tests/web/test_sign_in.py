@@ -6,7 +6,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.access.people import Member
 from tests.conftest import System
-from tests.secret_mail import code_sent_to, invitation_sent_to
+from tests.support.secret_mail import code_sent_to, invitation_sent_to
 from tests.web.conftest import add_authenticator, check, new_page, site_of
 
 BRANCH = "2418"

@@ -9,9 +9,9 @@ from infra import clock
 from infra.clock import today
 from tests.access.consultation_links.asked_member import UNIT, Asked
 from tests.access.people import ok
-from tests.answer_links import panel_tokens
 from tests.conftest import System
-from tests.process import eventually
+from tests.support.answer_links import panel_tokens
+from tests.support.process import eventually
 from tests.web.conftest import check, new_page
 
 STORED = """async () => [document.cookie, ...Object.values({...localStorage, ...sessionStorage}),

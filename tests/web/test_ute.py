@@ -16,10 +16,10 @@ from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Route
 
 from infra import clock
 from tests.access.people import ok
-from tests.browser import OPTIONS, installed
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
-from tests.process import eventually
+from tests.support.browser import OPTIONS, installed
+from tests.support.process import eventually
 from tests.web.conftest import check, join_evening, new_page
 from tests.web.phone import ALL_SENT, Phone, outlast_double_tap
 

@@ -10,8 +10,8 @@ from infra.clock import today
 from tests.access.conftest import Device
 from tests.access.people import Member, ok, signed_in
 from tests.conftest import System
-from tests.process import eventually
-from tests.secret_mail import code_sent_to, texts_sent_to
+from tests.support.process import eventually
+from tests.support.secret_mail import code_sent_to, texts_sent_to
 
 
 def ask(device: Device, email: str) -> requests.Response:

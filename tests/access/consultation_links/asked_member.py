@@ -7,8 +7,8 @@ import requests
 
 from infra import clock
 from infra.clock import today
-from tests.answer_links import consultation_key
 from tests.conftest import System
+from tests.support.answer_links import consultation_key
 
 UNIT, ELSEWHERE = "1287", "1214"
 """The branches Trelleborg and Svalöv. No other test sends consultations to their members."""

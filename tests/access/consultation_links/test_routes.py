@@ -13,7 +13,7 @@ from infra.security.scopes import SCOPES
 from services.access.roles import VOLUNTEER, scopes_of
 from tests.access.consultation_links.asked_member import ELSEWHERE, UNIT, Asked
 from tests.conftest import System
-from tests.process import eventually
+from tests.support.process import eventually
 
 
 @pytest.fixture

@@ -10,8 +10,8 @@ from tests.access.authenticator import PRESENT, Authenticator
 from tests.access.codes.test_routes import change_address
 from tests.access.people import Member, ok, signed_in
 from tests.conftest import System
-from tests.process import eventually
-from tests.secret_mail import invitation_sent_to
+from tests.support.process import eventually
+from tests.support.secret_mail import invitation_sent_to
 
 
 def state_of(member: Member) -> str:

@@ -22,10 +22,10 @@ from werkzeug.wrappers import Request, Response
 
 from infra.clock import today
 from infra.config import SERVICES
-from tests import fork_server, process
 from tests.access.conftest import Device
 from tests.conftest import System
 from tests.servers import free_ports
+from tests.support import fork_server, process
 
 SECRET = "the secret of the client"
 MEMBER_CLAIM = "party_member"

@@ -27,7 +27,7 @@ from tests.access.party_accounts.provider import (
     running_site,
     sign_in,
 )
-from tests.process import eventually
+from tests.support.process import eventually
 
 pytestmark = pytest.mark.long
 

@@ -8,8 +8,8 @@ import requests
 from tests.access.authenticator import PRESENT, Authenticator
 from tests.access.people import Member, ok, signed_in
 from tests.conftest import System
-from tests.process import eventually
-from tests.secret_mail import texts_sent_to
+from tests.support.process import eventually
+from tests.support.secret_mail import texts_sent_to
 
 
 @pytest.fixture

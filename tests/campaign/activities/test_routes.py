@@ -9,7 +9,7 @@ import pytest
 from infra import clock
 from tests.campaign.factories.activities import Row
 from tests.campaign.factories.organisation import ANNA, BO
-from tests.process import Running
+from tests.support.process import Running
 
 YESTERDAY = clock.today() - timedelta(days=1)
 TOMORROW = clock.today() + timedelta(days=1)

@@ -20,7 +20,7 @@ from tests.campaign.factories.activities import NOW, attend, make_activity, past
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_names
 from tests.campaign.member_events.test_leaves import LEFT, deliver
-from tests.concurrency import during
+from tests.support.concurrency import during
 
 pytestmark = pytest.mark.frozen(now=NOW)
 

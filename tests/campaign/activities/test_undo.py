@@ -29,7 +29,7 @@ from tests.campaign.factories.activities import NOW, attend, make_activity, past
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_events
 from tests.conftest import System
-from tests.process import eventually
+from tests.support.process import eventually
 
 frozen = pytest.mark.frozen(now=NOW)
 

@@ -36,9 +36,9 @@ from tests.campaign.factories.areas import (
     submit_area,
 )
 from tests.campaign.factories.outbox import published_events
-from tests.concurrency import is_waiting_for_lock
-from tests.example_counts import examples
-from tests.process import eventually
+from tests.support.concurrency import is_waiting_for_lock
+from tests.support.example_counts import examples
+from tests.support.process import eventually
 
 CROWD = 200
 TIMES = examples(9)

@@ -13,9 +13,9 @@ import requests
 
 from infra import clock
 from infra.http import MAX_BODY
-from tests import fork_server
 from tests.campaign.factories.areas import Row, square
-from tests.process import Running
+from tests.support import fork_server
+from tests.support.process import Running
 
 COLUMNS = count()
 CROWD = 200

@@ -9,7 +9,7 @@ import requests
 from icalendar import Calendar
 
 from infra import clock
-from tests.process import Running
+from tests.support.process import Running
 
 SOON = clock.now().replace(microsecond=0) + timedelta(days=30)
 

@@ -36,7 +36,7 @@ from tests.campaign.factories.campaigns import (
     todays_report,
 )
 from tests.campaign.factories.outbox import published_data
-from tests.concurrency import during
+from tests.support.concurrency import during
 
 NOW = datetime(2026, 11, 18, 12, tzinfo=UTC)
 LAST = date(2026, 11, 11)

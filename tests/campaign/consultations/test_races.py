@@ -28,7 +28,7 @@ from tests.campaign.factories.consultations import (
     next_member,
 )
 from tests.campaign.factories.outbox import published_names
-from tests.concurrency import during
+from tests.support.concurrency import during
 
 pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
 

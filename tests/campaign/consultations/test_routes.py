@@ -12,7 +12,7 @@ import pytest
 
 from infra import clock
 from tests.campaign.factories.consultations import Row, add_two_districts, next_member
-from tests.process import Running, answer_token, eventually
+from tests.support.process import Running, answer_token, eventually
 
 DAY = timedelta(days=1)
 TODAY = clock.today()

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from infra.organisation.tree import Node, Tree
 from infra.security.cell_suppression import MIN_PEOPLE
 from services.campaign.consultations.suppression import units_to_show
-from tests.example_counts import tried
+from tests.support.example_counts import tried
 
 DISTRICTS = "abc"
 BRANCHES = [f"{district}{n}" for district in DISTRICTS for n in range(3)]

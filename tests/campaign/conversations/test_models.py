@@ -28,7 +28,7 @@ from services.campaign.conversations.use_cases import log_conversation, log_conv
 from services.campaign.conversations.void import correct_conversation, void_conversation
 from tests.campaign.factories.conversations import conversation_request
 from tests.campaign.factories.outbox import published_events
-from tests.example_counts import examples
+from tests.support.example_counts import examples
 
 UNITS = ("SE", "skane", "1280", "1281", "0180")
 DAYS = st.dates(date(2015, 1, 1), date(2026, 11, 1))

@@ -25,7 +25,7 @@ from tests.campaign.factories.conversations import conversation_request, make_co
 from tests.campaign.factories.outbox import (
     published_events,
 )
-from tests.concurrency import during
+from tests.support.concurrency import during
 
 
 @pytest.fixture

@@ -14,10 +14,10 @@ import pytest
 from infra import clock
 from infra.organisation import units
 from services.campaign.conversations.use_cases import log_conversations
-from tests import fork_server
 from tests.campaign.factories.conversations import Row, conversation_request
 from tests.campaign.factories.databases import sqlite_database
-from tests.process import Running, eventually
+from tests.support import fork_server
+from tests.support.process import Running, eventually
 
 TODAY = clock.today()
 NOBODY = "00000000-0000-4000-8000-000000000000"

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from tests.campaign.factories.organisation import add_sample_units
-from tests.databases import new_database
+from tests.support.databases import new_database
 
 Sample = Callable[[Session], None]
 

@@ -27,8 +27,8 @@ from tests.campaign.factories.visits import (
     round_totals,
     visit_request,
 )
-from tests.concurrency import is_waiting_for_lock
-from tests.process import eventually
+from tests.support.concurrency import is_waiting_for_lock
+from tests.support.process import eventually
 
 VOLUNTEERS = 6
 

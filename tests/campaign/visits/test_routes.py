@@ -9,7 +9,6 @@ import pytest
 
 from infra import clock
 from services.campaign.areas.households import add_households, get_area_summary
-from tests import fork_server
 from tests.campaign.factories.databases import sqlite_database
 from tests.campaign.factories.visits import (
     DAY,
@@ -19,7 +18,8 @@ from tests.campaign.factories.visits import (
     submit_visits,
     visit_request,
 )
-from tests.process import Running, eventually
+from tests.support import fork_server
+from tests.support.process import Running, eventually
 
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 AT = "2026-03-02T17:00:00+01:00"

@@ -30,7 +30,7 @@ from tests.campaign.factories.visits import (
     visit_request,
 )
 from tests.campaign.visits.test_void import conversations, void
-from tests.example_counts import examples
+from tests.support.example_counts import examples
 
 DOORS = "abc"
 ACTIONS = st.lists(

@@ -29,7 +29,7 @@ from tests.campaign.factories.visits import (
     round_totals,
     visit_request,
 )
-from tests.example_counts import examples
+from tests.support.example_counts import examples
 
 
 def test_logged_visits_are_reflected_in_households_and_daily_counts(

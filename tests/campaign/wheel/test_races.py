@@ -38,7 +38,7 @@ from tests.campaign.factories.wheel import (
     version_request,
     withdraw_entry,
 )
-from tests.concurrency import during
+from tests.support.concurrency import during
 
 Work = Callable[[Session], Any]
 

@@ -5,7 +5,7 @@ from typing import Any
 from uuid import uuid4
 
 from infra import clock
-from tests.process import Running
+from tests.support.process import Running
 
 Row = dict[str, Any]
 

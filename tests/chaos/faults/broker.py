@@ -5,8 +5,8 @@ from random import Random
 
 from tests.chaos.faults.fault import Fault, last
 from tests.chaos.stage import Stage
-from tests.process import eventually
 from tests.servers import RabbitNode, ServerFailed
+from tests.support.process import eventually
 
 # One node queries the others, because each rabbitmqctl call starts a new Erlang VM.
 WHOLE = """

@@ -9,7 +9,7 @@ import requests
 from infra.config import SERVICES
 from tests.chaos.faults.fault import Fault, last
 from tests.chaos.stage import Stage
-from tests.process import eventually
+from tests.support.process import eventually
 
 HOUR = timedelta(hours=1)
 

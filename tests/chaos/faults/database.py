@@ -10,7 +10,7 @@ from psycopg2.extensions import connection as Connection  # noqa: N812  it is a 
 
 from tests.chaos.faults.fault import Fault, last
 from tests.chaos.stage import Stage
-from tests.process import eventually
+from tests.support.process import eventually
 
 SERVICES = "FROM pg_stat_activity WHERE application_name LIKE 'samtal-%'"
 

@@ -11,8 +11,8 @@ from tests.chaos.faults.fault import ALONE, Fault, last
 from tests.chaos.faults.network import trouble
 from tests.chaos.proxy import Proxy, Withheld, withheld
 from tests.chaos.stage import Stage
-from tests.process import eventually
 from tests.servers.smtp import ACCEPTED
+from tests.support.process import eventually
 
 ACCEPTANCE = Withheld("broker", b"", ACCEPTED.encode())
 IN_DOUBT = "SELECT id FROM delivery WHERE state IN ('sending', 'unknown')"

@@ -12,8 +12,8 @@ import amqp
 from tests.chaos.faults.clock import await_clock
 from tests.chaos.faults.fault import Fault, last
 from tests.chaos.stage import Stage
-from tests.process import eventually
 from tests.servers import RabbitNode
+from tests.support.process import eventually
 
 SOURCES = ("membership", "campaign")
 QUEUE = "metrics.subscription"

@@ -11,7 +11,7 @@ from infra.config import SERVICES
 from tests.chaos.faults.fault import ALONE, Fault, last
 from tests.chaos.proxy import Withheld, withheld
 from tests.chaos.stage import Stage
-from tests.process import eventually
+from tests.support.process import eventually
 
 
 def kill(service: str, stage: Stage, chance: Random, pace: float) -> None:

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 from infra.database.fair_semaphore import FairSemaphore
-from tests.process import eventually
+from tests.support.process import eventually
 
 
 class Crowd:

@@ -4,8 +4,8 @@ import json
 from pathlib import Path
 from typing import Any
 
-from tests import fork_server
 from tests.servers import PostgresServer
+from tests.support import fork_server
 
 SCRIPT = Path(__file__).parent / "green_databases.py"
 

@@ -15,9 +15,9 @@ from infra.config import SERVICES
 from infra.database import Base, Database, migrate
 from infra.errors import ConfigError
 from infra.security.secrets import Secrets, embedded_secrets
-from tests import fork_server
-from tests.process import eventually
 from tests.servers import PostgresServer
+from tests.support import fork_server
+from tests.support.process import eventually
 
 for name in SERVICES:
     import_module(f"services.{name}.service")

@@ -17,7 +17,7 @@ from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
 from infra.validation.query_strings import Paging
 from tests.infra.takes import TYPE, Takes, bodies, letters, make_due, process
-from tests.typed_requests import request_of
+from tests.support.typed_requests import request_of
 
 EVERYTHING = {"type": None, "set_aside": None, "cursor": None, "limit": 100}
 UNREADABLE = b"\x00\xff no event"

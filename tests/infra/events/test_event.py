@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 from infra.errors import DecodeError
 from infra.events.event import Event, data_class_of, decode
 from infra.organisation.assignments import EndedData, StartedData
-from tests.example_counts import tried
 from tests.infra.events.plain_decode import plain_decode
 from tests.infra.values import VALUES
+from tests.support.example_counts import tried
 
 ENVELOPE = {
     "id": "019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5",

@@ -19,8 +19,8 @@ from infra.validation.fields import Code, Count, Day, Flag, Id, Text, UnitCode, 
 from infra.validation.schema import schema_of
 from services.metrics.counting import schemas as counting_schemas
 from services.metrics.counting.schemas import ConversationData, ObligationData, TransferredData
-from tests.example_counts import tried
 from tests.infra.values import UUIDS, VALUES
+from tests.support.example_counts import tried
 
 
 @dataclass(frozen=True, kw_only=True)

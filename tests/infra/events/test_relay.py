@@ -8,7 +8,7 @@ from infra.database import Database
 from infra.events import feed_table, outbox, relay
 from infra.events.relay import Relay
 from tests.infra.samples import ThingHappened
-from tests.process import eventually
+from tests.support.process import eventually
 
 
 def test_large_backlog_is_published_batch_by_batch(

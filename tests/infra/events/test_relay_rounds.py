@@ -11,8 +11,8 @@ from infra.database import Database
 from infra.errors import DeclarationConflict
 from infra.events import feed_table, outbox, relay
 from infra.events.relay import Relay
-from tests.databases import new_database
 from tests.infra.samples import ThingHappened
+from tests.support.databases import new_database
 
 PAUSES = (1000.0, 2000.0, 3000.0)
 

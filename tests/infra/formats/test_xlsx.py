@@ -10,7 +10,7 @@ from zipfile import ZipFile
 import pytest
 
 from infra.formats import xlsx
-from tests.workbooks import cells
+from tests.support.workbooks import cells
 
 
 def test_codes_stay_text_and_other_values_keep_their_type() -> None:

@@ -5,8 +5,8 @@ import os
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser import installed, launched
 from tests.conftest import System
+from tests.support.browser import installed, launched
 
 
 @pytest.mark.long

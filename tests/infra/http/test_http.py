@@ -17,8 +17,8 @@ from infra.api.admission import MAX_BODY_MEMORY
 from infra.api.declaration import SMALL_BODY
 from infra.config import SERVICES
 from tests.conftest import System
-from tests.process import TOKEN_KEY, eventually
-from tests.slow_clients import connect, crowd
+from tests.support.process import TOKEN_KEY, eventually
+from tests.support.slow_clients import connect, crowd
 
 PROBLEM = "application/problem+json"
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-05-04"}

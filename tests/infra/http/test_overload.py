@@ -16,11 +16,11 @@ import requests
 
 from infra.api import admission
 from infra.config import SERVICES
-from tests import fork_server
 from tests.conftest import System
-from tests.process import Running, eventually
 from tests.servers import PostgresServer
-from tests.slow_clients import connect, crowd, drip
+from tests.support import fork_server
+from tests.support.process import Running, eventually
+from tests.support.slow_clients import connect, crowd, drip
 
 pytestmark = pytest.mark.long
 

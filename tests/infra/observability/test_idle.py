@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tests import process
-from tests.databases import copy_empty_file
+from tests.support import process
+from tests.support.databases import copy_empty_file
 
 pytestmark = pytest.mark.long
 
@@ -17,7 +17,7 @@ POLLS = ("/health/live", "/health/ready", "/prometheus", "/freshness", "/events"
 def test_only_failed_polls_are_logged_and_traced(tmp_path: Path) -> None:
     copy_empty_file("membership", tmp_path / "membership.db")
     spans = tmp_path / "spans"
-    module = ("tests.traced", str(spans))
+    module = ("tests.support.traced", str(spans))
     with closing(process.start(["membership"], tmp_path, module=module)) as running:
         for path in POLLS:
             assert running.call("GET", "membership", path).ok

@@ -4,7 +4,7 @@ import json
 import subprocess
 import sys
 
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 
 SCRIPT = """
 import logging, sys, threading, warnings

@@ -9,7 +9,7 @@ from infra import clock
 from infra.config import SERVICES
 from samtal.published.metric_names import metrics
 from tests.conftest import System
-from tests.process import eventually
+from tests.support.process import eventually
 
 
 def scraped(system: System, service: str) -> dict[str, Metric]:

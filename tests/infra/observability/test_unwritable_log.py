@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from infra.config import SERVICES
-from tests import fork_server, process
-from tests.process import Running
 from tests.servers import free_ports
+from tests.support import fork_server, process
+from tests.support.process import Running
 
 pytestmark = pytest.mark.long
 

@@ -4,7 +4,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra.organisation.apportion import apportion
-from tests.example_counts import tried
+from tests.support.example_counts import tried
 
 
 @tried(100)

@@ -11,8 +11,8 @@ from infra.events.feed_reader import FeedReader
 from infra.events.subscription import Subscription
 from infra.rabbitmq import consumer as module
 from infra.rabbitmq.consumer import Consumer
-from tests import fork_server
 from tests.servers import RabbitServer, free_ports
+from tests.support import fork_server
 
 SCRIPT = Path(__file__).parent / "green_nodes.py"
 

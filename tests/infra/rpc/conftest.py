@@ -12,12 +12,12 @@ import requests
 
 from infra.rabbitmq import users
 from samtal.broker_definitions import own_users
-from tests import fork_server, process
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import migrate, own_databases
-from tests.process import Running, eventually
-from tests.rpc import PlainCaller
 from tests.servers import PostgresServer, RabbitServer
+from tests.support import fork_server, process
+from tests.support.process import Running, eventually
+from tests.support.rpc import PlainCaller
 
 VHOST = "calls"
 

@@ -12,12 +12,12 @@ import requests
 
 from infra.config import SERVICES
 from infra.rabbitmq.connections import MAX_IDLE, ChannelPool
-from tests import fork_server, process
 from tests.chaos.proxy import Proxy
 from tests.infra.rpc.conftest import VHOST, Site
 from tests.infra.rpc.test_entrypoint import joining
-from tests.process import Running, eventually
 from tests.servers import free_ports
+from tests.support import fork_server, process
+from tests.support.process import Running, eventually
 
 SCRIPT = Path(__file__).parent / "calling_service.py"
 TIMEOUT_SECONDS = 4

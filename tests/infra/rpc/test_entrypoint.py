@@ -11,7 +11,7 @@ from nameko.exceptions import IncorrectSignature, MethodNotFound, RemoteError
 
 from infra.security.caller import Person
 from tests.infra.rpc.conftest import Site
-from tests.rpc import stock_proxy
+from tests.support.rpc import stock_proxy
 
 NAME = "Signe Hemlig"
 

@@ -12,9 +12,9 @@ import pytest
 
 from tests.infra.rpc.conftest import Site
 from tests.infra.rpc.test_entrypoint import NAME, joining
-from tests.process import eventually
-from tests.rpc import EXCHANGE, PlainCaller, payload
 from tests.servers import PostgresServer
+from tests.support.process import eventually
+from tests.support.rpc import EXCHANGE, PlainCaller, payload
 
 GET_UNIT, MALMO = "membership.get_unit", payload(code="1280")
 WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'member'::regclass AND NOT granted"

@@ -20,7 +20,7 @@ from infra.security import public_keys
 from infra.security.auth import Tokens
 from infra.security.caller import Caller, LinkSession
 from infra.security.secrets import Secrets
-from tests.process import TOKEN_KEY
+from tests.support.process import TOKEN_KEY
 
 TREE = Tree(
     Node(code, code, "branch", parent, None, True, date(2000, 1, 1))

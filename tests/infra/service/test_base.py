@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 import requests
 
-from tests import fork_server
-from tests.process import TIMEOUT_SECONDS
+from tests.support import fork_server
+from tests.support.process import TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.long
 

@@ -14,11 +14,11 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from tests import fork_server, poison
 from tests.conftest import System
-from tests.poison import LOGGED
-from tests.process import eventually
 from tests.servers import PostgresServer, RabbitServer
+from tests.support import fork_server, poison
+from tests.support.poison import LOGGED
+from tests.support.process import eventually
 
 pytestmark = pytest.mark.long
 

@@ -24,14 +24,14 @@ from services.mail.bounces.jobs import BounceJobs
 from services.mail.bounces.mailbox import BATCH_SIZE, MAX_MESSAGE_BYTES, Mailbox
 from services.mail.bounces.use_cases import record_notifications
 from services.mail.deliveries.models import Delivery
-from tests import fork_server
 from tests.mail.bounces.samples import BOUNCE_ADDRESS, notification
 from tests.mail.stored import published_data, stored_delivery, stored_message
-from tests.process import PROJECT, eventually
 from tests.servers import Process, free_ports
 from tests.servers.imap import PASSWORD, USER
 from tests.servers.process import clean_env
 from tests.servers.smtp import create_certificate
+from tests.support import fork_server
+from tests.support.process import PROJECT, eventually
 
 FOREIGN = b"From: bo@post.example\r\nTo: studs@parti.example\r\n\r\nHej!\r\n"
 

@@ -25,8 +25,8 @@ from services.mail.retention.use_cases import delete_old_messages
 from services.mail.sending.jobs import SendingJobs
 from services.mail.sign_in.use_cases import store_secret
 from tests.mail.office import PRIORITIES, Office
-from tests.secret_mail import CODE
 from tests.servers.smtp import SmtpServer
+from tests.support.secret_mail import CODE
 
 INVITATION = {"kind": "post_invitation", "secret": "/start#i=KEY", "post": "chair", "unit": "1281"}
 

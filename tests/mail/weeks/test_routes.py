@@ -6,7 +6,7 @@ from typing import Any
 from infra.clock import now, rfc3339, today
 from tests.access.people import ok
 from tests.conftest import System
-from tests.people import somebody
+from tests.support.people import somebody
 
 
 def join(system: System, unit: str, days_ago: int, **changes: object) -> str:

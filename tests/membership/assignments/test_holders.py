@@ -17,11 +17,11 @@ from services.membership.assignments.use_cases import end_assignment
 from services.membership.harassment.schemas import HarassmentReportRequest
 from services.membership.harassment.use_cases import name_contacts, report_harassment
 from services.membership.personal_data.vault import Vault
-from tests.concurrency import during
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.changes import LATER, LEFT, Changes
 from tests.membership.factories.members import personal_number_of, published_events
 from tests.membership.factories.officers import acting, as_system, officer
+from tests.support.concurrency import during
 
 Change = Callable[[Changes, UUID], object]
 OTHER = uuid4()

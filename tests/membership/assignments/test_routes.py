@@ -12,7 +12,7 @@ from services.access.roles import scopes_of
 from services.membership.service import MembershipService
 from tests.membership.factories.members import Row
 from tests.membership.requests import post, post_member
-from tests.process import TIMEOUT_SECONDS, Running
+from tests.support.process import TIMEOUT_SECONDS, Running
 
 DAY = "2025-01-01"
 

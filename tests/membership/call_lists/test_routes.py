@@ -4,7 +4,7 @@ from typing import Any
 
 from infra import clock
 from tests.membership.requests import post
-from tests.process import TIMEOUT_SECONDS, Running
+from tests.support.process import TIMEOUT_SECONDS, Running
 
 
 def send(membership: Running, path: str, purpose: str | None, body: object = None) -> Any:

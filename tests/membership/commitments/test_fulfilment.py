@@ -26,7 +26,7 @@ from services.membership.personal_data.vault import Vault
 from tests.conftest import System
 from tests.membership.factories.assignments import STARTED, assignment_request, create_assignment
 from tests.membership.factories.members import seed_member
-from tests.process import eventually
+from tests.support.process import eventually
 
 DAY, LATER, YEAR_AFTER = date(2025, 3, 1), date(2025, 9, 1), date(2026, 2, 1)
 HANDLERS = {

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from tests.conftest import System
-from tests.process import eventually
+from tests.support.process import eventually
 
 DAY = "2025-03-01"
 

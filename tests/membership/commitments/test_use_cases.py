@@ -19,7 +19,7 @@ from services.membership.commitments.use_cases import fulfil_commitment, list_co
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, lock_tree, register_unit
 from tests.membership.factories.members import Row, clear_published, published_events, unit_request
-from tests.process import Running
+from tests.support.process import Running
 
 DAY = date(2025, 3, 1)
 TOMORROW = clock.today() + timedelta(days=1)

@@ -16,7 +16,7 @@ from tests.membership.duplicates.test_routes import (
 )
 from tests.membership.factories.members import Row
 from tests.membership.requests import post, token_of
-from tests.process import TIMEOUT_SECONDS, Running
+from tests.support.process import TIMEOUT_SECONDS, Running
 
 TODAY = clock.today().isoformat()
 MALMO = token_of("malmo", "1280", f"{EVERYTHING} membership:erase")

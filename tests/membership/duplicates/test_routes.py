@@ -5,10 +5,10 @@ from uuid import uuid4
 
 import pytest
 
-from tests import people
 from tests.membership.factories.members import Row
 from tests.membership.requests import post
-from tests.process import TIMEOUT_SECONDS, Running
+from tests.support import people
+from tests.support.process import TIMEOUT_SECONDS, Running
 
 EVERYTHING = "membership:read membership:write membership:personal"
 

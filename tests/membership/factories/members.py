@@ -23,7 +23,7 @@ from services.membership.personal_data.normalisation import normalise_phone
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import EditionUnit, UnitRequest
 from services.membership.units.use_cases import lock_tree
-from tests import people
+from tests.support import people
 
 Row = dict[str, Any]
 

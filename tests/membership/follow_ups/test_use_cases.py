@@ -29,7 +29,7 @@ from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, lock_tree, register_unit
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import Row, create_member, leave, transfer, unit_request
-from tests.process import Running
+from tests.support.process import Running
 
 TODAY = clock.today()
 LONG_AGO = TODAY - timedelta(days=800)

@@ -9,7 +9,7 @@ from infra import clock
 from infra.security.caller import Person
 from services.access.roles import scopes_of
 from tests.membership.requests import get, post, post_member, token_of
-from tests.process import TIMEOUT_SECONDS, Running
+from tests.support.process import TIMEOUT_SECONDS, Running
 
 REPORTS = "/me/harassment-reports"
 

@@ -21,10 +21,10 @@ from services.membership.imports import sample
 from services.membership.imports.schemas import FilePartRequest, ImportRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.service import MembershipService
-from tests import fork_server
 from tests.infra.tables.spreadsheets import SAVED
-from tests.process import TIMEOUT_SECONDS, Running, eventually
-from tests.uploads import WAIT_SECONDS, Uploader
+from tests.support import fork_server
+from tests.support.process import TIMEOUT_SECONDS, Running, eventually
+from tests.support.uploads import WAIT_SECONDS, Uploader
 
 
 def read(membership: Running, path: str, token: str | None = None):

@@ -29,9 +29,9 @@ from services.membership.prospects.joins import claim_prospect, lock_prospects
 from services.membership.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.prospects.retention import delete_old_prospects
 from services.membership.units.use_cases import lock_tree
-from tests.concurrency import during
 from tests.membership.factories.members import published_events
 from tests.membership.factories.prospects import create_prospect
+from tests.support.concurrency import during
 
 PHONE = "+46701740605"
 

@@ -4,7 +4,7 @@ from uuid import uuid4
 
 from infra import clock
 from tests.conftest import System
-from tests.course_sessions import plan_session
+from tests.support.course_sessions import plan_session
 
 
 def test_training_offer_appears_in_journey(system: System) -> None:

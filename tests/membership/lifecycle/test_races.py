@@ -26,7 +26,6 @@ from services.membership.units.schemas import EditionResponse, UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree
 from services.membership.vocabulary.schemas import WordRequest
 from services.membership.vocabulary.use_cases import add_word
-from tests.concurrency import during
 from tests.membership.concurrency import locked_tree
 from tests.membership.factories.members import (
     edition_unit,
@@ -34,6 +33,7 @@ from tests.membership.factories.members import (
     published_events,
     small_edition,
 )
+from tests.support.concurrency import during
 
 DAY = date(2025, 3, 1)
 CLOSING = UnitPatch(on=DAY, open=False, name=None, parent=None)

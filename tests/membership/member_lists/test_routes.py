@@ -10,8 +10,8 @@ from infra import clock
 from infra.security.caller import Person
 from tests.membership.factories.members import Row, personal_number_of
 from tests.membership.requests import get, post, post_member
-from tests.process import TIMEOUT_SECONDS, Running
-from tests.workbooks import cells
+from tests.support.process import TIMEOUT_SECONDS, Running
+from tests.support.workbooks import cells
 
 NAMES, CONTACTS = "membership:read membership:names", "membership:read membership:contacts"
 PHONE = "+46701740627"

@@ -36,8 +36,6 @@ from services.membership.personal_data.blind_index import BlindIndex
 from services.membership.personal_data.vault import PersonalData, Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.units.use_cases import load_edition, lock_tree
-from tests.databases import new_database
-from tests.example_counts import tried
 from tests.membership.factories.members import (
     Row,
     count_members,
@@ -48,6 +46,8 @@ from tests.membership.factories.members import (
     register_members,
     small_edition,
 )
+from tests.support.databases import new_database
+from tests.support.example_counts import tried
 
 NUMBER = "198001021230"
 

@@ -7,7 +7,7 @@ import pytest
 from infra import clock
 from tests.membership.factories.members import Row
 from tests.membership.requests import post, post_member
-from tests.process import TIMEOUT_SECONDS, Running
+from tests.support.process import TIMEOUT_SECONDS, Running
 
 PERSON = {"name": "Vera Hemligsson", "phone": "+46701740627", "email": "vera@example.org"}
 UNION = {"organisation": "Kommunal", "official": False, "consent_at": "2026-01-01T10:00:00Z"}

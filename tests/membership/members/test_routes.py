@@ -11,7 +11,7 @@ import requests
 from infra import clock
 from tests.membership.factories.members import Row
 from tests.membership.requests import feed_head, get, post, post_member
-from tests.process import Running, eventually
+from tests.support.process import Running, eventually
 
 TODAY = clock.today()
 TOMORROW = (TODAY + timedelta(days=1)).isoformat()

@@ -9,7 +9,7 @@ from infra import clock
 from infra.security.caller import NO_UNIT, Person
 from tests.membership.factories.members import Row
 from tests.membership.requests import get, post, post_member
-from tests.process import Running, eventually
+from tests.support.process import Running, eventually
 
 CHAIR = "me membership:read membership:write membership:personal membership:appoint"
 

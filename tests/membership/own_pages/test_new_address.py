@@ -6,8 +6,8 @@ import requests
 
 from tests.access.people import ok, signed_in
 from tests.conftest import System
-from tests.process import eventually
-from tests.secret_mail import address_code_sent_to
+from tests.support.process import eventually
+from tests.support.secret_mail import address_code_sent_to
 
 BRANCH = "2481"
 

@@ -8,7 +8,7 @@ from infra import clock
 from tests.membership.factories.members import Row
 from tests.membership.oversight.test_routes import token_for
 from tests.membership.requests import get, post, post_member
-from tests.process import Running
+from tests.support.process import Running
 
 BRANCH, DISTRICT, OTHER_BRANCH = "2481", "vasterbotten", "2482"
 

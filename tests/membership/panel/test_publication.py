@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from services.membership.panel.publication import answers_to_publish
-from tests.example_counts import tried
+from tests.support.example_counts import tried
 
 TOOK_PART, DID_NOT = "145321", "005321"
 

@@ -16,7 +16,6 @@ from services.membership.panel.sampling import invite_sample
 from services.membership.panel.schemas import InvitationsRequest, PanelRequest
 from services.membership.panel.use_cases import close_finished_wave, close_wave, record_answer
 from services.membership.personal_data.vault import Vault
-from tests.concurrency import during
 from tests.membership.factories.members import published_events
 from tests.membership.factories.panel import (
     SIGNER,
@@ -25,6 +24,7 @@ from tests.membership.factories.panel import (
     draw_tokens,
     seed_members,
 )
+from tests.support.concurrency import during
 
 
 @pytest.fixture

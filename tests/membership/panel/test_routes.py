@@ -11,11 +11,11 @@ import requests
 
 from infra import clock
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
-from tests import fork_server
-from tests.answer_links import panel_tokens
 from tests.membership.factories.members import Row
 from tests.membership.requests import post
-from tests.process import Running, eventually
+from tests.support import fork_server
+from tests.support.answer_links import panel_tokens
+from tests.support.process import Running, eventually
 
 TODAY = clock.today()
 TRACE = "0af7651916cd43dd8448eb211c80319c"

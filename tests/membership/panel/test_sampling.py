@@ -30,7 +30,7 @@ from tests.membership.factories.panel import (
     links_of,
     seed_members,
 )
-from tests.switches import count_switches
+from tests.support.switches import count_switches
 
 
 def test_same_seed_gives_same_sample_regardless_of_input_order() -> None:

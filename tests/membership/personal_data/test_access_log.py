@@ -22,10 +22,10 @@ from services.membership.personal_data.access_log import (
 )
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.readers import export_accesses
-from tests import people
 from tests.membership.factories.members import Row, create_member
 from tests.membership.requests import token_of
-from tests.process import Running
+from tests.support import people
+from tests.support.process import Running
 
 ALL = Paging(limit=100, cursor=None)
 READING = "membership:read"

@@ -7,7 +7,7 @@ import pytest
 from infra import clock
 from tests.membership.factories.members import Row
 from tests.membership.requests import post
-from tests.process import TIMEOUT_SECONDS, Running
+from tests.support.process import TIMEOUT_SECONDS, Running
 
 PERSON = {"name": "Tyra Provsson", "phone": "+46701740625", "email": "tyra@example.org"}
 

@@ -13,9 +13,9 @@ from cryptography.fernet import Fernet
 from infra.config import SERVICES
 from infra.security.encryption import Cipher
 from infra.security.secrets import Secrets, embedded_secrets
-from tests import fork_server
-from tests.process import Running
 from tests.servers import free_ports
+from tests.support import fork_server
+from tests.support.process import Running
 
 pytestmark = pytest.mark.long
 

@@ -6,7 +6,7 @@ import pytest
 
 from tests.membership.factories.members import Row
 from tests.membership.requests import WRITING, get, post, token_of
-from tests.process import Running
+from tests.support.process import Running
 
 
 @pytest.mark.parametrize(

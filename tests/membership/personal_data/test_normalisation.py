@@ -17,8 +17,8 @@ from services.membership.personal_data.normalisation import (
     normalise_personal_number,
     normalise_phone,
 )
-from tests import people
 from tests.membership.factories.members import personal_number_of
+from tests.support import people
 
 
 @pytest.mark.parametrize(

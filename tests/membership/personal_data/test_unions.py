@@ -16,7 +16,7 @@ from services.membership.prospects.models import Prospect
 from services.membership.prospects.schemas import ProspectsQuery
 from services.membership.prospects.to_contact import list_prospects_to_contact
 from tests.membership.factories.prospects import create_prospect
-from tests.typed_requests import request_of
+from tests.support.typed_requests import request_of
 
 CONSENT = datetime(2024, 3, 1, tzinfo=UTC)
 

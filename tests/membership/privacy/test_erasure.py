@@ -22,7 +22,6 @@ from services.membership.members.schemas import LeaveRequest, MemberRequest, Tra
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.units.use_cases import lock_tree
-from tests.concurrency import during
 from tests.membership.factories.members import (
     join_request,
     published_events,
@@ -30,7 +29,8 @@ from tests.membership.factories.members import (
     stored_member,
 )
 from tests.membership.personal_data.test_access_log import get_with_purpose, post_with_personal_data
-from tests.process import Running
+from tests.support.concurrency import during
+from tests.support.process import Running
 
 LEFT = LeaveRequest(left_on=date(2024, 9, 1), reason="own_request")
 

@@ -15,12 +15,12 @@ from infra import clock
 from infra.config import SERVICES
 from infra.security.caller import Person
 from services.access.roles import scopes_of
-from tests import fork_server, people
 from tests.conftest import System
 from tests.membership.factories.members import Row
 from tests.membership.oversight.test_routes import appoint, read, token_for
 from tests.membership.requests import get, post_member
-from tests.process import TIMEOUT_SECONDS, Running, answer_token, eventually
+from tests.support import fork_server, people
+from tests.support.process import TIMEOUT_SECONDS, Running, answer_token, eventually
 
 pytestmark = pytest.mark.long
 

@@ -10,7 +10,7 @@ from services.access.roles import scopes_of
 from tests.membership.factories.members import Row
 from tests.membership.prospects.test_routes import post_prospect
 from tests.membership.requests import post, post_member, token_of
-from tests.process import Running
+from tests.support.process import Running
 
 WHY = "Personens sida"
 

@@ -21,7 +21,6 @@ from services.membership.prospects.to_contact import list_prospects_to_contact
 from services.membership.prospects.use_cases import register_prospect
 from services.membership.segments.runs import begin_run, finish_run, segments_of_unit, store_counts
 from services.membership.segments.tally import Tally, next_members
-from tests.concurrency import during
 from tests.membership.concurrency import locked_tree
 from tests.membership.factories.members import join_request
 from tests.membership.factories.prospects import (
@@ -30,7 +29,8 @@ from tests.membership.factories.prospects import (
     prospect_request,
     stored_prospect,
 )
-from tests.typed_requests import request_of
+from tests.support.concurrency import during
+from tests.support.typed_requests import request_of
 
 DAY = date(2024, 4, 1)
 TODAY = date(2025, 6, 1)

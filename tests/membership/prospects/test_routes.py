@@ -8,10 +8,10 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
-from tests import fork_server
 from tests.membership.factories.members import Row
 from tests.membership.requests import get, post
-from tests.process import Running, eventually
+from tests.support import fork_server
+from tests.support.process import Running, eventually
 
 TODAY = clock.today()
 TOMORROW = (TODAY + timedelta(days=1)).isoformat()

@@ -21,7 +21,7 @@ from services.membership.prospects.to_contact import count_not_yet_asked, list_p
 from services.membership.units.use_cases import lock_tree, register_unit
 from tests.membership.factories.members import join_request, unit_request
 from tests.membership.factories.prospects import ask_prospect, create_prospect, decline_prospect
-from tests.typed_requests import request_of
+from tests.support.typed_requests import request_of
 
 DAY = date(2024, 6, 1)
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from tests.membership.factories.members import Row
-from tests.process import TIMEOUT_SECONDS, Running
+from tests.support.process import TIMEOUT_SECONDS, Running
 
 SCOPES = "membership:read membership:write membership:personal events:read"
 SVEA = {

@@ -9,7 +9,7 @@ import pytest
 
 from tests.membership.factories.members import Row
 from tests.membership.requests import post
-from tests.process import TIMEOUT_SECONDS, Running
+from tests.support.process import TIMEOUT_SECONDS, Running
 
 SCOPES = "membership:read membership:personal"
 

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from infra.security.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
 from services.membership.segments import published_numbers
 from services.membership.segments.published_numbers import Cell, Publication
-from tests.example_counts import tried
+from tests.support.example_counts import tried
 
 DISTRICTS = "abc"
 

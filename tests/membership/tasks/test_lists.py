@@ -9,7 +9,7 @@ from infra import clock
 from tests.membership.factories.members import Row
 from tests.membership.members.test_protected import send_from
 from tests.membership.requests import get, post, post_member
-from tests.process import TIMEOUT_SECONDS, Running
+from tests.support.process import TIMEOUT_SECONDS, Running
 
 TODAY = str(clock.today())
 CONSENT = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}

@@ -34,7 +34,7 @@ from services.membership.tasks.use_cases import add_task, change_task, withdraw_
 from services.membership.units.use_cases import lock_tree
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import leave, published_events, seed_member
-from tests.typed_requests import request_of
+from tests.support.typed_requests import request_of
 
 CONSENT = datetime(2024, 6, 1, 12, tzinfo=UTC)
 

@@ -17,7 +17,6 @@ from services.membership.members.schemas import LeaveRequest
 from services.membership.mentorships.schemas import MentorshipRequest
 from services.membership.mentorships.use_cases import start_mentorship
 from services.membership.personal_data.vault import Vault
-from tests.concurrency import during
 from tests.membership.concurrency import locked_tree
 from tests.membership.factories.assignments import (
     assignment_request,
@@ -30,6 +29,7 @@ from tests.membership.factories.journeys import (
     obligation_opened,
 )
 from tests.membership.factories.members import published_events, seed_member
+from tests.support.concurrency import during
 
 LEAVING = LeaveRequest(left_on=date(2024, 9, 1), reason="own_request")
 

@@ -8,7 +8,7 @@ from infra import clock
 from tests.membership import requests
 from tests.membership.factories.members import Row
 from tests.membership.requests import get, post
-from tests.process import Running
+from tests.support.process import Running
 
 TOMORROW = (clock.today() + timedelta(days=1)).isoformat()
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"

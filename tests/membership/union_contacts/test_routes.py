@@ -5,7 +5,7 @@ from typing import Any
 from tests.membership.factories.members import Row
 from tests.membership.profiles.test_routes import read, readings, send
 from tests.membership.requests import post_member
-from tests.process import Running
+from tests.support.process import Running
 
 
 def choose(membership: Running, member: Row, role: str = "chair", **changes: Any) -> int:

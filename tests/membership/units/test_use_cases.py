@@ -38,7 +38,7 @@ from tests.membership.factories.members import (
     small_edition,
     unit_request,
 )
-from tests.switches import count_switches
+from tests.support.switches import count_switches
 
 DAY = date(2025, 3, 1)
 

@@ -16,7 +16,7 @@ from services.membership.prospects.schemas import ProspectsQuery
 from services.membership.prospects.to_contact import list_prospects_to_contact
 from tests.membership.factories.members import seed_member
 from tests.membership.factories.prospects import create_prospect
-from tests.typed_requests import request_of
+from tests.support.typed_requests import request_of
 
 
 def test_members_can_be_filtered_by_interest_and_competence(

@@ -24,8 +24,8 @@ from services.membership.vocabulary.use_cases import (
     check_words,
     list_words,
 )
-from tests.databases import new_database
 from tests.membership.factories.members import join_request
+from tests.support.databases import new_database
 
 
 def add(database: Database, word: str, kind: str = "interest", label: str | None = None) -> Any:

@@ -19,9 +19,9 @@ from infra.organisation.units import load_tree
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, get_unit, load_edition, lock_tree
 from services.metrics.counters.queries import values_in_year
-from tests.databases import new_database
 from tests.membership.factories.members import edition_unit, small_edition
 from tests.metrics.feeds import Metrics, rows
+from tests.support.databases import new_database
 
 CODES = ("SE", "norr", "syd", "mitt", "0001", "0002", "0003", "0001-by")
 DISTRICTS = ("norr", "syd", "mitt")

@@ -20,8 +20,6 @@ from services.metrics.counters.use_cases import (
     load_history,
     reversed_increments,
 )
-from tests.databases import new_database
-from tests.example_counts import tried
 from tests.metrics.counters.histories import (
     DAYS,
     UNITS,
@@ -30,6 +28,8 @@ from tests.metrics.counters.histories import (
     model_path,
     unit_event,
 )
+from tests.support.databases import new_database
+from tests.support.example_counts import tried
 
 YEARS = (2024, 2025, 2026)
 

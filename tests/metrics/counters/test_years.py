@@ -16,12 +16,12 @@ from infra.events.lag_report import LagReport
 from services.campaign.conversations.events import ConversationLogged
 from services.metrics.counters.models import DayCounter, YearCounter
 from services.metrics.rebuilds.use_cases import Rebuilds
-from tests import bulk_data
-from tests.bulk_data import Years
-from tests.databases import new_database
 from tests.metrics.factories import run_inline, unit_data
 from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
+from tests.support import bulk_data
+from tests.support.bulk_data import Years
+from tests.support.databases import new_database
 
 COUNT = 80_000
 YEARS = Years(

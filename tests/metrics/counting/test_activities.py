@@ -12,9 +12,9 @@ from infra.organisation import units
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import Board, GoalResponse
 from services.metrics.programme.period import Period
-from tests.example_counts import tried
 from tests.metrics.factories import TODAY, UNITS, SampleEvent, create_metrics, unit_data
 from tests.metrics.feeds import Metrics
+from tests.support.example_counts import tried
 
 IDS = [uuid4() for _ in range(3)]
 KINDS = ("theme_meeting", "study_circle", "decision_meeting")

@@ -12,9 +12,7 @@ from hypothesis import strategies as st
 from infra import clock
 from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
 from services.metrics.rebuilds.use_cases import Rebuilds
-from tests.concurrency import during
 from tests.conftest import System
-from tests.example_counts import tried
 from tests.metrics.factories import (
     DAYS,
     OF_TWO,
@@ -38,6 +36,8 @@ from tests.metrics.factories import (
 )
 from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
+from tests.support.concurrency import during
+from tests.support.example_counts import tried
 
 GOAL = "commitments_fulfilled"
 KEYS = (YEARLY, ONCE, OF_TWO, "planning.conference", "digital.train", "tomorrow.something")

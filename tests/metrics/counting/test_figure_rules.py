@@ -16,10 +16,7 @@ from services.metrics.goals.board_figures import days_to_first_task
 from services.metrics.goals.reader import GoalReader
 from services.metrics.programme.period import Period
 from services.metrics.rebuilds.use_cases import Rebuilds
-from tests import people
-from tests.concurrency import during
 from tests.conftest import System
-from tests.example_counts import tried
 from tests.metrics.factories import (
     DAYS,
     TODAY,
@@ -34,6 +31,9 @@ from tests.metrics.factories import (
     organisations,
 )
 from tests.metrics.feeds import Metrics, rows
+from tests.support import people
+from tests.support.concurrency import during
+from tests.support.example_counts import tried
 
 IDS = [str(UUID(int=number)) for number in range(1, 4)]
 PUBLISHED = date(2026, 1, 1)

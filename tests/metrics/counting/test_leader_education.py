@@ -13,11 +13,7 @@ from infra.organisation import units
 from services.metrics.programme.goals import GOALS
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.trends.series import goal_series
-from tests import people
-from tests.concurrency import during
 from tests.conftest import System
-from tests.course_sessions import plan_session
-from tests.example_counts import tried
 from tests.metrics.factories import (
     ANNA,
     BO,
@@ -45,6 +41,10 @@ from tests.metrics.factories import (
 )
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
+from tests.support import people
+from tests.support.concurrency import during
+from tests.support.course_sessions import plan_session
+from tests.support.example_counts import tried
 
 GOAL = "leader_education_offered"
 OBLIGATIONS = {ANNA: UUID(int=201), BO: UUID(int=202), CLAES: UUID(int=203)}

@@ -14,12 +14,12 @@ from hypothesis import strategies as st
 
 from services.metrics.counters.models import DayCounter, YearCounter
 from services.metrics.rebuilds.use_cases import Rebuilds
-from tests import people
 from tests.conftest import System
-from tests.databases import new_database
-from tests.example_counts import tried
 from tests.metrics.factories import SampleEvent, fetch_goal, unit_data
 from tests.metrics.feeds import Metrics, rows
+from tests.support import people
+from tests.support.databases import new_database
+from tests.support.example_counts import tried
 
 UNITS = ("SE", "north", "south", "1001", "1002", "2001")
 PARENTS = (None, "SE", "SE", "north", "north", "south")

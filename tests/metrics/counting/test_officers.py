@@ -10,10 +10,7 @@ from hypothesis import strategies as st
 
 from services.metrics.counters.intervals import interval_steps
 from services.metrics.rebuilds.use_cases import Rebuilds
-from tests import people
-from tests.concurrency import during
 from tests.conftest import System
-from tests.example_counts import tried
 from tests.metrics.factories import (
     DAYS,
     TODAY,
@@ -33,6 +30,9 @@ from tests.metrics.factories import (
     registered,
 )
 from tests.metrics.feeds import Metrics, rows
+from tests.support import people
+from tests.support.concurrency import during
+from tests.support.example_counts import tried
 
 ROLES = {
     "welcome_officer": ("welcome_officers", ("district", "branch")),

@@ -9,10 +9,10 @@ from hypothesis import strategies as st
 
 from infra.database import Database
 from services.metrics.counters.queries import values_in_year
-from tests.databases import new_database
-from tests.example_counts import tried
 from tests.metrics.factories import SampleEvent, unit_data
 from tests.metrics.feeds import Metrics
+from tests.support.databases import new_database
+from tests.support.example_counts import tried
 
 UNITS = ("SE", "north", "1001", "1002")
 PARENTS = (None, "SE", "north", "north")

@@ -24,8 +24,6 @@ from services.metrics.programme.goals import GOALS
 from services.metrics.programme.period import Period
 from services.metrics.targets.use_cases import set_target
 from services.metrics.trends.forecasts import forecast_goal
-from tests.databases import new_database
-from tests.example_counts import tried
 from tests.metrics.counters.histories import (
     DAYS,
     UNITS,
@@ -34,7 +32,9 @@ from tests.metrics.counters.histories import (
     model_path,
     unit_event,
 )
-from tests.process import Running
+from tests.support.databases import new_database
+from tests.support.example_counts import tried
+from tests.support.process import Running
 
 CONVERSATIONS = GOALS["conversations"]
 SPLIT = "conversations.door"

@@ -8,9 +8,9 @@ import pytest
 
 from services.metrics.programme.goals import GOALS, Kind
 from tests.conftest import System
-from tests.course_sessions import plan_session
 from tests.metrics.factories import fetch_goal
-from tests.process import eventually
+from tests.support.course_sessions import plan_session
+from tests.support.process import eventually
 
 
 def test_conversation_is_counted_at_all_four_unit_levels(system: System) -> None:

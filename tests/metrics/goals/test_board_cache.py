@@ -6,7 +6,7 @@ import pytest
 
 from infra.database import BACKGROUND, Database
 from services.metrics.goals.board_cache import BoardCache, CachePolicy
-from tests.process import eventually
+from tests.support.process import eventually
 
 LONG = CachePolicy(60.0, 60.0)
 RENEWED = CachePolicy(0.0, 60.0)

@@ -11,7 +11,7 @@ import pytest
 
 from infra.organisation.tree import ROOT
 from tests.conftest import System
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 
 OFFICER = "membership:read metrics:read"
 LEFT = "/goals/members_left"

@@ -19,11 +19,11 @@ from infra.events.feed import END_OF_FEED
 from services.metrics.rebuilds import models
 from services.metrics.rebuilds.shadow_database import ShadowDatabase
 from services.metrics.rebuilds.use_cases import Rebuilds
-from tests.databases import copied, new_database
 from tests.infra.takes import process
 from tests.metrics.factories import run_inline, unit_data
 from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
+from tests.support.databases import copied, new_database
 
 UNITS = ("SE", "north", "south", "1001", "1002", "2001", "1001-a")
 PARENTS = (None, "SE", "SE", "north", "north", "south", "1001")

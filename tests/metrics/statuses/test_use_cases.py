@@ -23,9 +23,9 @@ from services.metrics.statuses.use_cases import (
     watched_units,
 )
 from services.metrics.targets.use_cases import set_target
-from tests.concurrency import during
 from tests.metrics.factories import deliver, increment, registered
 from tests.metrics.feeds import Metrics
+from tests.support.concurrency import during
 
 JUNE = date(2025, 6, 1)
 RECRUITED = GOALS["members_recruited"]

@@ -29,8 +29,8 @@ from services.metrics.targets.schemas import (
     PartsRequest,
 )
 from services.metrics.targets.use_cases import set_baseline, set_target, withdraw_baseline
-from tests.concurrency import during
 from tests.metrics.factories import increment
+from tests.support.concurrency import during
 
 RECRUITED = GOALS["members_recruited"]
 TODAY = date(2026, 6, 1)

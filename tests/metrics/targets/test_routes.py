@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.process import Running, eventually
+from tests.support.process import Running, eventually
 
 SCOPES = "metrics:read metrics:targets"
 RECRUITED = "/targets/members_recruited/2027"

@@ -20,12 +20,12 @@ from services.metrics.programme.goals import GOALS
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.trends.panel_waves import is_more_than_noise, panel_waves, share_interval
 from services.metrics.trends.schemas import WaveResponse
-from tests.concurrency import during
 from tests.conftest import System
-from tests.example_counts import tried
 from tests.metrics.factories import TODAY, board, create_metrics, fetch_goal, handler_call
 from tests.metrics.feeds import Metrics, rows
-from tests.panel import answered_wave
+from tests.support.concurrency import during
+from tests.support.example_counts import tried
+from tests.support.panel import answered_wave
 
 WAVES = {UUID(int=n): date(2025, 1, 31) + timedelta(days=200 * n) for n in range(1, 4)}
 FIRST, SECOND, THIRD = WAVES

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.process import Running
+from tests.support.process import Running
 
 EVERY_DAY = "/goals/conversations/series"
 

@@ -11,10 +11,10 @@ from typing import Any
 from uuid import uuid4
 
 from infra.config import SERVICES
-from tests import fork_server, process
 from tests.conftest import System
 from tests.samtal import in_process
 from tests.servers import free_ports
+from tests.support import fork_server, process
 
 BRANCH, YEAR = "1280", 2025
 

@@ -5,9 +5,9 @@ from uuid import uuid4
 
 from infra import clock
 from tests.conftest import System
-from tests.process import eventually
 from tests.samtal.backup.installation import get
 from tests.servers.smtp import SmtpServer
+from tests.support.process import eventually
 
 BRANCH = "2580"
 

@@ -15,9 +15,9 @@ import pytest
 from cryptography.fernet import Fernet
 
 from infra.config import DEMO_FILE, SERVICES
-from tests import fork_server
-from tests.databases import copy_empty_file
 from tests.samtal.backup.installation import Installation
+from tests.support import fork_server
+from tests.support.databases import copy_empty_file
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ import pytest
 from infra import clock, config
 from infra.events.feed_table import FeedRow
 from samtal.backup import last_backup
-from tests.databases import new_database
+from tests.support.databases import new_database
 
 
 def test_doctor_asks_for_a_backup_after_36_hours(

@@ -14,9 +14,7 @@ import pytest
 
 from infra.config import SERVICES
 from infra.rabbitmq import topology
-from tests import fork_server
 from tests.conftest import System
-from tests.process import DATA_KEY, ORGANISATION, eventually
 from tests.samtal.backup import mail
 from tests.samtal.backup.installation import (
     BRANCH,
@@ -33,6 +31,8 @@ from tests.samtal.webhook.sample_site import Site, site  # noqa: F401
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.servers.postgres import install_clients
 from tests.servers.smtp import SmtpServer
+from tests.support import fork_server
+from tests.support.process import DATA_KEY, ORGANISATION, eventually
 
 pytestmark = pytest.mark.long
 VHOST = "backup"

@@ -10,7 +10,7 @@ from sqlalchemy import select, update
 from infra.database import Database
 from infra.events.feed_table import FeedHead
 from samtal.backup.snapshots import open_snapshots
-from tests.databases import copied, new_database
+from tests.support.databases import copied, new_database
 
 NAMES = ("campaign", "metrics")
 

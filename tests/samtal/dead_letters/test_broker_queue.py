@@ -9,10 +9,10 @@ from pika.adapters.blocking_connection import BlockingChannel
 
 from infra.rabbitmq.connections import connect
 from infra.rabbitmq.declarations import declare_subscription
-from tests.process import eventually
 from tests.samtal import in_process
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import RabbitServer, free_ports
+from tests.support.process import eventually
 
 pytestmark = pytest.mark.long
 VHOST = "dead_lettered"

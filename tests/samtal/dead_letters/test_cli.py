@@ -13,11 +13,11 @@ from click.testing import CliRunner
 
 from samtal.dead_letters.cli import command
 from samtal.dead_letters.sanitize import sanitize
-from tests import poison
-from tests.poison import LOGGED
-from tests.process import Running, eventually
 from tests.samtal import in_process
 from tests.servers import free_ports
+from tests.support import poison
+from tests.support.poison import LOGGED
+from tests.support.process import Running, eventually
 
 WRONG = {"unit": "2584", "held_on": "2026-03-03", "count": "many", "note": "\x1b[2J took hold"}
 

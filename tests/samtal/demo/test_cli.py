@@ -20,9 +20,9 @@ from infra import clock
 from infra.config import DEMO_FILE, SERVICES
 from samtal.demo import voice
 from services.access.demo_roles.schemas import TRIALS
-from tests import fork_server, process
-from tests.process import ORGANISATION, TIMEOUT_SECONDS, Running, eventually
 from tests.servers import free_ports
+from tests.support import fork_server, process
+from tests.support.process import ORGANISATION, TIMEOUT_SECONDS, Running, eventually
 
 pytestmark = pytest.mark.long
 

@@ -17,7 +17,7 @@ from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
 from services.access.demo_roles.schemas import TRIALS
 from services.metrics.programme.goals import GOALS
 from services.metrics.programme.pace import pace_of_goal
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 
 NEW_YEAR, SUMMER, CHRISTMAS = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12, 29)
 on_any_day = pytest.mark.parametrize("today", [NEW_YEAR, SUMMER, CHRISTMAS], ids=str)

@@ -15,13 +15,13 @@ from infra.rabbitmq import users
 from infra.security.auth import Tokens
 from infra.security.secrets import Secrets
 from samtal.doctor.finding import NAME_WIDTH
-from tests import fork_server
-from tests.databases import copied_for_all
 from tests.infra.samples import ThingHappened
-from tests.process import TOKEN_KEY, Running, eventually
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
+from tests.support import fork_server
+from tests.support.databases import copied_for_all
+from tests.support.process import TOKEN_KEY, Running, eventually
 
 pytestmark = pytest.mark.long
 VHOST = "doctor"

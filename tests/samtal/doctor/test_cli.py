@@ -17,12 +17,12 @@ from infra.config import SERVICES
 from infra.formats import json
 from samtal.doctor.finding import NAME_WIDTH
 from samtal.doctor.sign_in import PASSKEY_ORIGIN
-from tests import process
-from tests.gateway import gateway
-from tests.process import DATA_KEY, Running
 from tests.samtal import in_process
 from tests.samtal.webhook.test_deliverer import certificate
 from tests.servers import free_ports
+from tests.support import process
+from tests.support.gateway import gateway
+from tests.support.process import DATA_KEY, Running
 
 STARTED = ("membership", "access")
 PAGE = Response("<p>Welcome</p>")

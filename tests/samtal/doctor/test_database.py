@@ -12,11 +12,11 @@ import pytest
 from infra import clock
 from samtal.doctor import machine
 from samtal.doctor.finding import NAME_WIDTH
-from tests.databases import copied_for_all
 from tests.fixed_clock.sitecustomize import offset_seconds
-from tests.process import Running
 from tests.samtal import in_process
 from tests.servers import PostgresServer
+from tests.support.databases import copied_for_all
+from tests.support.process import Running
 
 NOBODY = "amqp://nobody:nothing@127.0.0.1:1/"
 

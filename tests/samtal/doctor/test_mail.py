@@ -9,11 +9,11 @@ import click
 import pytest
 
 from samtal.doctor.mail import check_waiting
-from tests import fork_server
-from tests.process import Running, eventually
 from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
+from tests.support import fork_server
+from tests.support.process import Running, eventually
 
 
 def mail_lines(running: Running) -> dict[str, str]:

@@ -12,8 +12,8 @@ from infra.rabbitmq.users import User
 from samtal.broker_definitions import own_users
 from samtal.doctor import broker as doctor
 from samtal.management_api import ManagementApi
-from tests.process import DATA_KEY, TOKEN_KEY
 from tests.servers import RabbitServer
+from tests.support.process import DATA_KEY, TOKEN_KEY
 
 pytestmark = pytest.mark.long
 VHOST = "drifting"

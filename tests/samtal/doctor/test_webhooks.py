@@ -13,9 +13,9 @@ from infra.security.encryption import Cipher
 from samtal.doctor import webhooks
 from samtal.doctor.finding import Finding
 from samtal.webhook.store import FeedPosition
-from tests.process import DATA_KEY, TOKEN_KEY
 from tests.samtal.webhook.sample_site import with_atlas
 from tests.servers import PostgresServer
+from tests.support.process import DATA_KEY, TOKEN_KEY
 
 CIPHER = Cipher([Fernet.generate_key().decode()])
 

@@ -13,8 +13,8 @@ from stdnum.luhn import calc_check_digit
 from samtal.client import Client
 from samtal.importing.cli import check_leaves
 from tests.infra.tables.spreadsheets import SAVED
-from tests.process import Running, eventually
 from tests.samtal.in_process import operate
+from tests.support.process import Running, eventually
 
 ROWS = 40
 

@@ -12,8 +12,8 @@ import yaml
 from samtal.catalogue import facts
 from samtal.published import documents
 from samtal.published.subscriptions import subscriptions
-from tests.process import PROJECT
 from tests.samtal import in_process
+from tests.support.process import PROJECT
 
 SCHEMA = "docs/events/training.obligation_met.v1.json"
 

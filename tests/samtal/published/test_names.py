@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.process import PROJECT
 from tests.samtal import in_process
+from tests.support.process import PROJECT
 
 pytestmark = pytest.mark.long
 

@@ -7,11 +7,11 @@ from uuid import uuid4
 
 import pytest
 
-from tests import fork_server, process
 from tests.conftest import System
-from tests.process import eventually
 from tests.samtal import in_process
 from tests.samtal.webhook.sample_site import Site, site
+from tests.support import fork_server, process
+from tests.support.process import eventually
 
 __all__ = ["site"]
 """Re-exported so that pytest finds the imported fixture."""

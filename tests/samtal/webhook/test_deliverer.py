@@ -33,8 +33,8 @@ from samtal.webhook.sender import SendFailed, send, sign
 from samtal.webhook.store import FeedPosition, Webhook
 from samtal.webhook.url_policy import UrlRefused, parse, resolve
 from tests.fixed_clock.sitecustomize import offset_seconds
-from tests.process import eventually
 from tests.samtal.webhook.sample_site import LOGGED, SECRET, Site, site, with_atlas
+from tests.support.process import eventually
 
 __all__ = ["site"]
 """Re-exported so that pytest finds the imported fixture."""

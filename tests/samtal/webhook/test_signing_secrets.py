@@ -13,11 +13,11 @@ from infra.security.encryption import Cipher
 from samtal.webhook import signing_secrets
 from samtal.webhook.deliverer import Deliverer
 from samtal.webhook.store import Webhook
-from tests.databases import copy_empty_file
-from tests.process import DATA_KEY
 from tests.samtal import in_process
 from tests.samtal.webhook.sample_site import SECRET, Site, site, with_atlas
 from tests.samtal.webhook.test_deliverer import FEED, HERE, Feed, event
+from tests.support.databases import copy_empty_file
+from tests.support.process import DATA_KEY
 
 __all__ = ["site"]
 """Re-exported so that pytest finds the imported fixture."""

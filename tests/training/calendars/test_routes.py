@@ -12,7 +12,7 @@ from infra import clock
 from infra.database import Database
 from infra.organisation import units
 from infra.security.caller import NO_UNIT, Person
-from tests.process import Running
+from tests.support.process import Running
 from tests.training import factories
 from tests.training.factories import deliver, merged, people
 

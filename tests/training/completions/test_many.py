@@ -12,6 +12,7 @@ from infra.organisation.tree import Tree
 from services.training.completions.schemas import SessionCompletionRequest
 from services.training.completions.use_cases import complete_courses
 from services.training.sessions.models import CourseSession
+from tests.support.typed_requests import request_of
 from tests.training.factories import (
     EDUCATION,
     MEMBER,
@@ -25,7 +26,6 @@ from tests.training.factories import (
     obligation_statuses,
     plan_day,
 )
-from tests.typed_requests import request_of
 
 STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
 GONE, ELSEWHERE = uuid4(), uuid4()

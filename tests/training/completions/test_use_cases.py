@@ -16,6 +16,7 @@ from services.training.obligations.queries import DUE_ORDER, describe_obligation
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
+from tests.support.typed_requests import request_of
 from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
@@ -35,7 +36,6 @@ from tests.training.factories import (
     published,
     record_completion,
 )
-from tests.typed_requests import request_of
 
 pytestmark = pytest.mark.usefixtures("fixed_now")
 

@@ -22,6 +22,7 @@ from services.training.coverage.schemas import CoverageQuery
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
+from tests.support.typed_requests import request_of
 from tests.training.factories import (
     INTRODUCTION,
     MEMBER,
@@ -38,7 +39,6 @@ from tests.training.factories import (
     published,
     record_completion,
 )
-from tests.typed_requests import request_of
 
 TODAY = NOW.date()
 A_YEAR = timedelta(days=365)

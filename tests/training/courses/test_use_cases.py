@@ -12,8 +12,8 @@ from services.training.courses.models import Course
 from services.training.courses.queries import list_courses, required_courses
 from services.training.courses.schemas import CourseRequest, CoursesQuery
 from services.training.courses.use_cases import create_course, require_courses
+from tests.support.typed_requests import request_of
 from tests.training.factories import course
-from tests.typed_requests import request_of
 
 pytestmark = pytest.mark.usefixtures("fixed_today")
 

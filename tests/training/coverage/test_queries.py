@@ -13,8 +13,8 @@ from services.training.coverage.distances import municipalities_within
 from services.training.coverage.queries import find_coverage
 from services.training.coverage.schemas import CoverageQuery
 from services.training.enrolments.use_cases import cancel_session
+from tests.support.typed_requests import request_of
 from tests.training import factories
-from tests.typed_requests import request_of
 
 pytestmark = pytest.mark.usefixtures("fixed_now")
 

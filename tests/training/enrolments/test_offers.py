@@ -12,7 +12,7 @@ from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
 from services.training.offers.use_cases import withdraw_offer
 from services.training.sessions.models import CourseSession
-from tests.switches import count_switches
+from tests.support.switches import count_switches
 from tests.training.factories import (
     EDUCATION,
     MEMBER,

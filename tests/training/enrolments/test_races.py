@@ -19,7 +19,7 @@ from services.training.enrolments.use_cases import enrol_members, withdraw_enrol
 from services.training.members.locks import lock_known_members
 from services.training.own_courses.use_cases import enrol_self
 from services.training.sessions.models import CourseSession
-from tests.concurrency import during
+from tests.support.concurrency import during
 from tests.training.factories import (
     NOW,
     course,

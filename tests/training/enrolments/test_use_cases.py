@@ -22,6 +22,7 @@ from services.training.service import TrainingService
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
+from tests.support.typed_requests import request_of
 from tests.training.factories import (
     completions,
     course,
@@ -37,7 +38,6 @@ from tests.training.factories import (
     plan,
     record_completion,
 )
-from tests.typed_requests import request_of
 
 pytestmark = pytest.mark.usefixtures("fixed_now")
 

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer
 from services.training.records.models import Offer
+from tests.support.typed_requests import request_of
 from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
@@ -25,7 +26,6 @@ from tests.training.factories import (
     offerable,
     published,
 )
-from tests.typed_requests import request_of
 
 JOINED, LEFT = date(2026, 1, 31), date(2026, 3, 1)
 

@@ -20,7 +20,8 @@ from services.training.obligations.models import Obligation
 from services.training.obligations.recompute import lock_obligations
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer, withdraw_offer
-from tests.example_counts import tried
+from tests.support.example_counts import tried
+from tests.support.typed_requests import request_of
 from tests.training import factories
 from tests.training.factories import (
     EDUCATION,
@@ -38,7 +39,6 @@ from tests.training.factories import (
     offerable,
     published,
 )
-from tests.typed_requests import request_of
 
 JOINED = date(2026, 1, 31)
 CANCELLED = {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}

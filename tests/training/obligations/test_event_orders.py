@@ -15,7 +15,7 @@ from services.training.members.elected_posts import ElectedPost
 from services.training.members.models import KnownMember, Leave, MergedMember, Transfer
 from services.training.obligations.models import Obligation
 from services.training.records.models import Offer
-from tests.example_counts import tried
+from tests.support.example_counts import tried
 from tests.training.factories import (
     EDUCATION,
     MEMBER,

@@ -11,6 +11,7 @@ from infra.errors import Invalid
 from infra.organisation.tree import Tree
 from services.training.obligations.schemas import OpeningRequest
 from services.training.obligations.use_cases import open_introductions
+from tests.support.typed_requests import request_of
 from tests.training.factories import (
     INTRODUCTION,
     MEMBER,
@@ -24,7 +25,6 @@ from tests.training.factories import (
     published,
     transferred,
 )
-from tests.typed_requests import request_of
 
 LONG_AGO = date(2001, 5, 1)
 TODAY = date(2026, 8, 31)

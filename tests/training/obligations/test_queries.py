@@ -13,6 +13,7 @@ from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.models import Obligation
 from services.training.obligations.queries import list_obligations, summarise, summarise_parts
 from services.training.obligations.schemas import ObligationsQuery, SummaryQuery, SummaryResponse
+from tests.support.typed_requests import request_of
 from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
@@ -24,7 +25,6 @@ from tests.training.factories import (
     left,
     offer_training,
 )
-from tests.typed_requests import request_of
 
 QUERY: dict[str, Any] = {"unit": "SE", "kind": None, "status": None, "limit": 100, "cursor": None}
 

@@ -13,8 +13,9 @@ from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.events import ObligationOverdue
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer
-from tests.process import eventually
 from tests.servers import PostgresServer
+from tests.support.process import eventually
+from tests.support.typed_requests import request_of
 from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
@@ -26,7 +27,6 @@ from tests.training.factories import (
     offerable,
     published,
 )
-from tests.typed_requests import request_of
 
 JOINED = date(2026, 1, 31)
 WAITING = """

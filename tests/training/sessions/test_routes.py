@@ -10,7 +10,7 @@ from icalendar import Calendar
 from infra import clock
 from infra.database import Database
 from infra.security.caller import NO_UNIT, Person
-from tests.process import Running
+from tests.support.process import Running
 from tests.training.factories import LONG_AGO, deliver, joined, left, people
 
 ANNA, BO, CIA, GONE = people(4)

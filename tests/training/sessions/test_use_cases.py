@@ -19,8 +19,8 @@ from services.training.sessions.models import CourseSession
 from services.training.sessions.queries import list_sessions
 from services.training.sessions.schemas import SessionChange, SessionRequest, SessionsQuery
 from services.training.sessions.use_cases import change_session, plan_session
+from tests.support.typed_requests import request_of
 from tests.training.factories import NOW, STARTS, course, plan, session_fields
-from tests.typed_requests import request_of
 
 pytestmark = pytest.mark.usefixtures("fixed_now")
 

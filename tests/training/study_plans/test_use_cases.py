@@ -13,8 +13,8 @@ from services.training.courses.models import Course
 from services.training.enrolments.use_cases import cancel_session
 from services.training.study_plans.schemas import PlannedCourseRequest
 from services.training.study_plans.use_cases import plan_of_unit, set_planned_sessions, term_of
+from tests.support.typed_requests import request_of
 from tests.training import factories
-from tests.typed_requests import request_of
 
 pytestmark = pytest.mark.usefixtures("fixed_now")
 

@@ -6,8 +6,8 @@ from uuid import uuid4
 
 from infra import clock
 from services.membership.panel.schemas import MAX_DRAW_SIZE
-from tests.answer_links import panel_tokens
 from tests.conftest import System
+from tests.support.answer_links import panel_tokens
 
 GRADED = ("voice_matters", "influence_local", "influence_regional", "influence_national")
 

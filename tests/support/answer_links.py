@@ -12,7 +12,7 @@ from services.access.consultation_links.use_cases import create_links
 from services.membership.panel.models import Drawn
 from services.membership.panel.use_cases import create_answer_links
 from services.membership.personal_data.vault import Vaults
-from tests.process import DATA_KEY, Running
+from tests.support.process import DATA_KEY, Running
 
 
 def consultation_key(access: Running, consultation_id: str, member_id: str) -> str:

@@ -1,7 +1,7 @@
 """Starts Samtal processes quickly by forking a server that has imported everything.
 
 Imports take most of the startup time. Each fork is a real process with its own environment, files
-and signals. `start` and `samtal` mirror the functions in `tests.process`.
+and signals. `start` and `samtal` mirror the functions in `tests.support.process`.
 """
 
 import gc
@@ -25,9 +25,9 @@ from typing import Any
 import orjson
 
 from infra.config import SERVICES
-from tests import process
-from tests.process import PROJECT, TIMEOUT_SECONDS, Running
 from tests.servers import free_ports
+from tests.support import process
+from tests.support.process import PROJECT, TIMEOUT_SECONDS, Running
 
 LARGEST = 200_000
 """The maximum size of a fork request (arguments and environment), in bytes."""
@@ -110,10 +110,12 @@ def launch(
     full = process.environment(home, ports, env or {})
     if "SAMTAL_DATABASE_URL" not in full and not any(home.glob("*.db")):
         # Copy migrated databases, because migrating takes most of the remaining startup time.
-        # (`tests.process` starts without databases.) The import is deferred, because the fork
+        # (`tests.support.process` starts without databases.) The import is deferred, because the fork
         # server must patch the standard library first.
         for service in services:
-            import_module("tests.databases").copy_empty_file(service, home / f"{service}.db")
+            import_module("tests.support.databases").copy_empty_file(
+                service, home / f"{service}.db"
+            )
     with log.open("ab") as output:
         forked = fork(["run", *services], full, output.fileno(), output.fileno())
     return Running(forked, services, ports, full, log)  # type: ignore[arg-type]
@@ -153,7 +155,9 @@ def fork(
     The first argument may be a Python script instead of a command. Scripts run with eventlet's
     monkey patching.
     """
-    assert env.get("LD_PRELOAD") == os.getenv("LD_PRELOAD"), "A fork ignores it: use tests.process."
+    assert env.get("LD_PRELOAD") == os.getenv("LD_PRELOAD"), (
+        "A fork ignores it: use tests.support.process."
+    )
     ours, theirs = os.pipe()
     is_green = arguments[0] == "run" or arguments[0].endswith(".py")
     origin, _ = _loaded("green" if is_green else "plain")
@@ -170,7 +174,7 @@ def _loaded(kind: str) -> tuple[socket.socket, subprocess.Popen[bytes]]:
     when the test process exits.
     """
     ours, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
-    command = [sys.executable, "-m", "tests.fork_server", str(theirs.fileno()), kind]
+    command = [sys.executable, "-m", "tests.support.fork_server", str(theirs.fileno()), kind]
     loaded = subprocess.Popen(command, cwd=PROJECT, pass_fds=[theirs.fileno()])
     theirs.close()
     return ours, loaded

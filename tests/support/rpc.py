@@ -8,7 +8,7 @@ from uuid import uuid4
 import pika
 from nameko.standalone.rpc import ClusterRpcProxy
 
-from tests.process import TIMEOUT_SECONDS
+from tests.support.process import TIMEOUT_SECONDS
 
 EXCHANGE = "nameko-rpc"
 

@@ -9,7 +9,7 @@ from sqlalchemy import text
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from tests.process import eventually
+from tests.support.process import eventually
 
 WAITING = """
 SELECT count(*) FROM pg_stat_activity

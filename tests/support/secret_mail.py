@@ -7,7 +7,7 @@ from functools import cache
 from pathlib import Path
 
 from tests.conftest import System
-from tests.process import eventually
+from tests.support.process import eventually
 
 CODE = re.compile(r"din kod för att logga in hos .*:\n\n(.+)")
 JOINING_CODE = re.compile(r"din kod för att bli medlem i .*:\n\n(.+)")

@@ -10,9 +10,9 @@ from pathlib import Path
 import requests
 
 from infra.config import SERVICES
-from tests.process import PROJECT, eventually
 from tests.servers import free_ports
 from tests.servers.process import clean_env
+from tests.support.process import PROJECT, eventually
 
 GATEWAY = PROJECT / "infra/deploy/gateway"
 CONFIGURATION = (GATEWAY / "nginx.conf").read_text(encoding="utf-8")

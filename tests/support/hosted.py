@@ -1,6 +1,6 @@
 """Runs pytest with eventlet's monkey patch, for tests that host a service in their own process.
 
-    python -m tests.hosted tests/membership/hosted_service.py [pytest options]
+    python -m tests.support.hosted tests/membership/hosted_service.py [pytest options]
 
 Such tests are in files named `hosted_*.py`. They can use nameko's fixtures.
 """
@@ -18,8 +18,8 @@ from pathlib import Path
 import pytest
 
 from infra.config import SERVICES
-from tests.process import environment
 from tests.servers import free_ports
+from tests.support.process import environment
 
 
 @pytest.fixture(autouse=True)

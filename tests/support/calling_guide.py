@@ -3,7 +3,7 @@
 import re
 from typing import Literal
 
-from tests.process import PROJECT
+from tests.support.process import PROJECT
 
 Client = Literal["nameko", "generated", "requests"]
 

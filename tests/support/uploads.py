@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from services.membership.imports.schemas import PART_BYTES
-from tests.process import Running, eventually
+from tests.support.process import Running, eventually
 
 BUSY = ("reading", "previewing", "applying")
 WAIT_SECONDS = 300

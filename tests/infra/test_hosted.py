@@ -4,8 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from tests import fork_server, hosted
-from tests.process import PROJECT
+from tests.support import fork_server, hosted
+from tests.support.process import PROJECT
+
+pytestmark = pytest.mark.long
 
 FILES = sorted(str(path.relative_to(PROJECT)) for path in PROJECT.glob("tests/**/hosted_*.py"))
 

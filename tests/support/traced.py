@@ -1,6 +1,6 @@
 """Runs the `samtal` command and writes its trace spans to a file on exit.
 
-Usage: `python -m tests.traced FILE run membership`
+Usage: `python -m tests.support.traced FILE run membership`
 """
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first

@@ -7,8 +7,8 @@ from typing import Any
 
 import psycopg2
 
-from tests.process import Running, eventually
 from tests.servers import PostgresServer
+from tests.support.process import Running, eventually
 
 WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'conversation'::regclass AND NOT granted"
 

@@ -1,0 +1,1 @@
+"""What the tests of several services share: processes, databases, browsers and sample data."""

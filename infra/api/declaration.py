@@ -67,6 +67,10 @@ class Route:
     """
     max_body: int = SMALL_BODY
     """The maximum size of the request body in bytes."""
+    writes: bool = False
+    """Whether the method's `session` commits, and the rows in its path are locked."""
+    checks_itself: tuple[str, ...] = ()
+    """What the method authorises in place of `Arguments`: ids in the path, or `unit`."""
 
     def authorise(self, caller: Caller) -> None:
         """Name the caller in the logs. Raise Forbidden unless the token has the scope."""

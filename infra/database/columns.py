@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 
 from sqlalchemy import BigInteger, DateTime, Dialect, Integer, TypeDecorator
-from sqlalchemy.orm import DeclarativeBase
+from sqlalchemy.orm import DeclarativeBase, Session
 
 BigKey = BigInteger().with_variant(Integer, "sqlite")
 
@@ -26,3 +26,7 @@ class Instant(TypeDecorator[datetime]):
 
 class Base(DeclarativeBase):
     """Base of all mapped classes. Each service has its own tables in its own database."""
+
+    @classmethod
+    def before_lock(cls, session: Session) -> None:
+        """Take the locks that a route must hold before it locks a row of this table."""

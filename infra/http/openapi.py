@@ -151,8 +151,8 @@ def list_routes(service_cls: type) -> list[tuple[Any, Route]]:
 
 
 def _tag(method: Any) -> tuple[str, str]:
-    """Return the name and description of the feature that defines a method."""
-    package = method.__module__.rpartition(".")[0]
+    """Return the name and description of the subject that defines a method."""
+    package = ".".join(method.__module__.split(".")[:3])
     if package.startswith("infra."):
         return "service", "What every service has: health checks, its feed and dead letters."
     return package.rpartition(".")[2], getdoc(sys.modules[package]) or ""

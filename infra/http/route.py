@@ -2,13 +2,14 @@
 
 from collections.abc import Callable
 from dataclasses import is_dataclass
-from typing import Any, TypeVar, get_args, get_origin, get_type_hints
+from typing import Any, get_args, get_origin, get_type_hints
 
 from nameko.extensions import register_entrypoint
 from nameko.web.handlers import HttpRequestHandler
 from werkzeug.wrappers import Response
 
 from infra.api.admission import Admission
+from infra.api.arguments import Arguments
 from infra.api.declaration import MAX_BODY, SMALL_BODY, Route, parse_body
 from infra.api.results import Created, Raw
 from infra.context import Client
@@ -28,7 +29,7 @@ from infra.rpc.entrypoint import RpcEntrypoint
 from infra.security.caller import Caller
 from infra.workers import Resources, run_worker
 
-Method = TypeVar("Method", bound=Callable[..., Any])
+Method = Callable[..., Any]
 
 
 def route(
@@ -42,6 +43,8 @@ def route(
     polled: bool = False,
     keyed: bool = False,
     max_body: int | None = None,
+    writes: bool | None = None,
+    checks_itself: tuple[str, ...] = (),
 ) -> Callable[[Method], Method]:
     """Expose the decorated method over HTTP. See `Route` for the options.
 
@@ -49,6 +52,7 @@ def route(
 
     The request and response classes come from the method's type hints. Pass `response` to override
     the response class. `max_body` defaults to MAX_BODY for a batch and SMALL_BODY otherwise.
+    `writes` defaults to true for every method but GET.
     """
 
     def register(function: Method) -> Method:
@@ -70,9 +74,13 @@ def route(
             keyed=keyed,
             redirected="parameters" in hints,
             max_body=max_body or _default_limit(hints.get("body")),
+            writes=method != "GET" if writes is None else writes,
+            checks_itself=checks_itself,
         )
+        arguments = Arguments(function, declared)
+        function = arguments.wrap()
         # Any argument can be personal data, and so can a member's id in a path.
-        sensitive = tuple(hints.keys() - {"return"})
+        sensitive = tuple(arguments.request_names)
         options = {"expected_exceptions": Problem, "sensitive_arguments": sensitive}
         register_entrypoint(function, HttpEntrypoint(declared, **options))
         if scope is not None and (content is not Raw or response is not None):

@@ -1,5 +1,7 @@
 """The routes and dependencies that all services share."""
 
+from collections.abc import Mapping
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from typing import Annotated, Any, ClassVar
 from uuid import UUID
@@ -12,7 +14,7 @@ from infra.errors import Forbidden, Unavailable
 from infra.events import feed, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
-from infra.http import Raw, not_found, openapi, route
+from infra.http import Raw, Route, not_found, openapi, route
 from infra.organisation.tree import ROOT
 from infra.security.caller import Caller
 from infra.service import gauges
@@ -39,6 +41,7 @@ OVERRIDABLE = (
     "find_page",
     "hosts_others",
     "invalidate_caches",
+    "open_session",
     "prepare",
     "read_gauges",
     "unit_tree",
@@ -105,6 +108,13 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     def find_page(cls, path: str, settings: Config) -> Raw:
         """Return the web page for a path that no route has."""
         return not_found.PAGE
+
+    def open_session(
+        self, route: Route, request: Mapping[str, Any]
+    ) -> AbstractContextManager[Session]:
+        """Open the transaction that a route's method gets as `session`."""
+        database: Database = self.database
+        return database.transaction() if route.writes else database.read_only()
 
     @route("GET", "/health/live", None, polled=True)
     def check_live(self) -> Liveness:

@@ -110,8 +110,8 @@ def launch(
     full = process.environment(home, ports, env or {})
     if "SAMTAL_DATABASE_URL" not in full and not any(home.glob("*.db")):
         # Copy migrated databases, because migrating takes most of the remaining startup time.
-        # (`tests.support.process` starts without databases.) The import is deferred, because the fork
-        # server must patch the standard library first.
+        # (`tests.support.process` starts without databases.) The import is deferred, because the
+        # fork server must patch the standard library first.
         for service in services:
             import_module("tests.support.databases").copy_empty_file(
                 service, home / f"{service}.db"

@@ -1,0 +1,144 @@
+"""Gives a route's method its transaction and the rows in its path, after checking the caller.
+
+docs/contributing/add-a-route.md shows how a method asks for them.
+"""
+
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass
+from functools import wraps
+from inspect import Parameter, Signature, signature
+from typing import Annotated, Any, get_args, get_origin, get_type_hints
+
+from sqlalchemy.orm import Session
+
+from infra.api.declaration import PATH_VARIABLE, Route
+from infra.database import Base
+from infra.database.queries import get_row
+from infra.organisation.tree import Tree
+from infra.security.caller import Caller
+
+REQUEST_PARTS = ("body", "query", "headers", "parameters")
+
+UNCONVERTED = (
+    "services.access.",
+    # -
+    "services.campaign.",
+    # -
+    "services.mail.",
+    # -
+    "services.membership.",
+    # -
+    "services.metrics.",
+    # -
+    "services.training.",
+)
+"""The services whose routes still check their ids and units themselves."""
+
+
+def check_reachable(caller: Caller, tree: Tree, row: Any) -> None:
+    caller.must_reach(tree, row.unit)
+
+
+@dataclass(frozen=True)
+class PathRow:
+    """A row that a path variable names. `check` raises Forbidden if the caller may not have it."""
+
+    variable: str
+    model: type[Base]
+    check: Callable[[Caller, Tree, Any], None] = check_reachable
+
+    def load(self, session: Session, request: Mapping[str, Any], *, lock: bool) -> Base:
+        if lock:
+            self.model.before_lock(session)
+        return get_row(session, self.model, request[self.variable], lock=lock)
+
+
+class Arguments:
+    """How a request becomes the arguments of one method.
+
+    Raises TypeError if the method would get an id from its path that nothing has authorised.
+    """
+
+    def __init__(self, method: Callable[..., Any], route: Route) -> None:
+        self.method, self.route = method, route
+        self.names = list(signature(method).parameters)[1:]
+        variables = [match["name"] for match in PATH_VARIABLE.finditer(route.url)]
+        self.request_names = variables + [name for name in self.names if name in REQUEST_PARTS]
+        self.rows = _find_rows(method, variables)
+        if self.rows and route.writes and "session" not in self.names:
+            raise TypeError(f"Give {method.__name__} a `session`, or its changes are not stored.")
+        self.checks_unit = route.scope is not None and "unit" not in route.checks_itself
+        if method.__module__.startswith(UNCONVERTED):
+            self.checks_unit = False
+        # The scope `ops` needs a party-wide token.
+        elif route.scope not in (None, "ops"):
+            self._check_ids(variables)
+
+    def _check_ids(self, variables: Collection[str]) -> None:
+        checked = {*self.route.checks_itself, *(row.variable for row in self.rows.values())}
+        for variable in variables:
+            if variable.endswith("_id") and variable not in checked:
+                raise TypeError(
+                    f"Nothing authorises {variable} of {self.method.__name__}. Take its row as an "
+                    "argument, or check it in the method and name it in `checks_itself`."
+                )
+
+    def wrap(self) -> Callable[..., Any]:
+        """Return the method as nameko calls it, with the path values and the request's parts."""
+        names = ("self", *self.request_names)
+        outer = Signature([Parameter(name, Parameter.POSITIONAL_OR_KEYWORD) for name in names])
+
+        @wraps(self.method)
+        def call(*args: Any, **kwargs: Any) -> Any:
+            request = outer.bind(*args, **kwargs).arguments
+            return self._call(request.pop("self"), request)
+
+        # nameko redacts a worker's arguments by the signature.
+        call.__signature__ = outer  # type: ignore[attr-defined]
+        return call
+
+    def _call(self, service: Any, request: dict[str, Any]) -> Any:
+        if "session" in self.names:
+            with service.open_session(self.route, request) as session:
+                arguments = self._authorise(service, session, request, lock=self.route.writes)
+                return self.method(service, **arguments)
+        if self.rows or "tree" in self.names or self._units(request):
+            with service.database.read_only() as session:
+                request = self._authorise(service, session, request, lock=False)
+        return self.method(service, **request)
+
+    def _authorise(
+        self, service: Any, session: Session, request: dict[str, Any], *, lock: bool
+    ) -> dict[str, Any]:
+        """Check the request's units and rows, and return the method's arguments."""
+        values, units = {**request, "session": session}, self._units(request)
+        if units or self.rows or "tree" in self.names:
+            tree = values["tree"] = service.unit_tree(session, lock=lock and "tree" in self.names)
+            for unit in units:
+                service.caller.must_reach(tree, unit)
+                tree.check_known(unit)
+            for name, row in self.rows.items():
+                values[name] = row.load(session, request, lock=lock)
+                row.check(service.caller, tree, values[name])
+        return {name: values[name] for name in self.names}
+
+    def _units(self, request: Mapping[str, Any]) -> list[str]:
+        """Return the `unit` of the path, the query and the body, if they have one to check."""
+        if not self.checks_unit:
+            return []
+        parts = [getattr(request.get(part), "unit", None) for part in ("query", "body")]
+        return [unit for unit in (request.get("unit"), *parts) if isinstance(unit, str)]
+
+
+def _find_rows(method: Callable[..., Any], variables: Collection[str]) -> dict[str, PathRow]:
+    """Match each model parameter to a path variable, such as `policy_input` to `input_id`."""
+    hints, rows = get_type_hints(method, include_extras=True), {}
+    del hints["return"]
+    for name, hint in hints.items():
+        model, *check = get_args(hint) if get_origin(hint) is Annotated else (hint,)
+        if isinstance(model, type) and issubclass(model, Base):
+            matching = [each for each in variables if f"{name}_id".endswith(each)]
+            if len(matching) != 1:
+                raise TypeError(f"The path of {method.__name__} needs one variable {name}_id.")
+            rows[name] = PathRow(matching[0], model, *check)
+    return rows

@@ -150,6 +150,15 @@ class Client:
             time.sleep(max(retry_after, RETRY_DELAYS_SECONDS[retries]))
             retries += 1
 
+    def download(self, service: str, path: str, headers: Mapping[str, str]) -> bytes:
+        try:
+            response = self._send(service, "GET", path, CONNECT_READ_TIMEOUTS, headers)
+        except requests.RequestException as error:
+            raise self._unreachable(service, error) from error
+        if not response.ok:
+            raise Refused(service, f"GET {path}", response)
+        return response.content
+
     def get_once(self, service: str, path: str) -> Json:
         return _content(service, f"GET {path}", self._send_once(service, path))
 

@@ -121,7 +121,7 @@ def _find_owner(client: Client, name: str, email: str) -> Json | None:
     if not owners and any(is_same_name(name, each["contact"]["name"]) for each in matches):
         raise click.ClickException(
             "This person has left the party. Choose a current member, or import a row with their "
-            "new day of joining first: samtal import members --update FILE"
+            "new day of joining first: samtal import members FILE"
         )
     return owners[0] if owners else None
 

@@ -26,11 +26,12 @@ def check_no_real_data(settings: Config, client: Client) -> None:
     """Raise ClickException if real members, prospects or conversations are stored."""
     if settings.plays_demo:
         return
-    # Use the funnel, because the prospect list includes only prospects waiting to be contacted.
-    funnel = client.get("membership", "/funnel", unit=ROOT)
     stored = {
         "members": client.get("membership", "/members", unit=ROOT, limit=1)["items"],
-        "prospects": any(source["prospects"] for source in funnel["sources"]),
+        "prospects": any(
+            client.get("membership", "/prospects", status=status, limit=1)["items"]
+            for status in ("registered", "asked", "declined")
+        ),
         "conversations": client.get("campaign", "/conversations", unit=ROOT, limit=1)["items"],
     }
     for kind, is_stored in stored.items():

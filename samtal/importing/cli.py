@@ -9,28 +9,33 @@ import click
 
 from infra import config
 from infra.organisation.tree import ROOT
-from infra.tables.cells import UNCLEAR_ORDER
-from infra.tables.columns import Columns, header_test
+from infra.tables.cells import UNCLEAR_ORDER, restore_unit_code
+from infra.tables.columns import NAME_PARTS, Columns, check_columns, header_test
 from infra.tables.errors import TableError
+from infra.tables.fields import types_of
 from infra.tables.tables import Layout, Table, read
-from samtal.client import Client
+from infra.validation.schema import schema_of
+from samtal.client import Client, Json
 from samtal.data_key import exposure
 from samtal.demo.separation import check_not_demo
 from samtal.importing import organisation
-from samtal.importing.columns import choose_columns, chosen_columns, column_notes
-from samtal.importing.importer import Importer, Reject
+from samtal.importing.columns import choose_columns, chosen_columns, column_notes, read_columns
+from samtal.importing.importer import Importer
 from samtal.importing.options import (
     TableOptions,
     file_options,
     table_options,
     unit_option,
 )
-from samtal.importing.rejects import rejects_file
+from samtal.importing.rejects import open_rejects
 from samtal.importing.summary import Summary
+from samtal.importing.upload import Upload
 from samtal.terminal import progress
-from services.membership.import_files.items import MEMBER_KEYS, RowRules
+from services.campaign.conversations.schemas import ConversationRequest
+from services.membership.import_files.items import RowRules
+from services.membership.import_files.unit_names import UnitNames
 from services.membership.members.models import HOME_KINDS
-from services.membership.register.schemas import FIELD_TYPES
+from services.training.completions.schemas import SessionCompletionRequest
 
 OPTIONS = {"sheet": "--sheet", "header": "--header-row", "encoding": "--encoding"}
 """The option that solves each kind of problem with a file."""
@@ -50,8 +55,7 @@ def command() -> None:
     """Import tables from CSV, .xlsx and .ods files.
 
     Columns are named like the fields of the HTTP API, or as in common Swedish and English
-    registers. On a terminal, the command asks for the meaning of other columns, shows the first
-    rows and remembers the answers. It names everything in the file that it does not import.
+    registers. The command names everything in the file that it does not import.
     Importing a file again changes nothing.
     """
 
@@ -75,29 +79,30 @@ def units(file: Path, first: bool, **layout: Any) -> None:
 @command.command("members")
 @table_options
 @unit_option
-@click.option("--update", is_flag=True, help="Apply the rows that differ, after a summary.")
-def members(unit: str | None, update: bool, **values: Any) -> None:
-    """Import members, with their posts, and former members with `left_on` and `reason`.
+@click.option("--ended", type=int, help="Confirm that the file ends this many memberships.")
+def members(unit: str | None, ended: int | None, **values: Any) -> None:
+    """Upload a file of members, print the preview and apply it, as the page does.
 
     Each row needs an id, a personal_number, a member_number, an email or a phone. A row that
-    differs from the stored member is rejected, unless you pass --update.
+    differs from the stored member changes that member. On a terminal, the command asks first.
     """
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
-    options = TableOptions(**values)
-    rules = RowRules(MEMBER_KEYS, {}, unit, HOME_KINDS, options.date_order)
-    client = _client(scopes)
-    importer = Importer(client, "membership", "/members", rules, more_fields=FIELD_TYPES)
+    options, client = TableOptions(**values), _client(scopes)
+    code = ROOT if unit is None else _code_of_unit(client, unit)
     if warning := exposure(config.load()):
         click.echo(f"Warning: {warning}", err=True)
-    table, columns = _open(importer, "members", options)
-    if update:
-        preview = _run(importer, table, columns, {"update": True, "dry_run": True})
-        click.echo(f"Preview: {_counts(preview, 'update')}")
-        check_leaves(client, preview.leaves)
-        if _is_terminal():
-            _print(preview.rejections())
-            click.confirm("Continue?", abort=True)
-    _import(importer, table, columns, options.rejects, "update" if update else "compare")
+    upload = Upload(client)
+    with open_rejects(options.rejects, options.file) as rejects:
+        try:
+            preview = _preview(upload, code, options)
+            _confirm(upload.summarise(preview), preview, ended)
+            result = upload.apply(preview["counts"]["ended"])
+        except BaseException:
+            upload.cancel()
+            raise
+        if options.rejects:
+            rejects.write(upload.download_rejected())
+    _report(upload.summarise(result), options)
 
 
 @command.command("conversations")
@@ -108,8 +113,8 @@ def conversations(unit: str | None, **values: Any) -> None:
     options = TableOptions(**values)
     client = _client(["membership:read", "campaign:read", "campaign:write"])
     rules = RowRules(("id",), unit=unit, date_order=options.date_order)
-    importer = Importer(client, "campaign", "/conversations", rules)
-    _import(importer, *_open(importer, "conversations", options), options.rejects)
+    fields = types_of(schema_of(ConversationRequest))
+    _import(Importer(client, "campaign", "/conversations", fields, rules), "conversations", options)
 
 
 @command.command("completions")
@@ -123,27 +128,43 @@ def completions(session: UUID | None, on: str | None, **values: Any) -> None:
     """
     options = TableOptions(**values)
     defaults = {"session_id": str(session or ""), "completed_on": on or ""}
-    importer = Importer(
-        _client(["membership:personal", "training:read", "training:write"]),
-        "training",
-        "/completions",
-        RowRules(("member_number", "member_id"), defaults, date_order=options.date_order),
-        "/sessions/{session_id}/completions",
-        {"session_id": "string", "member_number": "string"},
-    )
-    _import(importer, *_open(importer, "completions", options), options.rejects)
+    client = _client(["membership:personal", "training:read", "training:write"])
+    rules = RowRules(("member_number", "member_id"), defaults, date_order=options.date_order)
+    fields = types_of(schema_of(SessionCompletionRequest)) | {"member_number": "string"}
+    _import(Importer(client, "training", "/completions", fields, rules), "completions", options)
 
 
-def check_leaves(client: Client, leaves: int) -> None:
-    """Ask before half the memberships end. Without a terminal, refuse. One leave is no mistake."""
-    if leaves < 2:
-        return
-    total = client.get("membership", "/member-list/counts", unit=ROOT)["all"]
-    if leaves * 2 >= total:
-        text = f"The file ends or corrects {leaves} memberships, and the party has {total} members."
+def _code_of_unit(client: Client, name: str) -> str:
+    units = UnitNames(client.pages("membership", "/units"), HOME_KINDS)
+    try:
+        return units.code_of(restore_unit_code(name))
+    except ValueError as error:
+        raise click.ClickException(f"--unit: {error}") from error
+
+
+def _preview(upload: Upload, unit: str, options: TableOptions) -> Json:
+    """Upload and preview the file. `--columns` overrides the fields that membership proposes."""
+    chosen = read_columns(options.columns) if options.columns else {}
+    layout = Layout(encoding=options.encoding, sheet=options.sheet, header_row=options.header_row)
+    table = upload.read(options.file, unit, layout)
+    columns = {
+        each["name"]: chosen.get(each["name"], each["field"] or "") for each in table["columns"]
+    }
+    _print(table["notes"] + column_notes(columns))
+    check_columns(columns, [field for field in table["fields"] if field not in NAME_PARTS])
+    return upload.preview([field or None for field in columns.values()], options.date_order)
+
+
+def _confirm(summary: Summary, preview: Json, ended: int | None) -> None:
+    click.echo(f"Preview: {summary.totals()}")
+    if preview["ends_many"] and ended != (count := summary.counts["ended"]):
+        text = f"The file ends {count} of {preview['members']} memberships."
         if not _is_terminal():
-            raise click.ClickException(f"{text} Nothing was changed. Confirm it on a terminal.")
+            raise click.ClickException(f"{text} Nothing was changed. Confirm with --ended {count}.")
         click.confirm(f"{text} Is that right?", abort=True)
+    if _is_terminal():
+        _print(summary.rejections())
+        click.confirm("Apply the file?", abort=True)
 
 
 def _client(scopes: list[str]) -> Client:
@@ -164,40 +185,26 @@ def _open(importer: Importer, name: str, options: TableOptions) -> tuple[Table, 
     return table, columns
 
 
-def _import(
-    importer: Importer, table: Table, columns: Columns, rejects: Path | None, mode: str = ""
-) -> None:
-    """Import the table and print the summary. Exits with status 1 if a row was rejected."""
-    with rejects_file(rejects, table) as reject:
-        summary = _run(importer, table, columns, {mode: True} if mode else {}, reject)
+def _import(importer: Importer, name: str, options: TableOptions) -> None:
+    table, columns = _open(importer, name, options)
+    with open_rejects(options.rejects, options.file) as rejects, progress() as bars:
+        task = bars.add_task(f"Importing {table.path.name}", total=table.last_row)
+        summary = importer.run(
+            table, columns, rejects, lambda row: bars.update(task, completed=row)
+        )
+    _report(summary, options)
+
+
+def _report(summary: Summary, options: TableOptions) -> None:
+    """Print the summary. Exits with status 1 if a row was rejected."""
     _print(summary.rejections(), err=True)
     if any(UNCLEAR_ORDER in problem for problem in summary.rejected):
         click.echo("--date-order chooses the order of day and month.", err=True)
-    if summary.rejected and rejects is None:
+    if summary.rejected and options.rejects is None:
         click.echo("--rejects FILE writes every rejected row to a file, to correct.", err=True)
-    click.echo(f"{table.path.name}: {_counts(summary, mode)}")
+    click.echo(f"{options.file.name}: {summary.totals()}")
     if summary.rejected:
         sys.exit(1)
-
-
-def _counts(summary: Summary, mode: str) -> str:
-    has_changes = mode == "update" or summary.counts["changed"]
-    statuses = ("created", *(["changed"] if has_changes else []), "exists", "rejected")
-    return ", ".join(f"{summary.counts[status]} {status}" for status in statuses)
-
-
-def _run(
-    importer: Importer,
-    table: Table,
-    columns: Columns,
-    options: dict[str, bool],
-    reject: Reject = lambda row, problem: None,
-) -> Summary:
-    with progress() as bars:
-        task = bars.add_task(f"Importing {table.path.name}", total=table.last_row)
-        return importer.run(
-            table, columns, options, reject, lambda row: bars.update(task, completed=row)
-        )
 
 
 def _print(lines: list[str], *, err: bool = False) -> None:

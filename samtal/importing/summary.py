@@ -1,6 +1,6 @@
 """Summarises the outcome of an import."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from dataclasses import dataclass, field
 
 from infra.tables.lists import MAX_LISTED, name_rows
@@ -8,12 +8,13 @@ from infra.tables.lists import MAX_LISTED, name_rows
 
 @dataclass
 class Summary:
-    counts: Counter[str] = field(default_factory=Counter)
+    counts: dict[str, int] = field(default_factory=dict)
     """The number of rows for each result status."""
-    leaves: int = 0
-    """The number of changed rows that have a leave."""
     rejected: dict[str, list[int]] = field(default_factory=lambda: defaultdict(list))
     """The row numbers of rejected rows, grouped by reason."""
+
+    def totals(self) -> str:
+        return ", ".join(f"{count} {status}" for status, count in self.counts.items())
 
     def rejections(self) -> list[str]:
         """Return one line per rejection reason. Reasons beyond MAX_LISTED share one line."""

@@ -102,7 +102,7 @@ def test_members_without_id_are_matched_by_personal_number(
         "0117,2026-01-03,digital,Bo Ek,19810101-1230,,,\n"
     )
     assert "2 created" in operate(running, "import", "members", str(path)).stdout
-    assert "2 exists" in operate(running, "import", "members", str(path)).stdout
+    assert "2 unchanged" in operate(running, "import", "members", str(path)).stdout
     eventually(lambda: count(running, "0117", "members_total") == 2, "both are counted")
     events = running.call("GET", "membership", "/events?limit=5000").text
     assert "19800101" not in events

@@ -77,7 +77,7 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
     row = f"{uuid4().hex};Christina M. Oberg;Åsele;1998-05-04;{email}"
     file.write_text(f"Medlemsnr;Namn;Kommun;Medlem sedan;E-post\n{row}\n", "utf-8")
     assert "0 created, 1 changed" in samtal(embedded, "import", "members", str(file)).stdout
-    assert "0 created, 1 exists" in samtal(embedded, "import", "members", str(file)).stdout
+    assert "1 unchanged" in samtal(embedded, "import", "members", str(file)).stdout
     (member,) = ok(embedded.call("GET", "membership", "/members?unit=2463"))["items"]
     assert (member["id"], member["joined_on"]) == (member_id, "1998-05-04")
     eventually(lambda: count("members_total", "2463", year) == 1, "the correction is counted")

@@ -2,16 +2,13 @@
 
 import csv
 from pathlib import Path
-from typing import Any
-from unittest.mock import Mock, patch
+from unittest.mock import patch
 from uuid import uuid4
 
 import pytest
-from click import ClickException
 from stdnum.luhn import calc_check_digit
 
-from samtal.client import Client
-from samtal.importing.cli import check_leaves
+from samtal.importing.upload import Upload
 from tests.infra.tables.spreadsheets import SAVED
 from tests.samtal.in_process import operate
 from tests.support.process import Running, eventually
@@ -24,7 +21,7 @@ def personal_number(number: int) -> str:
     return f"{born}-{serial}{calc_check_digit(born[2:] + serial)}"
 
 
-def register(folder: Path, unit: str, rows: int, first: int = 0) -> Path:
+def register(folder: Path, unit: str, rows: int) -> Path:
     """Write a CSV file of members in Excel's format, and return its path.
 
     The members have no ids, and their join dates alternate between 2023 and 2024.
@@ -33,7 +30,7 @@ def register(folder: Path, unit: str, rows: int, first: int = 0) -> Path:
     lines = ["unit;joined_on;source;name;personal_number"]
     lines += [
         f'{unit};{2023 + n % 2}-03-04;import;"Åsa\r\nÖberg {n}";{personal_number(n)}'
-        for n in range(first, first + rows)
+        for n in range(rows)
     ]
     path.write_text("\r\n".join(lines), encoding="cp1252", newline="")
     return path
@@ -55,36 +52,23 @@ def run_import(running: Running, *arguments: object, ok: bool = True) -> list[st
     return (result.stdout + result.stderr).splitlines()
 
 
-def import_members(running: Running, path: Path) -> str:
-    return operate(running, "import", "members", path).stdout
-
-
-def test_interrupted_import_resumes_without_counting_members_twice(
-    running: Running, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.long
+def test_interrupted_import_is_cancelled_and_can_be_repeated(
+    running: Running, tmp_path: Path
 ) -> None:
-    def post_and_die(client: Client, service: str, path: str, *more: Any) -> Any:
-        response = client.call(service, "POST", path, *more)
-        if path == "/members/batch":
-            raise KeyboardInterrupt
-        return response
-
-    monkeypatch.setattr("samtal.importing.importer.BATCH_SIZE", 10)
     path = register(tmp_path, "0180", ROWS)
-    with patch.object(Client, "post", post_and_die):
+    with patch.object(Upload, "apply", side_effect=KeyboardInterrupt):
         run_import(running, "members", path, ok=False)
-    eventually(lambda: members(running, "0180") > 0, "some are imported")
-    assert members(running, "0180") < ROWS
-    result = import_members(running, path)
-    assert "0 rejected" in result
-    assert f"{ROWS} created" not in result
+    assert running.call("GET", "membership", "/imports").json()["items"][0]["status"] == "cancelled"
+
+    assert f"{ROWS} created" in operate(running, "import", "members", path).stdout
+
     eventually(lambda: members(running, "0180") == ROWS, "each is counted once")
-    assert f"0 created, {ROWS} exists, 0 rejected" in import_members(running, path)
     years = {year: goal(running, "members_recruited", "0180", year) for year in (2023, 2024, 2026)}
     assert years == {2023: ROWS // 2, 2024: ROWS // 2, 2026: 0}
 
 
-def test_creating_member_by_personal_number_is_idempotent(running: Running, tmp_path: Path) -> None:
-    path = register(tmp_path, "0181", 1, first=ROWS)
+def test_creating_member_by_personal_number_is_idempotent(running: Running) -> None:
     responses = []
     for _ in range(2):
         body = {
@@ -97,7 +81,6 @@ def test_creating_member_by_personal_number_is_idempotent(running: Running, tmp_
         responses.append(running.call("POST", "membership", "/members", body))
     assert [response.status_code for response in responses] == [201, 200]
     assert responses[0].json()["id"] == responses[1].json()["id"]
-    assert "1 created" in import_members(running, path)
 
 
 def test_course_completions_are_matched_by_member_number(running: Running, tmp_path: Path) -> None:
@@ -124,7 +107,7 @@ def test_course_completions_are_matched_by_member_number(running: Running, tmp_p
 def test_summary_reports_skipped_sheets_and_rejected_rows(running: Running) -> None:
     lines = run_import(running, "members", SAVED / "members.xlsx", ok=False)
     assert "Sheet “Gammal” is not imported: it is hidden." in lines
-    assert "members.xlsx: 1 created, 0 exists, 4 rejected" in lines
+    assert "members.xlsx: 1 created, 0 changed, 0 ended, 4 rejected, 0 unchanged" in lines
     assert [line[:27] for line in lines if line.startswith("row")] == [
         "row 5: email: The cell has ",
         "row 7: The row is hidden or",
@@ -135,10 +118,14 @@ def test_summary_reports_skipped_sheets_and_rejected_rows(running: Running) -> N
     assert [member["joined_on"] for member in members].count("2024-03-01") == 1
 
 
-def test_unit_option_applies_to_whole_file(running: Running, tmp_path: Path) -> None:
+def test_options_choose_unit_columns_encoding_and_date_order(
+    running: Running, tmp_path: Path
+) -> None:
     path = tmp_path / "klubb.csv"
-    path.write_text("Medlemsnr;Namn;Medlem sedan;Källa\nK-1;Bo Ek;2/1/2025;\n", encoding="utf-8")
-    options = ("--date-order", "dmy", "--unit")
+    path.write_text("Medlemsnr;Namn;Började;Källa\nK-1;Bo Ek;2/1/2025;\n", encoding="cp850")
+    columns = tmp_path / "columns.toml"
+    columns.write_text('"Började" = "joined_on"', encoding="utf-8")
+    options = ("--columns", columns, "--encoding", "cp850", "--date-order", "dmy", "--unit")
     refused = run_import(running, "members", path, *options, "Ystda", ok=False)
     assert "Did you mean Ystad (1286)?" in refused[-1]
 
@@ -160,15 +147,7 @@ def test_conversations_with_duplicate_id_or_wrong_unit_are_rejected(
     assert any(line.startswith("row 4: unit: Solna (0184) is not within") for line in lines)
 
 
-def test_duplicate_member_row_does_not_overwrite_first(running: Running, tmp_path: Path) -> None:
-    path = tmp_path / "twice.csv"
-    rows = "T-1;Bo Ek;184;2025-01-02\nT-1;Al Ek;184;2025-01-02\n"
-    path.write_text(f"Medlemsnr;Namn;Kommun;Medlem sedan\n{rows}")
-    run_import(running, "members", path, ok=False)
-    lines = run_import(running, "members", path, "--update", ok=False)
-    assert "twice.csv: 0 created, 0 changed, 1 exists, 1 rejected" in lines
-
-
+@pytest.mark.long
 def test_problem_column_is_not_duplicated_when_rejected_rows_are_reimported(
     running: Running, tmp_path: Path
 ) -> None:
@@ -177,7 +156,9 @@ def test_problem_column_is_not_duplicated_when_rejected_rows_are_reimported(
     run_import(running, "members", path, "--rejects", first, ok=False)
     run_import(running, "members", first, "--rejects", second, ok=False)
     for file in (first, second):
-        header, short, long = csv.reader(file.read_text(encoding="utf-8").splitlines())
+        header, short, long = csv.reader(
+            file.read_text(encoding="utf-8").splitlines(), delimiter=";"
+        )
         assert header == ["\ufeffMedlemsnr", "Namn", "Kommun", "problem"]
         assert (short[:3], long[:3], long[4:]) == (["R-1", "Åsa", ""], ["R-2", "Bo", "1280"], ["x"])
         assert file.stat().st_mode & 0o077 == 0
@@ -194,7 +175,9 @@ def test_invalid_member_number_rejects_only_its_row(running: Running, tmp_path: 
 
 
 @pytest.mark.long
-def test_update_option_applies_only_newer_data(running: Running, tmp_path: Path) -> None:
+def test_newer_file_changes_members_after_confirming_leaves(
+    running: Running, tmp_path: Path
+) -> None:
     def file(name: str, *rows: str) -> Path:
         header = "Medlemsnr;Namn;Kommunkod;Medlem sedan;Utträdesdatum;Orsak"
         (tmp_path / name).write_text("\n".join([header, *rows]), encoding="utf-8")
@@ -214,63 +197,43 @@ def test_update_option_applies_only_newer_data(running: Running, tmp_path: Path)
     )
     run_import(running, "members", old)
 
-    lines = run_import(running, "members", new, ok=False)
-    assert "row 2: Differs from the register in left_on, reason. --update applies the row." in lines
-    assert "new.csv: 0 created, 0 exists, 3 rejected" in lines
-    lines = run_import(running, "members", new, "--update")
-    assert "new.csv: 0 created, 3 changed, 0 exists, 0 rejected" in lines
+    lines = run_import(running, "members", new, "--unit", "1266", ok=False)
+    assert "Preview: 0 created, 2 changed, 1 ended, 0 rejected, 0 unchanged" in lines
+    assert "ends 1 of 2 memberships. Nothing was changed. Confirm with --ended 1." in lines[-1]
+    lines = run_import(running, "members", new, "--unit", "1266", "--ended", 1)
+    assert "new.csv: 0 created, 2 changed, 1 ended, 0 rejected, 0 unchanged" in lines
 
     def goals() -> list[int]:
         recruited = [goal(running, "members_recruited", "1266", year) for year in (2023, 2025)]
         return [*recruited, goal(running, "members_left", "1266", 2025), members(running, "1266")]
 
     eventually(lambda: goals() == [0, 2, 1, 2], "the goals follow")
-    assert "new.csv: 0 created, 3 exists, 0 rejected" in run_import(running, "members", new)
-    lines = run_import(running, "members", old, "--update", ok=False)
-    assert "old.csv: 0 created, 1 changed, 0 exists, 2 rejected" in lines
 
 
-def test_update_accepts_file_with_only_some_columns(running: Running, tmp_path: Path) -> None:
+def test_file_with_some_columns_changes_only_those(running: Running, tmp_path: Path) -> None:
     member = {"unit": "1267", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
     running.call("POST", "membership", "/members", {**member, "member_number": "P-1"})
     path = tmp_path / "fees.csv"
-    path.write_text("Medlemsnr;Betald till\nP-1;2030-12-31\n")
+    rows = "P-1;;Ek;\nP-1;;;2030-12-31\nP-1;;;2025-12-31\n"
+    path.write_text(f"Medlemsnr;Förnamn;Efternamn;Betald till\n{rows}", encoding="utf-8")
 
-    run_import(running, "members", path, "--update")
+    lines = run_import(running, "members", path, ok=False)
 
+    assert any(line.startswith("row 2: name: Fill in both") for line in lines)
     (stored,) = running.call("GET", "membership", "/members?unit=1267").json()["items"]
     assert (stored["paid_until"], stored["source"]) == ("2030-12-31", "digital")
 
 
-def test_second_row_for_same_member_is_rejected(running: Running, tmp_path: Path) -> None:
-    member = {"unit": "1270", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
-    numbers = {"member_number": "D-1", "personal_number": personal_number(ROWS + 2)}
-    running.call("POST", "membership", "/members", member | numbers)
-    path = tmp_path / "fees.csv"
-    rows = f"D-1;;2030-12-31\n;{numbers['personal_number']};2025-12-31\n"
-    path.write_text(f"Medlemsnr;Personnummer;Betald till\n{rows}")
+def test_import_on_terminal_waits_for_consent(running: Running, tmp_path: Path) -> None:
+    path = tmp_path / "new.csv"
+    path.write_text("Medlemsnr;Namn;Kommun;Medlem sedan\nT-1;Bo Ek;1270;2025-01-02\n")
+    with patch("samtal.importing.cli._is_terminal", return_value=True):
+        lines = run_import(running, "members", path, ok=False)
 
-    lines = run_import(running, "members", path, "--update", ok=False)
-
-    assert "Preview: 0 created, 1 changed, 0 exists, 1 rejected" in lines
-    assert "row 3: Row 2 is the same member. Keep one of them." in lines
-    (stored,) = running.call("GET", "membership", "/members?unit=1270").json()["items"]
-    assert stored["paid_until"] == "2030-12-31"
+    assert any(line.startswith("Apply the file?") for line in lines)
+    assert running.call("GET", "membership", "/members?unit=1270").json()["items"] == []
 
 
-def test_update_rejects_last_name_without_first_name(running: Running, tmp_path: Path) -> None:
-    member = {"unit": "1272", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
-    running.call("POST", "membership", "/members", {**member, "member_number": "H-1"})
-    path = tmp_path / "names.csv"
-    path.write_text("Medlemsnr;Förnamn;Efternamn\nH-1;;Ek\n", encoding="utf-8")
-
-    lines = run_import(running, "members", path, "--update", ok=False)
-
-    assert any(line.startswith("row 2: name: Fill in both") for line in lines)
-
-
-def test_update_refuses_to_end_half_the_party_without_terminal() -> None:
-    client = Mock(get=lambda *_, **__: {"all": 10})
-    check_leaves(client, 4)
-    with pytest.raises(ClickException, match="5 memberships, and the party has 10"):
-        check_leaves(client, 5)
+def test_unreadable_file_names_the_option_that_helps(running: Running) -> None:
+    lines = run_import(running, "members", SAVED / "members.xlsx", "--sheet", "Nej", ok=False)
+    assert lines[-1] == "The option is --sheet."

@@ -3,23 +3,23 @@
 import pytest
 
 from infra.errors import Invalid
-from infra.http import openapi
-from samtal.importing.openapi_fields import OpenApiFields
-from services.campaign.service import CampaignService
-from services.membership.service import MembershipService
+from infra.tables.fields import BodyFields, types_of
+from infra.validation.schema import schema_of
+from services.campaign.conversations.schemas import ConversationRequest
+from services.membership.members.schemas import MemberRequest
 
 
 @pytest.fixture(scope="module")
-def member() -> OpenApiFields:
-    return OpenApiFields(openapi.document(MembershipService), "/members")
+def member() -> BodyFields:
+    return BodyFields(types_of(schema_of(MemberRequest)))
 
 
 @pytest.fixture(scope="module")
-def conversation() -> OpenApiFields:
-    return OpenApiFields(openapi.document(CampaignService), "/conversations")
+def conversation() -> BodyFields:
+    return BodyFields(types_of(schema_of(ConversationRequest)))
 
 
-def test_numbers_and_lists_are_converted(conversation: OpenApiFields) -> None:
+def test_numbers_and_lists_are_converted(conversation: BodyFields) -> None:
     cells = {
         "id": "0123",
         "unit": "0114",
@@ -35,7 +35,7 @@ def test_numbers_and_lists_are_converted(conversation: OpenApiFields) -> None:
     }
 
 
-def test_dotted_column_names_become_nested_fields(member: OpenApiFields) -> None:
+def test_dotted_column_names_become_nested_fields(member: BodyFields) -> None:
     cells = {"union.organisation": "Kommunal", "union.official": "ja", "affiliations": "ssu"}
     assert member.body(cells) == {
         "union": {"organisation": "Kommunal", "official": True},
@@ -43,11 +43,11 @@ def test_dotted_column_names_become_nested_fields(member: OpenApiFields) -> None
     }
 
 
-def test_phone_number_stays_text(member: OpenApiFields) -> None:
+def test_phone_number_stays_text(member: BodyFields) -> None:
     assert member.body({"phone": "0701234567"}) == {"phone": "0701234567"}
 
 
-def test_non_numeric_count_is_refused_with_field_error(conversation: OpenApiFields) -> None:
+def test_non_numeric_count_is_refused_with_field_error(conversation: BodyFields) -> None:
     with pytest.raises(Invalid) as refusal:
         conversation.body({"count": "tolv"})
     assert refusal.value.errors == {"count": ["Not a whole number."]}

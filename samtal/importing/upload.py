@@ -1,0 +1,82 @@
+"""Takes a file of members through the steps of an import. Membership does all the work."""
+
+import time
+from base64 import b64encode
+from contextlib import suppress
+from pathlib import Path
+
+import click
+
+from infra.ids import new_id
+from infra.tables.errors import TableError
+from infra.tables.tables import Layout
+from samtal.client import Client, Json, Refused, Unreachable
+from samtal.importing.summary import Summary
+from samtal.terminal import progress
+
+POLL_SECONDS = 0.2
+PURPOSE = {"X-Purpose": "Import of a register"}
+
+
+class Upload:
+    """One import. Each step waits until membership has finished it."""
+
+    def __init__(self, client: Client) -> None:
+        self._client, self._id = client, new_id()
+
+    def read(self, file: Path, unit: str, layout: Layout) -> Json:
+        """Upload the file, and return its table, with a proposed field for each column."""
+        content = file.read_bytes()
+        if not content:
+            raise click.ClickException(f"{file.name} is empty. Choose another file.")
+        body = {"id": self._id, "unit": unit, "name": file.name, "size": len(content)}
+        part_bytes = self._client.post("membership", "/imports", body)["part_bytes"]
+        for offset in range(0, len(content), part_bytes):
+            encoded = b64encode(content[offset : offset + part_bytes]).decode()
+            part = {"offset": offset, "content": encoded}
+            self._client.post("membership", f"/imports/{self._id}/parts", part)
+        if layout != Layout():
+            self._client.post("membership", f"/imports/{self._id}/read", layout)
+        self._wait_while("reading")
+        return self._client.get("membership", f"/imports/{self._id}/table")
+
+    def preview(self, fields: list[str | None], date_order: str | None) -> Json:
+        choices = {"fields": fields, "date_order": date_order}
+        self._client.post("membership", f"/imports/{self._id}/preview", choices)
+        return self._wait_while("previewing")
+
+    def apply(self, ended: int) -> Json:
+        self._client.post("membership", f"/imports/{self._id}/apply", {"ended": ended})
+        return self._wait_while("applying")
+
+    def cancel(self) -> None:
+        """Stop the import and delete its file, if that is still possible."""
+        with suppress(Refused, Unreachable):
+            self._client.post("membership", f"/imports/{self._id}/cancel", {})
+
+    def summarise(self, state: Json) -> Summary:
+        summary = Summary(counts=state["counts"])
+        rows = self._client.pages(
+            "membership", f"/imports/{self._id}/rows", headers=PURPOSE, status="rejected"
+        )
+        for row in rows:
+            summary.rejected[row["problem"]].append(row["number"])
+        return summary
+
+    def download_rejected(self) -> bytes:
+        return self._client.download("membership", f"/imports/{self._id}/rejected.csv", PURPOSE)
+
+    def _wait_while(self, status: str) -> Json:
+        with progress() as bars:
+            task = bars.add_task(status.capitalize(), total=None)
+            while True:
+                state = self._client.get("membership", f"/imports/{self._id}")
+                bars.update(task, completed=state["rows_done"], total=state["rows"] or None)
+                if state["status"] != status:
+                    break
+                time.sleep(POLL_SECONDS)
+        if problem := state["problem"]:
+            raise TableError(problem["kind"], problem["detail"])
+        if state["status"] == "cancelled":
+            raise click.ClickException("The import was cancelled. Import the file again.")
+        return state

@@ -22,7 +22,7 @@ COMMANDS = {
     "token": "Print a bearer token.",
     "import": "Import the organisation, members or conversations.",
     "mailbox": "Print the newest messages of the local mailbox.",
-    "goals": "Show the goal board.",
+    "goals": "Print the goals as a table.",
     "events": "Follow the published events, or list their types.",
     "logs": "Follow one request through the logs of all services.",
     "dead-letters": "List, retry or discard events that failed.",

@@ -16,6 +16,7 @@ import click
 import pytest
 
 from infra.config import SERVICES
+from samtal.goals import format_number
 from samtal.main import COMMANDS, cli
 from tests.samtal import in_process
 from tests.samtal.in_process import operate
@@ -123,10 +124,15 @@ def test_unit_import_fails_if_branch_is_missing(running: Running, tmp_path: Path
     assert running.call("GET", "membership", "/health/ready").json()["units"] == 322
 
 
+def test_goals_are_printed_as_counts_or_percentages() -> None:
+    cases = ((12000, "flow"), (2.5, "flow"), (0.935, "share"), (None, "panel"))
+    assert [format_number(*case) for case in cases] == ["12,000", "2.5", "93.5%", "-"]
+
+
 def test_goals_command_accepts_unit_and_year(running: Running) -> None:
     result = operate(running, "goals", "--unit", "skane", "--year", "2025")
     assert "Skåne 2025" in result.stdout
-    assert "Members recruited" in result.stdout
+    assert "members_recruited" in result.stdout
     assert "no such unit" in operate(running, "goals", "--unit", "nowhere", ok=False).stderr
 
 

@@ -5,7 +5,7 @@ from typing import Any
 import click
 import orjson
 
-from samtal.published.log_events import LOG_EVENTS
+from samtal.log_events import LOG_EVENTS
 from samtal.terminal import progress
 
 HIDDEN_FIELDS = {

@@ -13,7 +13,7 @@ from samtal.catalogue import facts
 from samtal.doctor.finding import Finding, check
 from samtal.doctor.machine import GB
 from samtal.management_api import ManagementApi
-from samtal.published.subscriptions import subscriptions
+from samtal.subscriptions import subscriptions
 
 Binding = tuple[str, str]
 

@@ -6,9 +6,9 @@ from marshmallow import Schema, ValidationError
 
 from infra.events.event import Fact, decode
 from infra.events.fast_validation import loader_of
-from samtal.published import schema
-from samtal.published.samples import bodies
-from samtal.published.subscriptions import Subscribed
+from samtal.subscriptions import Subscribed
+from scripts.published import schema
+from scripts.published.samples import bodies
 
 
 def wrong(subscribed: Subscribed, facts: Mapping[str, type[Fact]]) -> Iterator[str]:

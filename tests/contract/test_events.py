@@ -20,7 +20,7 @@ from infra import clock, context
 from infra.config import SERVICES
 from infra.security.caller import Person
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
-from samtal.published import documents
+from scripts.published import documents
 from services.mail.deliveries.use_cases import record_bounce, record_offer
 from tests.conftest import System
 from tests.contract.api import Api

@@ -14,9 +14,9 @@ from infra.events.event import Event, Fact, decode
 from infra.service import subscribe
 from infra.validation.fields import Code, Count, Day, Text, UnitCode, Word
 from samtal.catalogue import facts
-from samtal.published import schema
-from samtal.published.samples import bodies
-from samtal.published.subscriptions import Subscribed, of_class, subscriptions
+from samtal.subscriptions import Subscribed, of_class, subscriptions
+from scripts.published import schema
+from scripts.published.samples import bodies
 from tests.contract.consumers import wrong
 
 FACTS = {fact.type(): fact for fact in facts()}

@@ -5,11 +5,11 @@ from typing import Any
 
 from infra.events.event import decode
 from samtal.catalogue import facts
-from samtal.published import documents
-from samtal.published.compatibility import breaking_changes
-from samtal.published.samples import bodies
-from samtal.published.schema import GROWING_ENUM
-from samtal.published.subscriptions import subscriptions
+from samtal.subscriptions import subscriptions
+from scripts.published import documents
+from scripts.published.compatibility import breaking_changes
+from scripts.published.samples import bodies
+from scripts.published.schema import GROWING_ENUM
 
 NEW_VALUE = "treasurer"
 

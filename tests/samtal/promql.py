@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from samtal.published.metric_names import metrics
+from scripts.published.metric_names import metrics
 
 EXTERNAL_LABELS = {
     "up": {"job"},

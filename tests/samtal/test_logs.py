@@ -11,7 +11,7 @@ from uuid import uuid4
 import pytest
 
 from infra.config import SERVICES
-from samtal.published.log_events import LOG_EVENTS
+from samtal.log_events import LOG_EVENTS
 from tests.conftest import System
 from tests.samtal.in_process import samtal
 from tests.support.process import PROJECT, eventually

@@ -7,7 +7,7 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from infra import clock
 from infra.config import SERVICES
-from samtal.published.metric_names import metrics
+from scripts.published.metric_names import metrics
 from tests.conftest import System
 from tests.support.process import eventually
 

@@ -10,9 +10,9 @@ from typing import Any
 from infra.rabbitmq import users
 from samtal.broker_definitions import own_users
 from samtal.catalogue import facts
-from samtal.published import asyncapi, events_markdown, log_events, metric_names, schema
-from samtal.published.schema import Schema
-from samtal.published.subscriptions import subscriptions
+from samtal.subscriptions import subscriptions
+from scripts.published import asyncapi, events_markdown, log_events, metric_names, schema
+from scripts.published.schema import Schema
 
 SCHEMAS = Path("docs/events")
 DEFINITIONS = Path("infra/deploy/rabbitmq/definitions.json")

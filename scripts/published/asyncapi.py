@@ -7,9 +7,9 @@ import orjson
 
 from infra.events.event import Fact
 from samtal.catalogue import summary
-from samtal.published.samples import bodies
-from samtal.published.schema import Schema
-from samtal.published.subscriptions import Subscribed
+from samtal.subscriptions import Subscribed
+from scripts.published.samples import bodies
+from scripts.published.schema import Schema
 
 ABOUT = """\
 The events that Samtal's services publish over RabbitMQ. Each service has a durable topic exchange,

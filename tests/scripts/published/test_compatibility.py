@@ -15,8 +15,8 @@ from infra.events.event import Fact
 from infra.events.outbox import encode
 from infra.ids import new_id
 from infra.validation.fields import Count, Text, UnitCode, Word
-from samtal.published import schema
-from samtal.published.compatibility import breaking_changes
+from scripts.published import schema
+from scripts.published.compatibility import breaking_changes
 
 Schema = dict[str, Any]
 TYPE = "sample.thing_happened.v1"

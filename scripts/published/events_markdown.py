@@ -8,9 +8,9 @@ import orjson
 from infra.events.event import Fact
 from infra.validation.fields import CODE_PATTERN
 from samtal.catalogue import summary
-from samtal.published.samples import bodies
-from samtal.published.schema import MAX_INTEGER, Schema
-from samtal.published.subscriptions import Subscribed
+from samtal.subscriptions import Subscribed
+from scripts.published.samples import bodies
+from scripts.published.schema import MAX_INTEGER, Schema
 
 HEAD = """\
 # Events

@@ -10,8 +10,8 @@ import pytest
 import yaml
 
 from samtal.catalogue import facts
-from samtal.published import documents
-from samtal.published.subscriptions import subscriptions
+from samtal.subscriptions import subscriptions
+from scripts.published import documents
 from tests.samtal import in_process
 from tests.support.process import PROJECT
 

@@ -7,7 +7,7 @@ because older events in the feed lack them.
 import json
 from collections.abc import Iterator, Mapping
 
-from samtal.published.schema import Schema
+from scripts.published.schema import Schema
 
 ANNOTATIONS = ("$schema", "title", "description", "examples")
 """JSON Schema keywords that can change without breaking compatibility."""

@@ -1,30 +1,14 @@
-"""Reads each log event's meaning and remedy from `log_events.csv`."""
+"""Compares the documented log events with those in the code, and lists them for operators."""
 
 import ast
-import csv
 from collections.abc import Iterator
 from pathlib import Path
-from typing import NamedTuple
+
+from samtal.log_events import LOG_EVENTS, TABLE
 
 ROOT = Path(__file__).resolve().parent.parent.parent
-TABLE = Path(__file__).with_suffix(".csv")
 FOLDERS = ("infra", "services", "samtal")
 LEVELS = {"exception": "error"} | {name: name for name in ("debug", "info", "warning", "error")}
-
-
-class LogEvent(NamedTuple):
-    meaning: str
-    action: str
-
-
-def read_log_events() -> dict[str, LogEvent]:
-    with TABLE.open(encoding="utf-8", newline="") as file:
-        return {
-            row["event"]: LogEvent(row["meaning"], row["action"]) for row in csv.DictReader(file)
-        }
-
-
-LOG_EVENTS = read_log_events()
 
 
 def logged_levels() -> dict[str, set[str]]:

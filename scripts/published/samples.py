@@ -12,8 +12,8 @@ from infra.context import Context
 from infra.events.event import Fact, as_published
 from infra.events.feed_table import with_position
 from infra.events.outbox import encode
-from samtal.published import schema
-from samtal.published.schema import MAX_INTEGER, Schema
+from scripts.published import schema
+from scripts.published.schema import MAX_INTEGER, Schema
 
 EVENT_ID = UUID("019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5")
 CAUSATION_ID = "019ac0de-4000-7aaa-8bbb-0c0d0e0f1011"

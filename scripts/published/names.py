@@ -8,8 +8,8 @@ import click
 from infra.config import SERVICES
 from infra.http import openapi
 from samtal.main import cli
-from samtal.published import documents, metric_names
 from samtal.run import service_class
+from scripts.published import documents, metric_names
 
 
 def published_names() -> Iterator[str]:

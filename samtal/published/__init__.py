@@ -1,1 +1,0 @@
-"""Generates documents from the code: schemas, AsyncAPI, tables and dashboards."""

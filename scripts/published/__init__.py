@@ -1,0 +1,1 @@
+"""Generates documents from the code: schemas, AsyncAPI, tables and the release record."""

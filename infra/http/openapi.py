@@ -3,7 +3,6 @@
 import base64
 import hashlib
 import mimetypes
-import sys
 from functools import cache
 from importlib import metadata, resources
 from inspect import getdoc
@@ -93,7 +92,7 @@ def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
     routes = [pair for pair in list_routes(service_cls) if is_documented(pair[1])]
     if public:
         routes = [pair for pair in routes if pair[1].public]
-    tags = dict(_tag(method) for method, _ in routes)
+    tags = {_tag(route) for _, route in routes}
     plugin = SchemaPlugin(schema_name_resolver=lambda schema: type(schema).__name__)
     spec = APISpec(
         title=f"Samtal {name}",
@@ -103,7 +102,7 @@ def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
         info={"description": f"The HTTP API of Samtal's {name} service."},
         # A relative URL also works behind a gateway.
         servers=[{"url": "."}],
-        tags=[{"name": tag, "description": tags[tag]} for tag in sorted(tags)],
+        tags=[{"name": tag} for tag in sorted(tags)],
     )
     bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
     spec.components.security_scheme("token", bearer)
@@ -150,12 +149,9 @@ def list_routes(service_cls: type) -> list[tuple[Any, Route]]:
     return sorted(routes, key=lambda pair: (pair[1].url, pair[1].method))
 
 
-def _tag(method: Any) -> tuple[str, str]:
-    """Return the name and description of the subject that defines a method."""
-    package = ".".join(method.__module__.split(".")[:3])
-    if package.startswith("infra."):
-        return "service", "What every service has: health checks, its feed and dead letters."
-    return package.rpartition(".")[2], getdoc(sys.modules[package]) or ""
+def _tag(route: Route) -> str:
+    """Return the path's first word. Generated clients name their modules after it."""
+    return route.url.split("/")[1].partition(".")[0]
 
 
 def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
@@ -167,7 +163,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
     problem = {"application/problem+json": {"schema": "Problem"}}
     operation: dict[str, Any] = {
         "operationId": method.__name__,
-        "tags": [_tag(method)[0]],
+        "tags": [_tag(route)],
         "summary": summary,
         "description": f"{details}\n\n{access}".strip(),
         "parameters": [

@@ -17,6 +17,7 @@ from infra.config import SERVICES
 from services.access.roles import scopes_of
 from tests.conftest import System
 from tests.support import fork_server
+from tests.support.api_documents import full_document
 
 YEAR, DAY = 2026, "2026-04-04"
 BRANCH, OTHER_BRANCH, DISTRICT = "1280", "1281", "skane"
@@ -57,9 +58,9 @@ def populate(system: System, reason: str) -> None:
         assert system.call("POST", "metrics", "/snapshots", snapshot).ok
 
 
-def list_paths(system: System) -> list[str]:
+def list_paths() -> list[str]:
     """Return request paths for every documented GET route that accepts `metrics:read`."""
-    routes = system.call("GET", "metrics", "/openapi.json").json()["paths"]
+    routes = full_document("metrics")["paths"]
     keys, units = ("members_left", "members_total"), ("SE", DISTRICT, BRANCH, OTHER_BRANCH)
     paths = set()
     for route, key, unit in product(routes, keys, units):
@@ -92,7 +93,7 @@ def find_differences(worlds: list[System], scopes: str, unit: str) -> set[str]:
     one, other = worlds
     return {
         path.partition("?")[0]
-        for path in list_paths(one)
+        for path in list_paths()
         if read(one, path, scopes, unit) != read(other, path, scopes, unit)
     }
 

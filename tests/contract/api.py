@@ -1,4 +1,4 @@
-"""Reads the operations from each service's `/openapi.json` and sends requests to them."""
+"""Reads the operations from each service's OpenAPI document and sends requests to them."""
 
 import json
 import os
@@ -10,8 +10,6 @@ from typing import Any
 from urllib.parse import quote, urlencode
 from uuid import uuid4
 
-import requests
-
 from infra import clock
 from infra.api.declaration import PATH_VARIABLE
 from infra.config import SERVICES
@@ -21,6 +19,7 @@ from infra.security.scopes import SCOPES
 from samtal.run import service_class
 from tests.conftest import System
 from tests.contract.client import Answer, Client
+from tests.support.api_documents import full_document
 from tests.support.process import answer_token
 
 JSON_TYPES: dict[type, str] = {
@@ -88,7 +87,7 @@ class Api:
 
     def __init__(self, system: System) -> None:
         self.system = system
-        self.documents = {name: self._document(name) for name in SERVICES}
+        self.documents = {name: full_document(name) for name in SERVICES}
         operations = (op for name in SERVICES for op in self._operations(name))
         self.operations = [op for op in operations if str(op) not in ONLY_IN_THE_DEMO]
         self.operations += [op for name in SERVICES for op in _pages(name)]
@@ -202,11 +201,6 @@ class Api:
         if service not in self._clients:
             self._clients[service] = Client(self.system.url(service))
         return self._clients[service]
-
-    def _document(self, service: str) -> dict[str, Any]:
-        answer = requests.get(f"{self.system.url(service)}/openapi.json", timeout=30)
-        found: dict[str, Any] = answer.json()
-        return found
 
     def _operations(self, service: str) -> Iterator[Operation]:
         document = self.documents[service]

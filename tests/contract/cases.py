@@ -17,6 +17,7 @@ from schemathesis.specs.openapi.checks import (
 )
 
 from tests.conftest import System
+from tests.support.api_documents import full_document
 
 CHECKS = [
     not_a_server_error,
@@ -68,8 +69,7 @@ def send_many(system: System, service: str, count: int, number: int = 0) -> Mapp
     url, known, status_counts = system.url(service), Known(), defaultdict[int, int](int)
     headers = {"Authorization": f"Bearer {system.token()}"}
     with requests.Session() as session:
-        document = session.get(f"{url}/openapi.json", timeout=30).json()
-        schema = schemathesis.openapi.from_dict(document)
+        schema = schemathesis.openapi.from_dict(full_document(service))
         cases = st.one_of([schema.as_strategy(mode) for mode in GenerationMode])
 
         @seed(number)

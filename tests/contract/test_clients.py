@@ -164,7 +164,7 @@ def test_python_client_counts_join_conversation_and_course(clients: Clients, uni
     plan = training.CourseRequest(unit=unit, title="Grunderna", kind=kind, always_open=True)
     course = clients.call("training.courses.create_course", body=plan)
     completion = training.CompletionRequest(member_id=member.id, completed_on=today)
-    clients.call("training.completions.complete_course", course.id, body=completion)
+    clients.call("training.sessions.complete_course", course.id, body=completion)
     clients.system.settle()
 
     board = clients.call("metrics.goals.get_goals", unit=unit)
@@ -191,13 +191,13 @@ def test_python_client_returns_exports_and_feed(clients: Clients, unit: str) -> 
     models = clients.models("campaign")
     door, day = models.ConversationRequestArena.DOOR, clock.today() - timedelta(days=1)
     report = models.ConversationRequest(unit=unit, arena=door, held_on=day)
-    head = clients.call("campaign.service.list_events", limit=1).head
+    head = clients.call("campaign.events.list_events", limit=1).head
     logged = str(clients.call("campaign.conversations.log_conversation", body=report).id)
     clients.system.settle()
 
     table = clients.call("campaign.conversations.export_conversations", unit=unit)
     book = clients.call("campaign.conversations.export_conversation_workbook", unit=unit)
-    feed = clients.call("campaign.service.list_events", after=head)
+    feed = clients.call("campaign.events.list_events", after=head)
 
     assert [row["id"] for row in csv.DictReader(table.splitlines())] == [logged]
     assert [row[0] for row in cells(book.payload.read())] == ["id", logged]

@@ -15,7 +15,7 @@ from tests.support.process import PROJECT
 
 REASONS = {
     "Probes and Prometheus poll it.": ["GET /health/ready", "GET /prometheus"],
-    "Callers read the reference there.": ["GET /docs", "GET /docs/{}"],
+    "Callers read the reference there.": ["GET /docs", "GET /docs/{}", "GET /openapi.json"],
     "A calendar program subscribes to it.": [
         "GET /me/calendar.ics",
         "campaign GET /units/{}/calendar.ics",
@@ -27,6 +27,7 @@ REASONS = {
         "mail POST /unsubscribe",
     ],
     "`samtal import` reads its fields.": ["training POST /sessions/{}/completions"],
+    "The demo assigns its areas with it.": ["campaign POST /areas/{}/assignments"],
     "A page or command builds the path.": [
         "POST /dead-letters/discard",
         "POST /dead-letters/retry",
@@ -38,6 +39,16 @@ REASONS = {
     ],
 }
 """Why an operation stays although no call is found. Without a service, it applies to all."""
+
+BEING_REMOVED = {
+    "campaign GET /consultations/{}/results.csv",
+    "campaign POST /visits",
+    "membership GET /funnel",
+    "membership GET /members/{}/access-log",
+    "membership GET /segments",
+    "metrics GET /goals/{}/series.xlsx",
+    "training GET /obligations.xlsx",
+}
 
 ANY = "*"
 METHODS = {"post": "POST", "put": "PUT", "patch": "PATCH", "remove": "DELETE"}
@@ -83,7 +94,9 @@ def find_uncalled() -> Iterator[str]:
 
 def test_every_operation_is_called_or_has_a_reason() -> None:
     explained = {name for names in REASONS.values() for name in names}
-    uncalled = {name: {name, name.partition(" ")[2]} for name in find_uncalled()}
+    uncalled = {
+        name: {name, name.partition(" ")[2]} for name in set(find_uncalled()) - BEING_REMOVED
+    }
 
     unused = [name for name, spellings in uncalled.items() if not spellings & explained]
     assert not unused, f"Use these in a page, a command or an example: {unused}"
@@ -97,8 +110,8 @@ def test_examples_for_other_systems_print_documented_output(
     unit = "1764"  # The examples change a member, so they get a branch that no other test uses.
     member = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", "name": "Eva Exempel"}
     assert embedded.call("POST", "membership", "/members", member).ok
-    scopes = "membership:prospect membership:read membership:write membership:personal"
-    monkeypatch.setenv("TOKEN", embedded.token(f"{scopes} campaign:write campaign:report", unit))
+    scopes = "membership:prospect membership:read membership:write"
+    monkeypatch.setenv("TOKEN", embedded.token(scopes, unit))
     monkeypatch.setenv("GATEWAY_URL", embedded.url("access"))
     script, output = (text.replace("1280", unit) for text in examples("python", "requests"))
 

@@ -18,7 +18,7 @@ def membership() -> dict[str, Any]:
 
 
 @EACH_SERVICE
-def test_only_public_pages_and_files_are_undocumented(service: str) -> None:
+def test_only_pages_and_files_without_token_are_undocumented(service: str) -> None:
     for method, route in openapi.list_routes(service_class(service)):
         if not openapi.is_documented(route):
             assert (route.method, route.scope) == ("GET", None), method.__name__
@@ -38,7 +38,7 @@ def test_schema_names_need_no_number_to_be_unique(service: str) -> None:
     assert [name for name in names if name[-1].isdigit()] == []
 
 
-def test_operation_is_named_after_method_and_feature() -> None:
+def test_operation_is_named_after_method_and_path() -> None:
     operation = membership()["paths"]["/members"]["post"]
     assert (operation["operationId"], operation["tags"]) == ("join", ["members"])
 
@@ -51,5 +51,7 @@ def test_field_with_default_is_required_only_in_responses() -> None:
 
 
 def test_body_default_is_stated_in_description() -> None:
-    dry_run = membership()["components"]["schemas"]["MembersBatch"]["properties"]["dry_run"]
-    assert dry_run == {"type": "boolean", "description": "The default is `false`."}
+    schemas = openapi.document(service_class("campaign"))["components"]["schemas"]
+    count = schemas["ConversationRequest"]["properties"]["count"]
+    assert count["description"].endswith("The default is `1`.")
+    assert "default" not in count

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from contextlib import closing
-from copy import copy
 
 import pytest
 
@@ -31,6 +30,5 @@ def given(system: System, givens: dict[str, Given], way: str) -> Iterator[Given]
         yield givens[system.mode]
         return
     with closing(PlainCaller(system.running["metrics"].env["SAMTAL_AMQP_URI"])) as caller:
-        over_rpc = copy(givens[system.mode])
-        over_rpc.api = RpcApi(over_rpc.api, caller)
-        yield over_rpc
+        shared = givens[system.mode]
+        yield shared.with_api(RpcApi(shared.api, caller))

@@ -10,14 +10,14 @@ from tests.support.answer_links import consultation_key
 def token_of_a_link(given: Given, consultation_id: str) -> str:
     """Create a member and a consultation link, and return the link's token."""
     key = consultation_key(
-        given.api.system.running["access"], consultation_id, given.known_member()
+        given.api.system.running["access"], consultation_id, given.membership.known_member()
     )
     call = given.api.system.call
     return str(call("POST", "access", "/consultation-links/token", {"key": key}).json()["token"])
 
 
 def test_consultation_link_token_is_refused_on_other_routes(given: Given, api: Api) -> None:
-    consultation_id = given.consultation()
+    consultation_id = given.campaign.consultation()
     token = token_of_a_link(given, consultation_id)
     for op in api.operations:
         if op.scope is not None:

@@ -18,7 +18,8 @@ from tests.attacks.over_rpc import BOTH_WAYS
 from tests.attacks.test_links import Phone
 from tests.attacks.test_rights import FROM_ANY_UNIT, asked, is_out_of_reach, place
 from tests.contract.api import Api, Operation
-from tests.contract.given import Body, Given
+from tests.contract.given import Given
+from tests.contract.given.values import Body
 
 WELCOME, PROGRAMME, STUDIES = "welcome_officer", "programme_officer", "study_organiser"
 UNION, REGISTRAR, CHAIR = "union_leader", "registrar", "chair"

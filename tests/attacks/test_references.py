@@ -9,7 +9,6 @@ import re
 from collections.abc import Callable, Iterator
 from copy import copy, deepcopy
 from dataclasses import dataclass
-from functools import partial
 from typing import Any
 
 import pytest
@@ -25,24 +24,24 @@ INSTANT = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z|\d{8}T\d{6}Z")
 
 REFERENCES: dict[str, Callable[[Given], object]] = {
     **{name: IN_PATHS[name] for name in IN_PATHS if name.endswith("_id")},
-    "about_id": partial(Given.activity, open=False, closed_reason="Styrelsen"),
-    "absent": Given.member,
-    "area_id": lambda given: given.visited["area_id"],
-    "areas": Given.area,
-    "assignment_id": lambda given: given.visited["id"],
+    "about_id": lambda given: given.campaign.activity(open=False, closed_reason="Styrelsen"),
+    "absent": lambda given: given.membership.member(),
+    "area_id": lambda given: given.campaign.visited["area_id"],
+    "areas": lambda given: given.campaign.area(),
+    "assignment_id": lambda given: given.campaign.visited["id"],
     "code": lambda given: given.home,
-    "first": Given.member,
-    "into": Given.member,
-    "member_ids": Given.member,
-    "members": Given.member,
-    "mentee_id": Given.member,
-    "mentor_id": lambda given: given.mentor_id,
+    "first": lambda given: given.membership.member(),
+    "into": lambda given: given.membership.member(),
+    "member_ids": lambda given: given.membership.member(),
+    "members": lambda given: given.membership.member(),
+    "mentee_id": lambda given: given.membership.member(),
+    "mentor_id": lambda given: given.membership.mentor_id,
     "parent": lambda given: given.home,
-    "prospects": Given.prospect,
-    "required": Given.course,
-    "second": Given.member,
-    "series_id": Given.activity,
-    "task_id": Given.task,
+    "prospects": lambda given: given.membership.prospect(),
+    "required": lambda given: given.training.course(),
+    "second": lambda given: given.membership.member(),
+    "series_id": lambda given: given.campaign.activity(),
+    "task_id": lambda given: given.membership.task(),
     "to_unit": lambda given: given.home,
     "unit": lambda given: given.home,
     "units": lambda given: given.home,
@@ -206,7 +205,7 @@ def is_overdue(given: Given) -> bool:
 def read_all(given: Given, reads: list[tuple[Operation, dict[str, str]]]) -> dict[str, str]:
     """Return the GET responses for the unit's own data, with timestamps removed."""
     given.api.system.settle_mail()
-    given.settle_imports()
+    given.membership.settle_imports()
     token, answers = given.api.token(unit=given.home), {}
     for op, path in reads:
         if str(op) not in SHARED:

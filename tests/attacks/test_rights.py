@@ -240,7 +240,7 @@ def test_unit_parameter_defaults_to_the_unit_in_the_token(given: Given, api: Api
     lists = [op for op in api.operations if "unit" in op.query and "{" not in op.path]
     assert lists
     api.system.settle_mail()
-    given.settle_imports()
+    given.membership.settle_imports()
     for op in lists:
         if place(op) not in FROM_ANY_UNIT:
             query = {name: value for name, value in given.query(op).items() if name != "unit"}
@@ -281,7 +281,7 @@ def test_branch_token_cannot_list_district_wide_data(given: Given, api: Api) -> 
 
 def test_branch_token_cannot_move_members_or_units_between_branches(given: Given, api: Api) -> None:
     token = api.token("membership:write membership:appoint", "1280")
-    member, unit = given.member(), given.unit()
+    member, unit = given.membership.member(), given.membership.unit()
     for path, method, body in (
         (f"/members/{member}/transfer", "POST", {"unit": "1281", "on": "2026-11-01"}),
         (f"/units/{unit}", "PATCH", {"on": "2026-11-01", "parent": "1281"}),

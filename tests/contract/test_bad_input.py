@@ -14,7 +14,7 @@ from infra.config import SERVICES
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import Unchanged
-from tests.contract.given import BODIES, IN_PATHS, Given
+from tests.contract.given import EXAMPLES, IN_PATHS, Given
 from tests.contract.wrong import MARK, Spoiled, spoiled, wrong_query
 from tests.support.example_counts import some
 
@@ -119,7 +119,8 @@ def format_faults(faults: list[tuple[str, str]]) -> str:
 
 def test_every_route_has_valid_sample_request(api: Api) -> None:
     bodies = {str(op) for op in api.operations if op.body is not None}
-    assert bodies == set(BODIES), "BODIES has a good body for each route, and no other."
+    with_body = {name for name, example in EXAMPLES.items() if example.body}
+    assert bodies == with_body, "EXAMPLES has a good body for each route, and no other."
     named = {name for op in api.operations for name in op.in_path}
     assert named == set(IN_PATHS), "IN_PATHS has a value for each name in an address, and no other."
 

@@ -13,7 +13,8 @@ import pytest
 from tests.contract.api import Api
 from tests.contract.client import Answer
 from tests.contract.conftest import IN_BOTH_MODES, Unchanged
-from tests.contract.given import TODAY, Given
+from tests.contract.given import Given
+from tests.contract.given.values import TODAY
 from tests.contract.wrong import ANY_KIND, MARK, spoiled
 
 LONG_AGO = TODAY - timedelta(days=40)

@@ -25,7 +25,8 @@ from services.mail.deliveries.use_cases import record_bounce, record_offer
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.conftest import IN_BOTH_MODES
-from tests.contract.given import LONG_AGO, RECENT, TODAY, TOMORROW, Body, Given
+from tests.contract.given import Given
+from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
 from tests.mail.stored import key_sent_to, stored_delivery, stored_message
 from tests.servers import PostgresServer, RabbitServer
 from tests.support.answer_links import database_of
@@ -462,26 +463,41 @@ def driven(given: Given, modes: set[str]) -> Given:
 def drive(given: Given) -> None:
     """Run each action that publishes an event."""
     api = given.api
-    member, report = given.member(), given.conversation()
+    member, report = given.membership.member(), given.campaign.conversation()
     wave_id = answered_wave(
         api.system, given.branch, MIN_PANEL_ANSWERS, participated=True, rewarding=4
     )
     # A background job closes this consultation a few seconds later.
-    given.consultation(closes_at=clock.rfc3339(clock.now() + timedelta(seconds=1)))
-    assignment, mentorship = given.assignment(), given.mentorship()
-    newcomer = given.member()
+    given.campaign.consultation(closes_at=clock.rfc3339(clock.now() + timedelta(seconds=1)))
+    assignment, mentorship = given.membership.assignment(), given.membership.mentorship()
+    newcomer = given.membership.member()
     api.system.settle()
-    offer = given.offer(member_id=newcomer)
+    offer = given.training.offer(member_id=newcomer)
     for name, path in (
-        ("membership PATCH /units/{code}", {"code": given.unit()}),
+        ("membership PATCH /units/{code}", {"code": given.membership.unit()}),
         ("membership POST /members/{member_id}/transfer", {"member_id": member}),
         ("membership POST /members/{member_id}/leave", {"member_id": member}),
         ("membership POST /members/{member_id}/merge", {"member_id": member}),
-        ("membership POST /prospects/{prospect_id}/erase", {"prospect_id": given.prospect()}),
-        ("membership POST /members/{member_id}/erase", {"member_id": given.former_member()}),
-        ("membership POST /members/{member_id}/leave/void", {"member_id": given.former_mentee()}),
-        ("membership POST /members/{member_id}/merge/void", {"member_id": given.merged_member()}),
-        ("membership POST /prospects/{prospect_id}/asks", {"prospect_id": given.prospect()}),
+        (
+            "membership POST /prospects/{prospect_id}/erase",
+            {"prospect_id": given.membership.prospect()},
+        ),
+        (
+            "membership POST /members/{member_id}/erase",
+            {"member_id": given.membership.former_member()},
+        ),
+        (
+            "membership POST /members/{member_id}/leave/void",
+            {"member_id": given.membership.former_mentee()},
+        ),
+        (
+            "membership POST /members/{member_id}/merge/void",
+            {"member_id": given.membership.merged_member()},
+        ),
+        (
+            "membership POST /prospects/{prospect_id}/asks",
+            {"prospect_id": given.membership.prospect()},
+        ),
         ("membership POST /me/address", {}),
         ("membership POST /asks/{ask_id}/void", {}),
         ("membership POST /interest/withdraw", {}),
@@ -491,7 +507,7 @@ def drive(given: Given) -> None:
         ("access POST /invitations", {}),
         (
             "membership POST /prospects/{prospect_id}/discard",
-            {"prospect_id": given.curious_prospect()},
+            {"prospect_id": given.membership.curious_prospect()},
         ),
         ("membership POST /assignments/{assignment_id}/end", {"assignment_id": assignment}),
         ("membership POST /assignments/{assignment_id}/void", {"assignment_id": assignment}),
@@ -499,41 +515,50 @@ def drive(given: Given) -> None:
         ("membership POST /panel/waves/{wave_id}/close", {"wave_id": wave_id}),
         (
             "membership POST /units/{code}/commitments/{commitment}",
-            {"code": given.unit(), "commitment": "organise.delegate_roles"},
+            {"code": given.membership.unit(), "commitment": "organise.delegate_roles"},
         ),
         ("campaign POST /topics", {}),
         ("campaign POST /conversations/{conversation_id}/void", {"conversation_id": report}),
-        ("campaign POST /activities/{activity_id}/attendance", {"activity_id": given.activity()}),
+        (
+            "campaign POST /activities/{activity_id}/attendance",
+            {"activity_id": given.campaign.activity()},
+        ),
         (
             "campaign POST /activities/{activity_id}/attendance/void",
-            {"activity_id": given.held_activity()},
+            {"activity_id": given.campaign.held_activity()},
         ),
-        ("campaign POST /activities/{activity_id}/cancel", {"activity_id": given.activity()}),
+        (
+            "campaign POST /activities/{activity_id}/cancel",
+            {"activity_id": given.campaign.activity()},
+        ),
         (
             "campaign POST /consultations/{consultation_id}/answers",
-            {"consultation_id": given.consultation()},
+            {"consultation_id": given.campaign.consultation()},
         ),
         (
             "campaign POST /consultations/{consultation_id}/withdraw",
-            {"consultation_id": given.consultation()},
+            {"consultation_id": given.campaign.consultation()},
         ),
-        ("campaign POST /policy-inputs/{input_id}/answer", {"input_id": given.policy_input()}),
+        (
+            "campaign POST /policy-inputs/{input_id}/answer",
+            {"input_id": given.campaign.policy_input()},
+        ),
         (
             "campaign POST /conferences/{activity_id}/attendance",
-            {"activity_id": given.conference_id},
+            {"activity_id": given.campaign.conference_id},
         ),
-        ("campaign POST /areas/{area_id}/release", {"area_id": given.assigned_area()}),
+        ("campaign POST /areas/{area_id}/release", {"area_id": given.campaign.assigned_area()}),
         ("campaign POST /visits", {}),
-        ("campaign POST /visits/{visit_id}/void", {"visit_id": given.visit()}),
+        ("campaign POST /visits/{visit_id}/void", {"visit_id": given.campaign.visit()}),
         ("training POST /offers", {}),
         ("training POST /offers/{offer_id}/withdraw", {"offer_id": offer}),
         (
             "training POST /sessions/{session_id}/completions",
-            {"session_id": given.session_id},
+            {"session_id": given.training.session_id},
         ),
         (
             "training POST /completions/{completion_id}/void",
-            {"completion_id": given.completion()},
+            {"completion_id": given.training.completion()},
         ),
         ("metrics POST /targets/{key}/{year}/{unit}/break-down", {}),
     ):
@@ -547,21 +572,21 @@ def drive(given: Given) -> None:
 def drive_welcome(given: Given) -> None:
     """Call a member on the day of joining, and void the call."""
     send, today = given.api.system.call, str(clock.today())
-    path = f"/members/{given.member(joined_on=today)}/calls"
+    path = f"/members/{given.membership.member(joined_on=today)}/calls"
     call = send("POST", "membership", path, {"called_on": today, "answer": "reached"}).json()
     assert send("POST", "membership", f"/member-calls/{call['id']}/void", {}).ok
 
 
 def drive_bounce(given: Given) -> None:
     """Store a welcome that offered a course and bounced. This system has no mail server."""
-    member_id = UUID(given.known_member())
+    member_id = UUID(given.membership.known_member())
     with (
         closing(database_of(given.api.system.running["mail"], "mail")) as database,
         context.working_on(context.of_request("mail", None, None)),
         database.transaction() as session,
     ):
         delivery = stored_delivery(session, stored_message(session, "welcome"), member_id)
-        record_offer(session, delivery, UUID(given.session_id))
+        record_offer(session, delivery, UUID(given.training.session_id))
         record_bounce(session, delivery.id, is_address_dead=True)
 
 
@@ -573,12 +598,12 @@ def drive_seats(given: Given) -> None:
         assert answer.ok, answer.text
         return f"{path}/{answer.json().get('id')}"
 
-    members = [given.known_member(), given.known_member()]
-    activity = f"/activities/{given.activity()}"
+    members = [given.membership.known_member(), given.membership.known_member()]
+    activity = f"/activities/{given.campaign.activity()}"
     send("campaign", activity, {"limit": 1, "place": "Biblioteket"}, "PATCH")
     signups = [send("campaign", f"{activity}/signups", {"member_id": each}) for each in members]
     send("campaign", f"{signups[0]}/cancel", {})
-    course_session = f"/sessions/{given.session()}"
+    course_session = f"/sessions/{given.training.session()}"
     send("training", course_session, {"capacity": 1, "ends_at": f"{TOMORROW}T19:00:00Z"}, "PATCH")
     send("training", f"{course_session}/enrolments", {"member_ids": members})
     send("training", course_session, {"capacity": 2}, "PATCH")
@@ -751,8 +776,8 @@ def test_broker_delivers_same_events_as_feed(given: Given, broker: RabbitServer)
     with pika.BlockingConnection(pika.URLParameters(broker.uri)) as connection:
         channel = connection.channel()
         queues = {name: bound(channel, name) for name in ("membership", "campaign", "training")}
-        given.member()
-        given.conversation()
+        given.membership.member()
+        given.campaign.conversation()
         for service, queue in queues.items():
             for method, properties, body in channel.consume(queue, inactivity_timeout=60):
                 assert method is not None, f"nothing comes from {service}"

@@ -8,7 +8,7 @@ from itertools import chain
 from typing import Any
 
 from tests.contract.api import JSON_TYPES, Operation, Schema, types
-from tests.contract.given import INSTEAD, TOMORROW
+from tests.contract.given.values import INSTEAD, TOMORROW
 
 MARK = "qz7-"
 """A marker added to invalid input, to detect responses that echo the input."""

@@ -1,0 +1,197 @@
+"""A valid request for each route of access, and the data that it needs."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from functools import cached_property, partial
+from typing import TYPE_CHECKING
+from uuid import uuid4
+
+from infra.security.auth import Tokens
+from infra.security.caller import Person
+from infra.security.secrets import Secrets
+from tests.access.authenticator import Authenticator
+from tests.access.conftest import Device
+from tests.access.people import Member, ok, signed_in
+from tests.attacks.officers import other_browser
+from tests.contract.api import HEADERS
+from tests.contract.given.base import Example, Factory, PathValues, empty
+from tests.contract.given.values import TODAY, Body
+from tests.support.answer_links import consultation_key
+from tests.support.process import TOKEN_KEY
+from tests.support.secret_mail import code_sent_to
+
+if TYPE_CHECKING:
+    from tests.contract.given import Given
+
+
+class AccessFactory(Factory):
+    service = "access"
+
+    @cached_property
+    def evening_id(self) -> str:
+        return str(self.link()["id"])
+
+    def link(self) -> Body:
+        """Create a volunteer link and return it, including its key."""
+        return self.write("POST", "/links", _link(self.given))
+
+    def key_to_answer(self) -> str:
+        """Create a link that lets `given.member_id` answer a consultation. Return its key."""
+        access = self.api.system.running["access"]
+        return consultation_key(access, self.given.campaign.consultation(), self.given.member_id)
+
+    def cookie(self) -> str:
+        """Sign in with a new volunteer link and return the session cookie."""
+        body = {"key": self.link()["key"], "id": str(uuid4())}
+        response = self.api.system.call("POST", "access", "/sessions", body)
+        return str(response.headers["Set-Cookie"].partition(";")[0])
+
+    def device(self) -> str:
+        """Sign in with a new volunteer link and return the id of a sign-in session."""
+        self.cookie()
+        devices = self.api.system.call("GET", "access", f"/sessions?unit={self.given.home}").json()
+        return str(devices["items"][0]["id"])
+
+    def holder(self) -> Member:
+        """Return a new study organiser in `given.home`, who has signed in with a passkey."""
+        return signed_in(self.api.system, "study_organiser", self.given.home)
+
+    def setup_key(self) -> str:
+        """Return the key of a new member's invitation."""
+        body = {"member_id": self.given.membership.member()}
+        return str(self.write("POST", "/invitations/setup", body)["key"])
+
+    def other_session(self) -> str:
+        """Sign the officer in from another browser, and return the session's id."""
+        browser = other_browser(self.given.officer)
+        ok(browser.use_passkey())
+        return str(person_of(browser).session_id)
+
+    def other_passkey(self) -> str:
+        """Register another passkey for the officer, and return its id."""
+        op = self.api.operation("access POST /me/passkeys")
+        return str(self.api.send(op, body=self.given.body(op)).json()["id"])
+
+
+def _link(given: Given) -> Body:
+    until = f"{TODAY + timedelta(days=30)}T20:00:00Z"
+    about = {"unit": given.home, "until": until, "devices": 3}
+    return {"id": str(uuid4()), **about}
+
+
+def _own_evening(given: Given) -> Body:
+    """A member can add only a few phones, so this is always the same one."""
+    return {"link_id": given.access.evening_id, "device_id": given.campaign.campaign_id}
+
+
+def _signed_in(path: str, given: Given) -> Body:
+    HEADERS[f"access POST {path}"] = {"Cookie": given.access.cookie()}
+    return {}
+
+
+def person_of(member: Member) -> Person:
+    tokens = Tokens(Secrets(token_key=TOKEN_KEY))
+    return tokens.caller(f"Bearer {member.session()['token']}").require_person()
+
+
+def _send_cookies(path: str, browser: Device) -> None:
+    cookies = "; ".join(f"{each.name}={each.value}" for each in browser.http.cookies)
+    HEADERS[f"access POST {path}"] = {"Cookie": cookies}
+
+
+def _person_token(given: Given) -> Body:
+    _send_cookies("/me/token", given.officer)
+    return {"unit": given.home, "is_active": True}
+
+
+def _mailed_code(given: Given) -> Body:
+    member = Member(given.api.system, given.home)
+    ok(member.post("/access/sign-in/code", {"email": member.email}))
+    _send_cookies("/sign-in/code/verify", member)
+    return {"code": code_sent_to(member.system, member.email), "member_id": member.member_id}
+
+
+def _passkey_answer(given: Given) -> Body:
+    options = ok(given.officer.post("/access/sign-in/passkey/options"))["options"]
+    return {"credential": given.officer.authenticator.get(options), "is_own_device": True}
+
+
+def _new_passkey(given: Given, path: str, body: Body) -> Body:
+    options = given.api.send(given.api.operation(f"access POST {path}"), body=body).json()
+    authenticator = Authenticator(given.officer.authenticator.origin)
+    return {**body, "credential": authenticator.create(options["options"])}
+
+
+def _acceptance(given: Given) -> Body:
+    invitation = {"key": given.access.setup_key()}
+    return {**_new_passkey(given, "/invitations/preview", invitation), "is_own_device": True}
+
+
+IN_PATHS: PathValues = {
+    "link_id": lambda given: given.access.link()["id"],
+    "passkey_id": lambda given: given.access.other_passkey(),
+}
+
+EXAMPLES = {
+    "access POST /codes": Example(partial(_signed_in, "/codes"), replay="differs"),
+    "access POST /consultation-links/token": Example(
+        lambda given: {"key": given.access.key_to_answer()}, replay="differs"
+    ),
+    "access POST /invitations": Example(
+        lambda given: {"member_id": given.access.holder().member_id}, replay="differs"
+    ),
+    "access POST /invitations/accept": Example(_acceptance, replay="differs"),
+    "access POST /invitations/preview": Example(
+        lambda given: {"key": given.access.setup_key()}, replay="differs"
+    ),
+    "access POST /invitations/setup": Example(
+        lambda given: {"member_id": given.membership.member()},
+        extra_scope="membership:appoint",
+        replay="differs",
+    ),
+    "access POST /leave": Example(empty, replay="harmless"),
+    "access POST /links": Example(_link, extra_scope="campaign:report", replay="differs"),
+    "access POST /links/preview": Example(
+        lambda given: {"key": given.access.link()["key"], "id": str(uuid4())}, replay="harmless"
+    ),
+    "access POST /links/{link_id}/revoke": Example(empty, replay="harmless"),
+    "access POST /me/evenings/join": Example(_own_evening, replay="differs"),
+    "access POST /me/passkeys": Example(
+        lambda given: _new_passkey(given, "/me/passkeys/options", {}), replay="differs"
+    ),
+    "access POST /me/passkeys/options": Example(empty, replay="differs"),
+    "access POST /me/passkeys/{passkey_id}/remove": Example(empty, replay="differs"),
+    "access POST /me/sessions/{session_id}/end": Example(
+        empty, path={"session_id": lambda given: given.access.other_session()}, replay="differs"
+    ),
+    "access POST /me/token": Example(_person_token, replay="differs"),
+    "access PUT /organisation": Example(
+        lambda _: {
+            "name": "Partiet",
+            "colour": "#0d6b7a",
+            "logo": "data:image/jpeg;base64,/9j/4AAQ",
+        },
+        replay="harmless",
+    ),
+    "access POST /sessions": Example(
+        lambda given: {"key": given.access.link()["key"], "id": str(uuid4())}, replay="differs"
+    ),
+    "access POST /sessions/{session_id}/revoke": Example(
+        empty, path={"session_id": lambda given: given.access.device()}, replay="harmless"
+    ),
+    "access POST /sign-in/begin": Example(lambda _: {"is_own_device": True}, replay="differs"),
+    "access POST /sign-in/code": Example(
+        lambda _: {"email": f"{uuid4().hex}@example.se"}, replay="differs"
+    ),
+    "access POST /sign-in/code/verify": Example(_mailed_code, replay="differs"),
+    "access POST /sign-in/passkey": Example(_passkey_answer, replay="differs"),
+    "access POST /sign-in/passkey/options": Example(empty, replay="differs"),
+    "access POST /sign-out": Example(empty, replay="harmless"),
+    "access POST /token": Example(partial(_signed_in, "/token"), replay="differs"),
+    "access POST /trials/begin": Example(
+        lambda _: {"role": "volunteer", "unit": "1293"}, replay="differs"
+    ),
+    "access GET /unit-tree/{code}": Example(path={"code": lambda given: given.district}),
+    "access GET /web/{name}": Example(path={"name": lambda _: "start/page.js"}),
+}

@@ -1,0 +1,601 @@
+"""A valid request for each route of campaign, and the data that it needs."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from random import choices
+from string import ascii_lowercase
+from typing import TYPE_CHECKING, Any
+from uuid import uuid4
+
+from infra import clock
+from tests.contract.given.base import Example, Factory, PathValues, empty
+from tests.contract.given.values import (
+    EARLIER,
+    LONG_AGO,
+    RECENT,
+    SOON,
+    TODAY,
+    TOMORROW,
+    Body,
+    letters_only,
+)
+
+if TYPE_CHECKING:
+    from tests.contract.given import Given
+
+
+class CampaignFactory(Factory):
+    service = "campaign"
+
+    def set_up(self) -> None:
+        self.campaign_id = self.campaign(unit="SE", starts_on=str(LONG_AGO))
+        named = {**_workplace(self.given), "unit": "SE"}
+        self.workplace = self.write("POST", "/workplaces", named)["name"]
+        self.wait_for_home("POST /conversations")
+        self.template_id = self.template()
+        self.wheel_id = self.wheel()
+        self.entry_id = self.entry()
+        # Sign-up requests use this activity, so tests must never cancel it.
+        self.activity_id = self.activity()
+        self.conference_id = self.conference()
+        self.consultation()
+        self.policy_input()
+        assert self.api.send(
+            self.api.operation("campaign POST /me/policy-inputs"),
+            body=_own_policy_input(self.given),
+        ).ok
+        self.write("POST", f"/wheels/{self.wheel_id}/publish", {})
+        self.calendar()
+        self.area()
+        self.visited = self.large_area("visits")
+        self.tallied = self.large_area("tally")
+
+    def conversation(self) -> str:
+        """Log a new conversation report."""
+        return str(self.write("POST", "/conversations", _conversation(self.given))["id"])
+
+    def visit(self) -> str:
+        """Create a visit and return its id."""
+        return str(self.write("POST", "/visits", _visit(self.given))["id"])
+
+    def tally(self) -> str:
+        """Create a tally and return its id."""
+        path = f"/areas/{self.tallied['area_id']}/tallies"
+        return str(self.write("POST", path, _tally(self.given))["id"])
+
+    def conference(self) -> str:
+        """Return the id of the year's conference, creating the conference if needed."""
+        existing = self.api.system.call("GET", "campaign", f"/conferences/{RECENT.year}")
+        if existing.ok:
+            return str(existing.json()["activity_id"])
+        body = {**_activity(self.given), "unit": "SE", "kind": "conference"}
+        return str(self.write("POST", "/activities", body)["id"])
+
+    def consultation(self, **changes: Any) -> str:
+        """Create an open consultation and return its id."""
+        body = {**_consultation(self.given), **changes}
+        consultation_id = str(self.write("POST", "/consultations", body)["id"])
+        self.api.respondents[consultation_id] = self.given.member_id
+        return consultation_id
+
+    def policy_input(self) -> str:
+        """Create a policy input and return its id."""
+        return str(self.write("POST", "/policy-inputs", _policy_input(self.given))["id"])
+
+    def activity(self, **changes: Any) -> str:
+        """Create an ongoing activity and return its id."""
+        return str(self.write("POST", "/activities", _activity(self.given) | changes)["id"])
+
+    def held_activity(self) -> str:
+        """Create an activity with recorded attendance and return its id."""
+        activity_id = self.activity()
+        path = f"/activities/{activity_id}/attendance"
+        self.write("POST", path, _attendance(self.given))
+        return activity_id
+
+    def signup(self) -> str:
+        """Sign up a new member for the shared activity and return the sign-up's id."""
+        path = f"/activities/{self.activity_id}/signups"
+        return str(self.write("POST", path, _signup(self.given))["id"])
+
+    def own_signup(self) -> str:
+        """Sign the officer up for a new activity, and return the sign-up's id."""
+        op = self.api.operation("campaign POST /me/signups")
+        return str(self.api.send(op, body=self.given.body(op)).json()["id"])
+
+    def own_conversation(self) -> str:
+        """Report a conversation as the officer, and return the report's id."""
+        op = self.api.operation("campaign POST /me/conversations")
+        return str(self.api.send(op, body=self.given.body(op)).json()["id"])
+
+    def template(self) -> str:
+        """Create a private activity template and return its id."""
+        return str(self.write("POST", "/templates", _template(self.given))["id"])
+
+    def wheel(self) -> str:
+        """Create an empty yearly wheel and return its id."""
+        return str(self.write("POST", "/wheels", _wheel(self.given))["id"])
+
+    def entry(self) -> str:
+        """Add an entry to the shared yearly wheel and return its id."""
+        path = f"/wheels/{self.wheel_id}/entries"
+        return str(self.write("POST", path, _entry(self.given))["id"])
+
+    def calendar(self) -> str:
+        """Create a calendar feed for the unit `given.home` and return its id."""
+        path = f"/units/{self.given.home}/calendar"
+        return str(self.write("POST", path, _calendar(self.given))["id"])
+
+    def area(self) -> str:
+        """Create an unassigned area and return its id."""
+        return str(self.write("POST", "/areas", _area(self.given))["id"])
+
+    def assigned_area(self) -> str:
+        """Create an area, assign it, and return the area's id."""
+        area_id = self.area()
+        self.write("POST", f"/areas/{area_id}/assignments", _area_assignment(self.given))
+        return area_id
+
+    def large_area(self, mode: str) -> Body:
+        """Create and assign an area of 100,000 households, and return the assignment."""
+        area = {**_area(self.given), "households": 100_000}
+        path = f"/areas/{self.write('POST', '/areas', area)['id']}/assignments"
+        return self.write("POST", path, {**_area_assignment(self.given), "mode": mode})
+
+    def own_workplace(self) -> str:
+        return str(self.write("POST", "/workplaces", _workplace(self.given))["id"])
+
+    def campaign(self, **changes: Any) -> str:
+        """Create a campaign and return its id."""
+        body = {**_campaign(self.given), **changes}
+        return str(self.write("POST", "/campaigns", body)["id"])
+
+
+def _conversation(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "arena": "door",
+        "held_on": str(RECENT),
+        "count": 3,
+        "campaign_id": given.campaign.campaign_id,
+        "topics": ["skola"],
+        "logged_by": "test",
+        "workplace": given.campaign.workplace,
+    }
+
+
+def _activity(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "kind": "campaign_week",
+        "title": "Kampanjvecka",
+        "mode": "hybrid",
+        "place": "Folkets hus",
+        "link": "https://mote.example.se/kampanj",
+        **_times(given),
+        "open": True,
+        "limit": 1000,
+        "entry_id": given.campaign.entry_id,
+        "template_id": given.campaign.template_id,
+        "leader": {"group": "parliament"},
+        "partners": ["lo"],
+        "other_partners": ["Idrottsföreningen"],
+    }
+
+
+def _activity_change(given: Given) -> Body:
+    fixed = ("id", "unit", "kind", "template_id")
+    changed = {name: value for name, value in _activity(given).items() if name not in fixed}
+    return {**changed, "title": "Valvecka", "ends_at": f"{TOMORROW}T20:00:00Z"}
+
+
+def _times(_: Given) -> Body:
+    return {"starts_at": f"{RECENT}T16:00:00Z", "ends_at": f"{TOMORROW}T19:00:00Z"}
+
+
+def _signup(given: Given) -> Body:
+    return {"id": str(uuid4()), "member_id": given.membership.known_member(), "remote": False}
+
+
+def _attendance(given: Given) -> Body:
+    return {"members": [given.member_id], "guests": 3, "held_on": str(RECENT)}
+
+
+def _template(given: Given) -> Body:
+    return {"unit": given.home, "kind": "theme_meeting", **_version(given)}
+
+
+def _version(_: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "title": "Öppet möte om skolan",
+        "material": "# Så gör ni",
+        "links": [{"title": "Affisch", "url": "https://example.se/affisch"}],
+    }
+
+
+def _review(given: Given) -> Body:
+    fields = {"version": 1, "grade": 4, "text": "Många kom.", "tried_on": str(RECENT)}
+    return {"unit": given.home, **fields}
+
+
+def _wheel(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "unit": given.district,
+        "title": "Årshjul",
+        "starts_on": str(RECENT),
+        "ends_on": str(TOMORROW),
+        "phases": [{"name": "Lyssna", "from": str(RECENT), "to": str(TODAY)}],
+    }
+
+
+def _entry_change(given: Given) -> Body:
+    days = {"from": str(RECENT), "to": str(TODAY)}
+    return {"title": "Temakväll", "version": 1, "withdrawn": False, **days}
+
+
+def _entry(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "template_id": given.campaign.template_id,
+        "version": 1,
+        "title": "Temamöte",
+        "phase": "Lyssna",
+        "from": str(RECENT),
+        "to": str(TODAY),
+        "units": [given.branch],
+    }
+
+
+def _adaptation(given: Given) -> Body:
+    texts = {name: value for name, value in _version(given).items() if name != "id"}
+    return {**texts, "from": str(RECENT), "to": str(TODAY), "dropped": True}
+
+
+def _calendar(_: Given) -> Body:
+    return {"id": str(uuid4())}
+
+
+def _topics(_: Given) -> Body:
+    return {"words": ["".join(choices(ascii_lowercase, k=20))]}
+
+
+def _consultation(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "question": "Vad är viktigast?",
+        "options": ["Skolan", "Vården"],
+        "units": [given.home],
+        "opens_at": f"{RECENT}T10:00:00Z",
+        "closes_at": f"{TODAY + timedelta(days=30)}T10:00:00Z",
+    }
+
+
+def _consultation_answer(_: Given) -> Body:
+    return {"id": str(uuid4()), "option": 0}
+
+
+def _own_policy_input(_: Given) -> Body:
+    return {"id": str(uuid4()), "topic": "skola", "text": "Mindre klasser."}
+
+
+def _policy_input(given: Given) -> Body:
+    units = {"unit": given.home, "to_unit": given.home}
+    return {**_own_policy_input(given), **units, "from": "conversation"}
+
+
+def _area(given: Given) -> Body:
+    ring = [[13.0, 55.59], [13.01, 55.59], [13.01, 55.6], [13.0, 55.59]]
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "name": "Rosengård",
+        "polygon": {"type": "Polygon", "coordinates": [ring]},
+        "households": 200,
+        "entrances": [{"label": "12 A", "floors": 3, "doors": 4}],
+        "exclusive": False,
+        "campaign_id": given.campaign.campaign_id,
+        "mode": "tally",
+    }
+
+
+def _election_district(given: Given) -> Body:
+    ring = [[374000, 6163000], [375000, 6163000], [375000, 6164000], [374000, 6163000]]
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "name": "Möllevången N",
+        "households": 800,
+        "geometry": {"type": "Polygon", "coordinates": [ring]},
+    }
+
+
+def _area_assignment(_: Given) -> Body:
+    return {"id": str(uuid4()), "assignee": "test", "until": SOON, "mode": "visits"}
+
+
+def _hand_out(given: Given) -> Body:
+    given.campaign.area()
+    return {**_area_assignment(given), "unit": given.home}
+
+
+def _visit(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "area_id": given.campaign.visited["area_id"],
+        "assignment_id": given.campaign.visited["id"],
+        "household": str(uuid4()),
+        "visited_at": clock.rfc3339(clock.now()),
+        "outcome": "conversation",
+        "topics": ["skola"],
+    }
+
+
+def _tally(_: Given) -> Body:
+    numbers = {"no_answer": 4, "declined": 3, "return_later": 2, "conversation": 1}
+    return {"id": str(uuid4()), "on": str(TODAY), **numbers, "topics": ["skola"]}
+
+
+def _campaign(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "name": "Höstens samtal",
+        "method": "door_knocking",
+        "starts_on": str(EARLIER),
+        "ends_on": str(TOMORROW),
+        "topics": ["skola", "vård"],
+        "text": "Fråga vad som är viktigt.",
+    }
+
+
+def _workplace(given: Given) -> Body:
+    return {"id": str(uuid4()), "unit": given.home, "name": f"Sjukhuset {letters_only()}"}
+
+
+def _own_conversation(_: Given) -> Body:
+    report = {"arena": "own_network", "held_on": str(TODAY), "count": 1, "topics": ["skola"]}
+    return {"id": str(uuid4()), **report}
+
+
+IN_PATHS: PathValues = {
+    "word": lambda _: "mentor",
+    "activity_id": lambda given: given.campaign.activity(),
+    "area_id": lambda given: given.campaign.area(),
+    "calendar_id": lambda given: given.campaign.calendar(),
+    "campaign_id": lambda given: given.campaign.campaign(),
+    "consultation_id": lambda given: given.campaign.consultation(),
+    "conversation_id": lambda given: given.campaign.conversation(),
+    "entry_id": lambda given: given.campaign.entry_id,
+    "input_id": lambda given: given.campaign.policy_input(),
+    "signup_id": lambda given: given.campaign.signup(),
+    "tally_id": lambda given: given.campaign.tally(),
+    "template_id": lambda given: given.campaign.template(),
+    "visit_id": lambda given: given.campaign.visit(),
+    "wheel_id": lambda given: given.campaign.wheel_id,
+    "workplace_id": lambda given: given.campaign.own_workplace(),
+}
+
+EXAMPLES = {
+    "campaign POST /activities": Example(_activity, conflict={"title": "En annan"}),
+    "campaign POST /activities/series": Example(
+        lambda given: _activity(given) | {"every": "week", "count": 2}, conflict={"count": 3}
+    ),
+    "campaign PATCH /activities/{activity_id}": Example(_activity_change, replay="harmless"),
+    "campaign POST /activities/{activity_id}/attendance": Example(_attendance, replay="harmless"),
+    "campaign POST /activities/{activity_id}/attendance/void": Example(
+        empty, path={"activity_id": lambda given: given.campaign.held_activity()}, replay="harmless"
+    ),
+    "campaign POST /activities/{activity_id}/cancel": Example(
+        lambda _: {"reason": "weather"}, conflict={"reason": "other"}
+    ),
+    "campaign POST /activities/{activity_id}/evaluation": Example(
+        lambda _: {
+            "grade": 4,
+            "worked": "Att bjuda in grannarna.",
+            "improve": "Fler stolar.",
+        },
+        path={"activity_id": lambda given: given.campaign.held_activity()},
+        replay="harmless",
+    ),
+    "campaign POST /activities/{activity_id}/restore": Example(empty, replay="harmless"),
+    "campaign PATCH /activities/{activity_id}/series": Example(_activity_change, replay="harmless"),
+    "campaign POST /activities/{activity_id}/series/cancel": Example(
+        lambda _: {"reason": "weather"}, conflict={"reason": "other"}
+    ),
+    "campaign POST /activities/{activity_id}/signups": Example(_signup, conflict={"remote": True}),
+    "campaign POST /activities/{activity_id}/signups/{signup_id}/cancel": Example(
+        empty, path={"activity_id": lambda given: given.campaign.activity_id}, replay="harmless"
+    ),
+    "campaign POST /activity-kinds": Example(
+        lambda _: {
+            "word": letters_only(),
+            "label": "Ett nytt slag",
+        },
+        conflict={"label": "Ett annat slag"},
+    ),
+    "campaign POST /areas": Example(_area, conflict={"name": "Ett annat"}),
+    "campaign POST /areas/hand-out": Example(_hand_out, conflict={"mode": "tally"}),
+    "campaign POST /areas/take-back": Example(
+        lambda given: {"unit": given.home, "assignee": "v-lost"}, replay="harmless"
+    ),
+    "campaign DELETE /areas/{area_id}": Example(replay="differs"),
+    "campaign PATCH /areas/{area_id}": Example(
+        lambda given: {
+            "name": "Herrgården",
+            "polygon": _area(given)["polygon"],
+            "households": 150,
+            "entrances": [{"label": "14 B", "floors": 3, "doors": 4}],
+            "campaign_id": given.campaign.campaign_id,
+            "mode": "tally",
+        },
+        replay="harmless",
+    ),
+    "campaign POST /areas/{area_id}/assignments": Example(
+        _area_assignment, conflict={"assignee": "v-2"}
+    ),
+    "campaign POST /areas/{area_id}/release": Example(
+        lambda _: {"reason": "done"},
+        path={"area_id": lambda given: given.campaign.assigned_area()},
+        conflict={"reason": "unfinished"},
+    ),
+    "campaign POST /areas/{area_id}/reopen": Example(empty, replay="harmless"),
+    "campaign POST /areas/{area_id}/rounds": Example(lambda _: {"round": 2}, conflict={"round": 5}),
+    "campaign POST /areas/{area_id}/tallies": Example(
+        _tally,
+        path={"area_id": lambda given: given.campaign.tallied["area_id"]},
+        conflict={"declined": 2},
+    ),
+    "campaign POST /calendars/{calendar_id}/revoke": Example(empty, replay="harmless"),
+    "campaign POST /campaigns": Example(_campaign, conflict={"method": "listen"}),
+    "campaign DELETE /campaigns/{campaign_id}": Example(replay="differs"),
+    "campaign PATCH /campaigns/{campaign_id}": Example(
+        lambda _: {
+            "name": "Vinterns samtal",
+            "ends_on": str(TOMORROW),
+            "topics": ["skola"],
+        },
+        replay="harmless",
+    ),
+    "campaign POST /campaigns/{campaign_id}/end": Example(
+        lambda _: {"ended_on": str(TODAY)}, conflict={"ended_on": str(RECENT)}
+    ),
+    "campaign PUT /campaigns/{campaign_id}/goals/{unit}": Example(
+        lambda _: {"target": 5}, replay="harmless"
+    ),
+    "campaign POST /conferences/{activity_id}/attendance": Example(
+        lambda given: {"units": [given.branch]},
+        path={"activity_id": lambda given: given.campaign.conference_id},
+        replay="harmless",
+    ),
+    "campaign GET /conferences/{year}": Example(path={"year": lambda _: RECENT.year}),
+    "campaign POST /consultations": Example(
+        _consultation, conflict={"question": "Vad är minst viktigt?"}
+    ),
+    "campaign POST /consultations/{consultation_id}/answers": Example(
+        _consultation_answer, conflict={"option": 1}
+    ),
+    "campaign POST /consultations/{consultation_id}/close": Example(empty, replay="harmless"),
+    "campaign POST /consultations/{consultation_id}/withdraw": Example(
+        lambda _: {"reason": "Frågan var felstavad."}, conflict={"reason": "Något annat."}
+    ),
+    "campaign POST /conversations": Example(_conversation, conflict={"count": 4}),
+    "campaign POST /conversations/batch": Example(
+        lambda given: {"items": [_conversation(given)]}, replay="harmless"
+    ),
+    "campaign POST /conversations/void": Example(
+        lambda given: {
+            "unit": given.home,
+            "logged_by": "v-lost",
+            "reported_on": str(TODAY),
+            "reason": "withdrawn",
+        },
+        replay="harmless",
+    ),
+    "campaign POST /conversations/{conversation_id}/correct": Example(
+        _conversation, conflict={"count": 4}
+    ),
+    "campaign POST /conversations/{conversation_id}/void": Example(
+        lambda _: {"reason": "mistake"}, conflict={"reason": "duplicate"}
+    ),
+    "campaign POST /election-districts": Example(
+        _election_district, conflict={"name": "Ett annat"}
+    ),
+    "campaign PUT /guides/{word}": Example(
+        lambda _: {
+            "title": "Mentor",
+            "text": "Du följer en ny medlem.",
+            "title_en": "Mentor",
+            "text_en": "You accompany a new member.",
+        },
+        replay="harmless",
+    ),
+    "campaign DELETE /me/calendar": Example(replay="harmless"),
+    "campaign POST /me/calendar": Example(empty, replay="differs"),
+    "campaign POST /me/consultation-answers": Example(
+        lambda given: {
+            **_consultation_answer(given),
+            "consultation_id": given.campaign.consultation(),
+        },
+        conflict={"option": 1},
+    ),
+    "campaign POST /me/conversations": Example(_own_conversation, conflict={"count": 4}),
+    "campaign POST /me/conversations/{conversation_id}/void": Example(
+        empty,
+        path={"conversation_id": lambda given: given.campaign.own_conversation()},
+        replay="harmless",
+    ),
+    "campaign POST /me/policy-inputs": Example(
+        _own_policy_input, conflict={"text": "Större klasser."}
+    ),
+    "campaign POST /me/signups": Example(
+        lambda given: {"activity_id": given.campaign.activity(), "remote": False}, replay="harmless"
+    ),
+    "campaign POST /me/signups/{signup_id}/cancel": Example(
+        empty, path={"signup_id": lambda given: given.campaign.own_signup()}, replay="harmless"
+    ),
+    "campaign POST /policy-inputs": Example(_policy_input, conflict={"text": "Större klasser."}),
+    "campaign POST /policy-inputs/{input_id}/answer": Example(
+        lambda _: {
+            "text": "Det står i valmanifestet.",
+            "answered_on": str(TODAY),
+        },
+        conflict={"text": "Ett annat svar."},
+    ),
+    "campaign POST /policy-inputs/{input_id}/pass": Example(
+        lambda given: {"to_unit": given.branch}, replay="harmless"
+    ),
+    "campaign POST /policy-inputs/{input_id}/take-up": Example(empty, replay="harmless"),
+    "campaign POST /tallies/{tally_id}/void": Example(
+        lambda _: {"reason": "mistake"}, replay="harmless"
+    ),
+    "campaign POST /templates": Example(_template, conflict={"title": "En annan"}),
+    "campaign POST /templates/{template_id}/reviews": Example(_review, replay="harmless"),
+    "campaign POST /templates/{template_id}/share": Example(empty, replay="harmless"),
+    "campaign POST /templates/{template_id}/unshare": Example(empty, replay="harmless"),
+    "campaign POST /templates/{template_id}/versions": Example(
+        _version, conflict={"title": "En annan"}
+    ),
+    "campaign POST /topics": Example(_topics, replay="harmless"),
+    "campaign PATCH /topics/{word}": Example(
+        lambda _: {"retired": False}, path={"word": lambda _: "skola"}, replay="harmless"
+    ),
+    "campaign POST /units/{code}/calendar": Example(
+        _calendar, path={"code": lambda given: given.home}, replay="differs"
+    ),
+    "campaign GET /units/{code}/calendar.ics": Example(path={"code": lambda given: given.home}),
+    "campaign POST /visits": Example(_visit, conflict={"outcome": "declined"}),
+    "campaign POST /visits/batch": Example(
+        lambda given: {"items": [_visit(given)]}, replay="harmless"
+    ),
+    "campaign POST /visits/{visit_id}/void": Example(
+        lambda _: {"reason": "mistake"}, replay="harmless"
+    ),
+    "campaign POST /wheels": Example(_wheel, conflict={"title": "Ett annat"}),
+    "campaign POST /wheels/{wheel_id}/entries": Example(_entry, conflict={"title": "En annan"}),
+    "campaign PATCH /wheels/{wheel_id}/entries/{entry_id}": Example(
+        _entry_change, path={"entry_id": lambda given: given.campaign.entry()}, replay="harmless"
+    ),
+    "campaign PUT /wheels/{wheel_id}/entries/{entry_id}/adaptations/{unit}": Example(
+        _adaptation, replay="harmless"
+    ),
+    "campaign POST /wheels/{wheel_id}/next": Example(
+        lambda _: {
+            "id": str(uuid4()),
+            "title": "Nästa",
+            "years": 1,
+        },
+        conflict={"years": 2},
+    ),
+    "campaign POST /wheels/{wheel_id}/publish": Example(empty, replay="harmless"),
+    "campaign POST /workplaces": Example(_workplace, conflict={"name": "En annan"}),
+    "campaign DELETE /workplaces/{workplace_id}": Example(replay="differs"),
+    "campaign PATCH /workplaces/{workplace_id}": Example(
+        lambda given: {"name": _workplace(given)["name"]}, replay="harmless"
+    ),
+}

@@ -1,0 +1,87 @@
+"""A valid request for each route of mail, and the data that it needs."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import TYPE_CHECKING
+from uuid import uuid4
+
+from tests.contract.given.base import Example, Factory, PathValues, empty
+from tests.contract.given.values import RECENT, Body
+from tests.mail.stored import key_sent_to
+
+if TYPE_CHECKING:
+    from tests.contract.given import Given
+
+
+class MailFactory(Factory):
+    service = "mail"
+
+    @cached_property
+    def unsubscribe_key(self) -> str:
+        """The key of a mailing that has reached the local mailbox."""
+        unit, address = self.given.membership.unit(), f"{uuid4().hex}@example.se"
+        self.given.membership.member(unit=unit, email=address, joined_on=str(RECENT))
+        self.api.system.settle()
+        self.write("POST", "/mailings", {"unit": unit, "subject": "Nytt", "text": "Hej."})
+        return key_sent_to(self.api.system, address)
+
+    def invitation(self) -> str:
+        """Invite `given.member_id` to a meeting, and return the message's id."""
+        return str(self.write("POST", "/invitations", _invitation(self.given))["id"])
+
+
+def _draft(given: Given) -> Body:
+    return {"unit": given.home, "subject": "Höstens program", "text": "Kom på torsdag."}
+
+
+def _mailing(given: Given) -> Body:
+    return {"id": str(uuid4()), **_draft(given), "member_list": "new"}
+
+
+def _invitation(given: Given) -> Body:
+    about = {"kind": "meeting", "about_id": given.campaign.activity_id, "text": "Ta med en vän."}
+    audience = {"unit": given.home, "member_list": "all", "member_ids": [given.member_id]}
+    return {"id": str(uuid4()), **about, **audience}
+
+
+def _mail_template(_: Given) -> Body:
+    return {"subject": "Snart: {{ title }}", "text": "{{ details }}"}
+
+
+IN_PATHS: PathValues = {
+    "kind": lambda _: "reminder",
+    "message_id": lambda given: given.mail.invitation(),
+}
+
+EXAMPLES = {
+    "mail POST /audience": Example(
+        lambda given: {"unit": given.home, "member_list": "all"}, replay="harmless"
+    ),
+    "mail PATCH /choices": Example(
+        lambda given: {
+            "key": given.mail.unsubscribe_key,
+            **dict.fromkeys(
+                ("reminders", "invitations", "questions", "mailings", "week", "calls"), False
+            ),
+        },
+        replay="harmless",
+    ),
+    "mail POST /choices/lookup": Example(
+        lambda given: {"key": given.mail.unsubscribe_key}, replay="harmless"
+    ),
+    "mail POST /invitations": Example(_invitation, conflict={"text": "Något annat."}),
+    "mail POST /mailings": Example(_mailing, conflict={"subject": "Ett annat"}),
+    "mail POST /mailings/test": Example(_draft, replay="differs"),
+    "mail PATCH /me/choices": Example(
+        lambda _: dict.fromkeys(
+            ("reminders", "invitations", "questions", "mailings", "week", "calls"), True
+        ),
+        replay="harmless",
+    ),
+    "mail POST /messages/{message_id}/stop": Example(empty, replay="harmless"),
+    "mail DELETE /templates/{kind}": Example(replay="harmless"),
+    "mail PUT /templates/{kind}": Example(_mail_template, replay="harmless"),
+    "mail POST /templates/{kind}/preview": Example(_mail_template, replay="harmless"),
+    "mail POST /unsubscribe": Example(replay="harmless"),
+}

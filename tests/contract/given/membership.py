@@ -1,0 +1,684 @@
+"""A valid request for each route of membership, and the data that it needs."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from dataclasses import asdict
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+from uuid import UUID, uuid4
+
+from infra.security.caller import Person
+from services.membership.units.organisation_file import reference_units
+from tests.access.people import ok
+from tests.contract.given.base import Example, Factory, PathValues, empty
+from tests.contract.given.values import (
+    EARLIER,
+    LONG_AGO,
+    RECENT,
+    TODAY,
+    TOMORROW,
+    Body,
+    letters_only,
+)
+from tests.support import people
+from tests.support.answer_links import panel_tokens
+from tests.support.process import eventually
+from tests.support.secret_mail import address_code_sent_to, joining_code_sent_to
+from tests.support.uploads import BUSY, WAIT_SECONDS, Uploader
+
+if TYPE_CHECKING:
+    from tests.contract.given import Given
+
+UNKNOWN_MEMBER = b"Medlemsnr;Betald till\nfinns-inte;2030-12-31\n"
+"""A file whose only row is rejected, so that importing it changes nothing in the background."""
+
+
+class MembershipFactory(Factory):
+    service = "membership"
+
+    def set_up(self) -> None:
+        export = self.api.operation("membership GET /members/{member_id}/export")
+        assert self.api.send(export, {"member_id": self.given.officer.member_id}).ok
+        self.prospect()
+        # The training service marks this member's obligations as overdue within a minute.
+        self.overdue_id = self.member(joined_on=str(LONG_AGO))
+        self.alike = [self.member(email="familjen@example.se") for _ in range(2)]
+        self.task()
+        self.mentor_id = self.member()
+        mentor = {"member_id": self.mentor_id, "unit": self.given.home, "role": "mentor"}
+        self.write("POST", "/assignments", {**mentor, "started_on": str(RECENT)})
+        willing = {"tasks": True, "posts": True, "consent_at": f"{RECENT}T10:00:00Z"}
+        self.write("PUT", f"/members/{self.mentor_id}/willingness", willing)
+        agreed = {"agreed": True}
+        self.write("PUT", f"/members/{self.mentor_id}/union-contact", agreed)
+        self.assignment()
+        contacts = {"members": [self.given.member_id, self.mentor_id]}
+        self.write("PUT", f"/units/{self.given.district}/harassment-contacts", contacts)
+        self.mentorship()
+        self.wave()
+
+    def unit(self) -> str:
+        """Create an association and return its code."""
+        body = {**_unit(self.given), "on": str(EARLIER)}
+        return str(self.write("POST", "/units", body)["code"])
+
+    def member(self, **changes: Any) -> str:
+        """Create a member in the unit `given.home` and return the member's id."""
+        body = {**_member(self.given), **changes}
+        return str(self.write("POST", "/members", body)["id"])
+
+    def known_member(self) -> str:
+        """Create a member, wait until all services know about them, and return their id."""
+        member_id = self.member()
+        self.api.system.settle()
+        return member_id
+
+    def former_member(self) -> str:
+        """Create a member who has left the party, and return the member's id."""
+        member_id = self.member()
+        body = {"left_on": str(TODAY), "reason": "own_request"}
+        self.write("POST", f"/members/{member_id}/leave", body)
+        return member_id
+
+    def former_mentee(self) -> str:
+        """Create a mentee who then leaves the party, and return the member's id."""
+        body = _mentorship(self.given)
+        self.write("POST", "/mentorships", body)
+        leaving = {"left_on": str(TODAY), "reason": "own_request"}
+        self.write("POST", f"/members/{body['mentee_id']}/leave", leaving)
+        return str(body["mentee_id"])
+
+    def merged_member(self) -> str:
+        """Create two members and merge them. Return the id of the merged-away duplicate."""
+        member_id = self.member()
+        self.write("POST", f"/members/{member_id}/merge", {"into": self.member()})
+        return member_id
+
+    def prospect(self) -> str:
+        """Register a new prospect."""
+        return str(self.write("POST", "/prospects", _prospect(self.given))["id"])
+
+    def ask(self) -> str:
+        """Ask a new prospect to join, and return the ask's id."""
+        path = f"/prospects/{self.prospect()}/asks"
+        return str(self.write("POST", path, _ask(self.given))["id"])
+
+    def member_call(self) -> str:
+        """Record a call to `given.member_id`, and return the call's id."""
+        path = f"/members/{self.given.member_id}/calls"
+        return str(self.write("POST", path, _member_call(self.given))["id"])
+
+    def joining_code(self, **changes: Any) -> Body:
+        """Send the form for joining, and return the request that confirms it."""
+        form = _joining(self.given) | changes
+        assert self.api.system.call("POST", "membership", "/joining", form).ok
+        return {"key": form["key"], "code": joining_code_sent_to(self.api.system, form["email"])}
+
+    def application(self) -> str:
+        """Apply with a member's address, so that a registrar must decide. Return the id."""
+        address = f"{uuid4().hex}@example.se"
+        self.member(email=address)
+        self.write("POST", "/joining/confirm", self.joining_code(email=address))
+        path = f"/applications?unit={self.given.home}&limit=500"
+        return str(ok(self.api.system.call("GET", "membership", path))["items"][-1]["id"])
+
+    def interest_key(self) -> str:
+        """Submit the public interest form and return the key for withdrawing the submission."""
+        body = _interest(self.given)
+        assert self.api.system.call("POST", "membership", "/interest", body).ok
+        return str(body["key"])
+
+    def curious_prospect(self) -> str:
+        """Register one prospect via both the public form and the API, and return the id."""
+        form = _interest(self.given) | {"phone": None}
+        assert self.api.system.call("POST", "membership", "/interest", form).ok
+        person = {name: form[name] for name in ("unit", "name", "phone", "email")}
+        return str(self.write("POST", "/prospects", _prospect(self.given) | person)["id"])
+
+    def new_import(self) -> str:
+        """Announce a file, with a token for `given.home`, and return the import's id."""
+        return self._uploader.announce(UNKNOWN_MEMBER, self.given.home)
+
+    @cached_property
+    def reread_import(self) -> str:
+        """An import for requests that read its file again."""
+        return self._uploader.upload(UNKNOWN_MEMBER, self.given.home)
+
+    @cached_property
+    def read_import(self) -> str:
+        """An import for requests that preview it."""
+        return self._uploader.upload(UNKNOWN_MEMBER, self.given.home)
+
+    @cached_property
+    def previewed_import(self) -> str:
+        import_id = self._uploader.upload(UNKNOWN_MEMBER, self.given.home)
+        self._uploader.preview(import_id)
+        return import_id
+
+    def settle_imports(self) -> None:
+        """Wait until no job works on an import."""
+        op = self.api.operation("membership GET /imports")
+        eventually(
+            lambda: all(each["status"] not in BUSY for each in self.api.listed(op)),
+            "imports rest",
+            WAIT_SECONDS,
+        )
+
+    @property
+    def _uploader(self) -> Uploader:
+        return Uploader(self.api.system.running["membership"], self.api.token(unit=self.given.home))
+
+    def task(self) -> str:
+        """Create an unassigned task and return its id."""
+        return str(self.write("POST", "/tasks", _task(self.given))["id"])
+
+    def own_task(self) -> str:
+        """Let the officer take a new task, and return the assignment's id."""
+        op, task_id = self.api.operation("membership POST /me/tasks"), self.task()
+        held = self.api.send(op, body={"task_id": task_id}).json()["held"]
+        return str(next(each["id"] for each in held if each["task_id"] == task_id))
+
+    def assignment(self) -> str:
+        """Assign an elected role to `given.member_id` and return the assignment's id."""
+        return str(self.write("POST", "/assignments", _assignment(self.given))["id"])
+
+    def mentorship(self) -> str:
+        """Create a mentorship and return its id."""
+        return str(self.write("POST", "/mentorships", _mentorship(self.given))["id"])
+
+    def wave(self) -> str:
+        """Create an open survey round (a panel wave) and return its id."""
+        return str(self.write("POST", "/panel/waves", _wave(self.given))["id"])
+
+    def token(self, wave_id: str) -> str:
+        """Invite one member to a survey round and return the invitation token."""
+        path = f"/panel/waves/{wave_id}/invitations"
+        self.write("POST", path, {"seed": 1, "size": 1})
+        (token,) = panel_tokens(self.api.system.running["membership"], wave_id).values()
+        return token
+
+    def follow_up(self) -> str:
+        """Create a follow-up agreement and return its id."""
+        return str(self.write("POST", "/follow-ups", _follow_up(self.given))["id"])
+
+
+def _unit(given: Given) -> Body:
+    code = f"{given.branch}-{uuid4().hex[:12]}"
+    return {
+        "code": code,
+        "name": "Kontraktet",
+        "kind": "association",
+        "parent": given.branch,
+        "population": 10,
+        "on": str(RECENT),
+    }
+
+
+def _word(_: Given) -> Body:
+    return {"kind": "interest", "word": uuid4().hex, "label": "Ett nytt ord"}
+
+
+def _edition(_: Given) -> Body:
+    return {"national": True, "units": [asdict(unit) for unit in reference_units()]}
+
+
+def _member(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "joined_on": str(RECENT),
+        "source": "digital",
+        "recruited_by": "m-1",
+        **people.somebody(),
+        "birth_date": "1980-01-02",
+        "union": {
+            "organisation": "Kommunal",
+            "official": True,
+            "consent_at": f"{RECENT}T10:00:00Z",
+        },
+        "interests": ["skola"],
+        "competences": ["ekonomi"],
+        "affiliations": ["s-kvinnor"],
+        "paid_until": str(TODAY),
+    }
+
+
+def _prospect(given: Given) -> Body:
+    person = people.somebody()
+    consent = {"consent_at": f"{RECENT}T10:00:00Z"}
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        **consent,
+        "source": "conversation",
+        "interests": ["skola"],
+        "conversation_id": str(uuid4()),
+        "activity_id": str(uuid4()),
+        "name": "Nyfiken Nilsson",
+        "email": person["email"],
+        "phone": person["phone"],
+        "union": {"organisation": "Kommunal", "official": True, **consent},
+        "birth_year": {"year": 1990, **consent},
+    }
+
+
+def _ask(_: Given) -> Body:
+    return {"id": str(uuid4()), "asked_on": str(TODAY), "by": "v-1", "answer": "later"}
+
+
+def _member_call(_: Given) -> Body:
+    return {"id": str(uuid4()), "called_on": str(TODAY), "answer": "will_pay"}
+
+
+def _assignment(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "member_id": given.member_id,
+        "unit": given.home,
+        "role": "elected_post",
+        "title": letters_only(),
+        "sphere": "party",
+        "area": "Rosengård",
+        "question": "skola",
+        "started_on": str(RECENT),
+        "mandate_until": str(TOMORROW),
+    }
+
+
+def _mentorship(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "mentor_id": given.membership.mentor_id,
+        "mentee_id": given.membership.member(),
+        "unit": given.home,
+        "started_on": str(RECENT),
+    }
+
+
+def _task(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "title": "Språkkafé",
+        "interests": ["skola"],
+    }
+
+
+def _wave(_: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "name": "Våren",
+        "opens_on": str(RECENT),
+        "closes_on": str(TOMORROW),
+        "sample": 1000,
+    }
+
+
+def _panel_answer(given: Given) -> Body:
+    return {
+        "token": given.membership.token(given.membership.wave()),
+        "participated": True,
+        "rewarding": 4,
+        "voice_matters": 5,
+        "influence_local": 3,
+        "influence_regional": 2,
+        "influence_national": 1,
+    }
+
+
+def _follow_up(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "unit": given.home,
+        "agreed_on": str(RECENT),
+        "until": str(TOMORROW),
+        "text": "Två besök i höst.",
+    }
+
+
+def _interest(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "key": uuid4().hex,
+        "unit": given.home,
+        "wish": "know_more",
+        "name": "Kim Öst",
+        "phone": f"+4670{uuid4().int % 10**7:07}",
+        "email": f"{uuid4().hex}@example.se",
+        "consent": True,
+        "activity_id": given.campaign.activity_id,
+    }
+
+
+def _joining(given: Given) -> Body:
+    return {
+        "key": uuid4().hex,
+        "unit": given.home,
+        "name": "Kim Väst",
+        "email": f"{uuid4().hex}@example.se",
+        "phone": f"+4670{uuid4().int % 10**7:07}",
+        "language": "sv",
+        "protected": False,
+        "consent": True,
+        "source": "digital",
+        "interest_key": uuid4().hex,
+    }
+
+
+def _own_leave(given: Given) -> Body:
+    given.api.stand_ins["membership POST /me/leave"] = Person(
+        UUID(given.membership.member()), uuid4()
+    )
+    return {}
+
+
+def _new_address(given: Given) -> Body:
+    given.api.stand_ins["membership POST /me/address"] = Person(
+        UUID(given.membership.member()), uuid4()
+    )
+    return {"email": f"{uuid4().hex}@example.se"}
+
+
+def _address_code(given: Given) -> Body:
+    api, name, body = given.api, "membership POST /me/address", _new_address(given)
+    assert api.send(api.operation(name), body=body).ok
+    api.stand_ins[f"{name}/confirm"] = api.stand_ins[name]
+    return {"code": address_code_sent_to(api.system, body["email"])}
+
+
+IN_PATHS: PathValues = {
+    "application_id": lambda given: given.membership.application(),
+    "ask_id": lambda given: given.membership.ask(),
+    "call_id": lambda given: given.membership.member_call(),
+    "assignment_id": lambda given: given.membership.assignment(),
+    "code": lambda given: given.membership.unit(),
+    "commitment": lambda _: "organise.delegate_roles",
+    "follow_up_id": lambda given: given.membership.follow_up(),
+    "import_id": lambda given: given.membership.previewed_import,
+    "member_id": lambda given: given.membership.member(),
+    "mentorship_id": lambda given: given.membership.mentorship(),
+    "prospect_id": lambda given: given.membership.prospect(),
+    "task_id": lambda given: given.membership.task(),
+    "wave_id": lambda given: given.membership.wave(),
+}
+
+EXAMPLES = {
+    "membership POST /applications/{application_id}/approve": Example(empty, replay="harmless"),
+    "membership POST /applications/{application_id}/decline": Example(empty, replay="harmless"),
+    "membership POST /asks/{ask_id}/void": Example(empty, replay="harmless"),
+    "membership POST /assignments": Example(
+        _assignment, conflict={"area": "Ett annat"}, extra_scope="membership:appoint"
+    ),
+    "membership POST /assignments/{assignment_id}/end": Example(
+        lambda _: {"ended_on": str(TODAY)},
+        conflict={"ended_on": str(RECENT)},
+        extra_scope="membership:appoint",
+    ),
+    "membership PUT /assignments/{assignment_id}/evaluation": Example(
+        lambda _: {
+            "grade": 4,
+            "experience": "Två timmar i veckan räckte.",
+        },
+        extra_scope="membership:appoint",
+        replay="harmless",
+    ),
+    "membership POST /assignments/{assignment_id}/void": Example(
+        empty, extra_scope="membership:appoint", replay="harmless"
+    ),
+    "membership POST /call-list/search": Example(
+        lambda given: {"name": "Öberg", "unit": given.home}, replay="differs"
+    ),
+    "membership POST /duplicates/dismiss": Example(
+        lambda given: {
+            "first": given.membership.member(),
+            "second": given.membership.member(),
+        },
+        replay="harmless",
+    ),
+    "membership POST /duplicates/dismiss/void": Example(
+        lambda given: {
+            "first": given.membership.member(),
+            "second": given.membership.member(),
+        },
+        replay="harmless",
+    ),
+    "membership POST /follow-ups": Example(_follow_up, conflict={"text": "Något annat."}),
+    "membership POST /follow-ups/{follow_up_id}/end": Example(
+        lambda _: {"ended_on": str(TODAY)}, conflict={"ended_on": str(RECENT)}
+    ),
+    "membership POST /follow-ups/{follow_up_id}/reopen": Example(empty, replay="harmless"),
+    "membership POST /follow-ups/{follow_up_id}/void": Example(empty, replay="harmless"),
+    "membership POST /imports": Example(
+        lambda given: {
+            "id": str(uuid4()),
+            "unit": given.home,
+            "name": "medlemmar.csv",
+            "size": len(UNKNOWN_MEMBER),
+        },
+        conflict={"name": "andra.csv"},
+        extra_scope="membership:personal",
+    ),
+    "membership POST /imports/{import_id}/apply": Example(
+        lambda _: {"ended": 0}, replay="harmless", extra_scope="membership:personal"
+    ),
+    "membership POST /imports/{import_id}/cancel": Example(
+        path={"import_id": lambda given: given.membership.new_import()},
+        replay="harmless",
+        extra_scope="membership:personal",
+    ),
+    "membership POST /imports/{import_id}/parts": Example(
+        lambda _: {
+            "offset": 0,
+            "content": b64encode(UNKNOWN_MEMBER).decode(),
+        },
+        path={"import_id": lambda given: given.membership.new_import()},
+        replay="harmless",
+        extra_scope="membership:personal",
+    ),
+    "membership POST /imports/{import_id}/preview": Example(
+        lambda _: {
+            "fields": ["member_number", "paid_until"],
+            "date_order": "dmy",
+        },
+        path={"import_id": lambda given: given.membership.read_import},
+        replay="harmless",
+        extra_scope="membership:personal",
+    ),
+    "membership POST /imports/{import_id}/read": Example(
+        lambda _: {
+            "sheet": "Medlemmar",
+            "header_row": 1,
+            "encoding": "utf-8-sig",
+        },
+        path={"import_id": lambda given: given.membership.reread_import},
+        replay="harmless",
+        extra_scope="membership:personal",
+    ),
+    "membership POST /interest": Example(_interest, replay="harmless"),
+    "membership POST /interest/withdraw": Example(
+        lambda given: {"key": given.membership.interest_key()}, replay="harmless"
+    ),
+    "membership POST /joining": Example(_joining, replay="harmless"),
+    "membership POST /joining/confirm": Example(
+        lambda given: given.membership.joining_code(), replay="harmless"
+    ),
+    "membership PUT /joining/rule": Example(lambda _: {"needs_approval": False}, replay="harmless"),
+    "membership PATCH /me": Example(
+        lambda _: {
+            "phone": "070-174 06 05",
+            "street": "Provgatan 1",
+            "postal_code": "211 20",
+            "city": "Malmö",
+            "language": "sv",
+            "interests": ["vård"],
+            "competences": ["juridik"],
+        },
+        replay="harmless",
+    ),
+    "membership POST /me/address": Example(_new_address, replay="differs"),
+    "membership POST /me/address/confirm": Example(_address_code, replay="differs"),
+    "membership POST /me/harassment-reports": Example(
+        lambda given: {
+            "id": str(uuid4()),
+            "unit": given.district,
+            "text": "Det som hände.",
+        },
+        conflict={"text": "Något annat."},
+    ),
+    "membership POST /me/leave": Example(_own_leave, replay="differs"),
+    "membership POST /me/tasks": Example(
+        lambda given: {"task_id": given.membership.task()}, replay="harmless"
+    ),
+    "membership POST /me/tasks/{assignment_id}/end": Example(
+        empty, path={"assignment_id": lambda given: given.membership.own_task()}, replay="harmless"
+    ),
+    "membership PUT /me/union-contact": Example(lambda _: {"agreed": True}, replay="harmless"),
+    "membership PUT /me/willingness": Example(
+        lambda _: {"tasks": True, "posts": True}, replay="harmless"
+    ),
+    "membership POST /member-calls/{call_id}/void": Example(empty, replay="harmless"),
+    "membership POST /member-list/search": Example(
+        lambda given: {"name": "Öberg", "unit": given.home}, replay="differs"
+    ),
+    "membership POST /members": Example(
+        _member, conflict={"name": "Någon annan"}, extra_scope="membership:write"
+    ),
+    "membership POST /members/batch": Example(
+        lambda given: {"items": [_member(given)]}, replay="harmless"
+    ),
+    "membership POST /members/search": Example(
+        lambda given: {"name": "Öberg", "unit": given.home}, replay="differs"
+    ),
+    "membership PATCH /members/{member_id}": Example(
+        lambda _: {
+            "interests": ["vård"],
+            "competences": ["juridik"],
+            "recruited_by": "m-2",
+            "paid_until": str(TOMORROW),
+        },
+        extra_scope="membership:write",
+        replay="harmless",
+    ),
+    "membership POST /members/{member_id}/calls": Example(
+        _member_call, conflict={"answer": "later"}
+    ),
+    "membership POST /members/{member_id}/correct": Example(
+        lambda given: {
+            "unit": given.home,
+            "joined_on": str(EARLIER),
+            "source": "union",
+            "left_on": str(RECENT),
+            "reason": "unpaid",
+        },
+        path={"member_id": lambda given: given.membership.former_member()},
+        replay="harmless",
+    ),
+    "membership POST /members/{member_id}/erase": Example(
+        empty, path={"member_id": lambda given: given.membership.former_member()}, replay="harmless"
+    ),
+    "membership PUT /members/{member_id}/gender": Example(
+        lambda _: {"gender": "woman"}, replay="harmless"
+    ),
+    "membership POST /members/{member_id}/leave": Example(
+        lambda _: {
+            "left_on": str(TODAY),
+            "reason": "unpaid",
+        },
+        conflict={"reason": "death"},
+    ),
+    "membership POST /members/{member_id}/leave/void": Example(
+        lambda _: {"left_on": str(TODAY)},
+        path={"member_id": lambda given: given.membership.former_member()},
+        replay="harmless",
+    ),
+    "membership POST /members/{member_id}/merge": Example(
+        lambda given: {"into": given.membership.member()}, conflict={"into": str(uuid4())}
+    ),
+    "membership POST /members/{member_id}/merge/void": Example(
+        empty, path={"member_id": lambda given: given.membership.merged_member()}, replay="harmless"
+    ),
+    "membership POST /members/{member_id}/rejoin": Example(
+        lambda given: {
+            "unit": given.home,
+            "joined_on": str(TODAY),
+            "source": "digital",
+        },
+        path={"member_id": lambda given: given.membership.former_member()},
+        conflict={"source": "union"},
+    ),
+    "membership POST /members/{member_id}/transfer": Example(
+        lambda given: {
+            "unit": given.branch,
+            "on": str(TODAY),
+        },
+        conflict={"on": str(RECENT)},
+    ),
+    "membership PUT /members/{member_id}/union-contact": Example(
+        lambda _: {"agreed": False}, replay="harmless"
+    ),
+    "membership PUT /members/{member_id}/willingness": Example(
+        lambda _: {
+            "tasks": True,
+            "posts": True,
+            "consent_at": f"{RECENT}T10:00:00Z",
+        },
+        replay="harmless",
+    ),
+    "membership POST /mentorships": Example(_mentorship, conflict={"started_on": str(TODAY)}),
+    "membership POST /mentorships/{mentorship_id}/end": Example(
+        lambda _: {"ended_on": str(TODAY)}, conflict={"ended_on": str(RECENT)}
+    ),
+    "membership POST /names/search": Example(
+        lambda given: {
+            "unit": given.home,
+            "members": [given.member_id],
+        },
+        replay="differs",
+    ),
+    "membership POST /panel/answers": Example(_panel_answer, replay="differs"),
+    "membership POST /panel/waves": Example(_wave, conflict={"name": "Hösten"}),
+    "membership POST /panel/waves/{wave_id}/close": Example(empty, replay="harmless"),
+    "membership POST /panel/waves/{wave_id}/invitations": Example(
+        lambda _: {"seed": 1, "size": 1}, conflict={"size": 2}
+    ),
+    "membership POST /prospects": Example(_prospect, conflict={"source": "union"}),
+    "membership PATCH /prospects/{prospect_id}": Example(
+        lambda _: {"interests": ["skola"]}, replay="harmless"
+    ),
+    "membership POST /prospects/{prospect_id}/asks": Example(_ask, conflict={"by": "v-2"}),
+    "membership POST /prospects/{prospect_id}/discard": Example(
+        empty,
+        path={"prospect_id": lambda given: given.membership.curious_prospect()},
+        replay="harmless",
+    ),
+    "membership POST /prospects/{prospect_id}/erase": Example(empty, replay="harmless"),
+    "membership POST /tasks": Example(_task, conflict={"title": "En annan"}),
+    "membership PATCH /tasks/{task_id}": Example(
+        lambda _: {"title": "Läxhjälp", "interests": ["studier"]}, replay="harmless"
+    ),
+    "membership POST /tasks/{task_id}/withdraw": Example(empty, replay="harmless"),
+    "membership POST /units": Example(_unit, conflict={"name": "Ett annat"}),
+    "membership POST /units/editions": Example(_edition, replay="harmless"),
+    "membership PATCH /units/{code}": Example(
+        lambda given: {
+            "on": str(RECENT),
+            "name": "Nytt namn",
+            "parent": given.branch,
+            "open": False,
+        },
+        replay="harmless",
+    ),
+    "membership POST /units/{code}/commitments/{commitment}": Example(
+        lambda _: {"fulfilled_on": str(RECENT)}, conflict={"fulfilled_on": str(TODAY)}
+    ),
+    "membership POST /units/{code}/commitments/{commitment}/void": Example(
+        lambda _: {"fulfilled_on": str(RECENT)}, replay="harmless"
+    ),
+    "membership PUT /units/{code}/harassment-contacts": Example(
+        lambda given: {"members": [given.member_id, given.membership.mentor_id]},
+        path={"code": lambda given: given.district},
+        replay="harmless",
+    ),
+    "membership POST /vocabulary": Example(_word, conflict={"label": "Ett annat ord"}),
+}

@@ -1,0 +1,93 @@
+"""A valid request for each route of metrics, and the data that it needs."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+from uuid import uuid4
+
+from tests.contract.given.base import Example, Factory, PathValues
+from tests.contract.given.values import LONG_AGO, TODAY, Body
+
+if TYPE_CHECKING:
+    from tests.contract.given import Given
+
+
+class MetricsFactory(Factory):
+    service = "metrics"
+
+    def set_up(self) -> None:
+        self.wait_for_home("PUT /baselines/{key}")
+
+    def aim(self) -> None:
+        """Set a conversation target for the branch, so that tests can split the target."""
+        self.write("PUT", f"/targets/conversations/2031/{self.given.branch}", {"target": 1000})
+
+    def target_change(self) -> None:
+        """Leave a change in the party's history, and the targets as they were."""
+        path = f"/targets/members_welcomed/{TODAY.year}/SE"
+        self.write("PUT", path, {"target": 1, "local": True})
+        assert self.api.system.call("DELETE", "metrics", f"{path}?local=true").ok
+
+    def snapshot(self, **changes: object) -> str:
+        """Create a snapshot and return its id."""
+        return str(self.write("POST", "/snapshots", _snapshot(self.given) | changes)["id"])
+
+
+def _snapshot(given: Given) -> Body:
+    return {"id": str(uuid4()), "unit": given.home, "year": LONG_AGO.year}
+
+
+def _break_down(given: Given) -> Body:
+    given.metrics.aim()
+    return {"by": "even", "fixed": [{"unit": given.home, "target": 5}], "preview": False}
+
+
+IN_PATHS: PathValues = {
+    "key": lambda _: "conversations",
+    "snapshot_id": lambda given: given.metrics.snapshot(),
+}
+
+EXAMPLES = {
+    "metrics PUT /baselines/{key}": Example(
+        lambda given: {
+            "value": 5,
+            "source": "Verksamhetsberättelsen",
+            "unit": given.home,
+        },
+        replay="harmless",
+    ),
+    "metrics DELETE /baselines/{key}/{unit}": Example(
+        path={"key": lambda _: "members_total"}, replay="harmless"
+    ),
+    "metrics GET /goals/{key}/waves": Example(
+        path={"key": lambda _: "voice_matters"}, query={"unit": "SE"}
+    ),
+    "metrics POST /rebuild": Example(lambda _: {"id": str(uuid4())}, replay="exclusive"),
+    "metrics POST /snapshots": Example(_snapshot, conflict={"year": 2021}),
+    "metrics GET /snapshots/{snapshot_id}": Example(
+        path={"snapshot_id": lambda given: given.metrics.snapshot()}
+    ),
+    "metrics DELETE /targets/{key}/{year}/{unit}": Example(replay="harmless"),
+    "metrics PUT /targets/{key}/{year}/{unit}": Example(
+        lambda _: {
+            "target": 5,
+            "local": True,
+            "force": False,
+        },
+        replay="harmless",
+    ),
+    "metrics POST /targets/{key}/{year}/{unit}/break-down": Example(
+        _break_down, path={"unit": lambda given: given.branch}, replay="harmless"
+    ),
+    "metrics PUT /targets/{key}/{year}/{unit}/break-down": Example(
+        lambda given: {
+            "parts": [{"unit": given.home, "target": 5}],
+            "force": True,
+        },
+        path={
+            "year": lambda _: 2032,
+            "unit": lambda given: given.branch,
+        },
+        replay="harmless",
+    ),
+}

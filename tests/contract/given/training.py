@@ -1,0 +1,223 @@
+"""A valid request for each route of training, and the data that it needs."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING, Any
+from uuid import uuid4
+
+from tests.contract.given.base import Example, Factory, PathValues, empty
+from tests.contract.given.values import RECENT, TODAY, TOMORROW, Body
+
+if TYPE_CHECKING:
+    from tests.contract.given import Given
+
+
+class TrainingFactory(Factory):
+    service = "training"
+
+    def set_up(self) -> None:
+        self.required: list[str] = []
+        self.wait_for_home("POST /courses")
+        self.course_id = self.course()
+        self.session_id = self.session()
+        introduction = self.course(kind="digital_introduction")
+        self.offered_id = self.upcoming_session(course_id=introduction)
+        self.required.append(self.course_id)
+
+    def offer(self, **changes: Any) -> str:
+        """Offer a training course to `given.member_id` and return the offer's id."""
+        body = {**_offer(self.given), **changes}
+        return str(self.write("POST", "/offers", body)["id"])
+
+    def course(self, **changes: Any) -> str:
+        """Create a course and return its id."""
+        return str(self.write("POST", "/courses", _course(self.given) | changes)["id"])
+
+    def session(self) -> str:
+        """Create a course session that started ten days ago, and return its id."""
+        return str(self.write("POST", "/sessions", _session(self.given))["id"])
+
+    def upcoming_session(self, **changes: Any) -> str:
+        """Create a course session that starts tomorrow, and return its id."""
+        times = {"starts_at": f"{TOMORROW}T16:00:00Z", "ends_at": f"{TOMORROW}T19:00:00Z"}
+        body = {**_session(self.given), **times, "starts_on": str(TOMORROW), "open": False}
+        return str(self.write("POST", "/sessions", body | changes)["id"])
+
+    def own_session(self, session_id: str) -> str:
+        """Enrol the signed-in member in the session, and return its id."""
+        body = {"member_ids": [self.given.officer.member_id]}
+        self.write("POST", f"/sessions/{session_id}/enrolments", body)
+        return session_id
+
+    def participant(self) -> str:
+        """Enrol a new member in the shared course session and return the member's id."""
+        body, path = _enrolment(self.given), f"/sessions/{self.session_id}/enrolments"
+        return str(self.write("POST", path, body)["items"][0]["member_id"])
+
+    def completion(self) -> str:
+        """Record that `given.member_id` completed a new course. Return the completion's id."""
+        course = {**_course(self.given), "required": [], "always_open": True}
+        path = f"/sessions/{self.write('POST', '/courses', course)['id']}/completions"
+        body = {"id": str(uuid4()), "member_id": self.given.member_id, "completed_on": str(TODAY)}
+        return str(self.write("POST", path, body)["id"])
+
+
+def _offer(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "member_id": given.member_id,
+        "session_id": given.training.offered_id,
+        "offered_on": str(TODAY),
+        "via": "telefon",
+    }
+
+
+def _course(given: Given) -> Body:
+    about = {
+        "kind": "academy",
+        "title": "Akademi",
+        "unit": given.home,
+        "link": "https://example.se/kurs",
+    }
+    return {"id": str(uuid4()), **about, "required": given.training.required, "always_open": False}
+
+
+def _session(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "course_id": given.training.course_id,
+        "unit": given.home,
+        "starts_on": str(RECENT),
+        "starts_at": f"{RECENT}T16:00:00Z",
+        "ends_at": f"{RECENT}T19:00:00Z",
+        "mode": "hybrid",
+        "place": "1280",
+        "address": "Folkets hus, Norra Skolgatan 10",
+        "link": "https://example.se/kurs",
+        "capacity": 10_000,
+    }
+
+
+def _enrolment(given: Given) -> Body:
+    return {"member_ids": [given.membership.known_member()]}
+
+
+def _completion(given: Given) -> Body:
+    return {
+        "id": str(uuid4()),
+        "member_id": given.training.participant(),
+        "completed_on": str(TODAY),
+    }
+
+
+def _completions(given: Given) -> Body:
+    return {"items": [{**_completion(given), "session_id": given.training.session_id}]}
+
+
+IN_PATHS: PathValues = {
+    "completion_id": lambda given: given.training.completion(),
+    "course_id": lambda given: given.training.course(),
+    "offer_id": lambda given: given.training.offer(),
+    "session_id": lambda given: given.training.session_id,
+}
+
+EXAMPLES = {
+    "training POST /completions/batch": Example(_completions, replay="harmless"),
+    "training POST /completions/{completion_id}/void": Example(empty, replay="harmless"),
+    "training POST /courses": Example(_course, conflict={"title": "En annan"}),
+    "training PATCH /courses/{course_id}": Example(
+        lambda _: {
+            "title": "En annan kurs",
+            "description": "Fem kvällar om kommunen.",
+            "partners": ["Studieförbundet"],
+            "link": "https://example.se/annan-kurs",
+            "always_open": True,
+        },
+        replay="harmless",
+    ),
+    "training PUT /courses/{course_id}/required": Example(
+        lambda given: {"required": [given.training.course_id]}, replay="harmless"
+    ),
+    "training PUT /introduction": Example(
+        lambda _: {"sv": "# Hej\nVälkommen.", "en": "# Hi\nWelcome."}, replay="harmless"
+    ),
+    "training DELETE /me/calendar": Example(replay="harmless"),
+    "training POST /me/calendar": Example(empty, replay="differs"),
+    "training POST /me/enrolments/{session_id}": Example(
+        empty,
+        path={"session_id": lambda given: given.training.upcoming_session(open=True)},
+        replay="harmless",
+    ),
+    "training POST /me/enrolments/{session_id}/grade": Example(
+        lambda _: {"grade": 4},
+        path={"session_id": lambda given: given.training.own_session(given.training.session())},
+        conflict={"grade": 2},
+    ),
+    "training POST /me/enrolments/{session_id}/withdraw": Example(
+        empty,
+        path={
+            "session_id": lambda given: given.training.own_session(
+                given.training.upcoming_session(unit="1281")
+            )
+        },
+        replay="harmless",
+    ),
+    "training PUT /me/introduction": Example(lambda _: {"is_completed": True}, replay="harmless"),
+    "training GET /members/{member_id}/courses": Example(
+        path={"member_id": lambda given: given.member_id}
+    ),
+    "training POST /members/{member_id}/offers/withdraw": Example(
+        lambda _: {"kind": "member_education"},
+        path={"member_id": lambda given: given.member_id},
+        replay="harmless",
+    ),
+    "training POST /obligations/open": Example(
+        lambda given: {
+            "unit": given.home,
+            "kind": "digital_introduction",
+            "joined_before": str(RECENT),
+            "most": 1000,
+        },
+        replay="harmless",
+    ),
+    "training POST /offers": Example(_offer, conflict={"via": "brev"}),
+    "training POST /offers/batch": Example(
+        lambda given: {"items": [_offer(given)]}, replay="harmless"
+    ),
+    "training POST /offers/{offer_id}/withdraw": Example(empty, replay="harmless"),
+    "training POST /sessions": Example(_session, conflict={"capacity": 5}),
+    "training PATCH /sessions/{session_id}": Example(
+        lambda _: {
+            "starts_at": f"{RECENT}T17:00:00Z",
+            "ends_at": f"{RECENT}T20:00:00Z",
+            "place": "1281",
+            "address": "Stadsbiblioteket",
+            "link": "https://example.se/annan",
+            "capacity": 9_000,
+        },
+        path={"session_id": lambda given: given.training.session()},
+        replay="harmless",
+    ),
+    "training POST /sessions/{session_id}/cancel": Example(
+        lambda _: {"reason": "illness"},
+        path={"session_id": lambda given: given.training.session()},
+        conflict={"reason": "weather"},
+    ),
+    "training POST /sessions/{session_id}/completions": Example(
+        _completion, conflict={"completed_on": str(TODAY - timedelta(days=1))}
+    ),
+    "training POST /sessions/{session_id}/enrolments": Example(_enrolment, replay="harmless"),
+    "training POST /sessions/{session_id}/enrolments/{member_id}/withdraw": Example(
+        lambda _: {"mistake": True},
+        path={"member_id": lambda given: given.training.participant()},
+        replay="harmless",
+    ),
+    "training PUT /study-plans/{year}/{unit}/courses/{course_id}": Example(
+        lambda _: {
+            "sessions": 4,
+            "level": "association",
+        },
+        replay="harmless",
+    ),
+}

@@ -1,0 +1,84 @@
+"""Dates and field values that the requests of all services share."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+from infra import clock
+
+TODAY = clock.today()
+TOMORROW = TODAY + timedelta(days=1)
+RECENT = TODAY - timedelta(days=10)
+EARLIER = TODAY - timedelta(days=20)
+LONG_AGO = TODAY - timedelta(days=400)
+SOON = clock.rfc3339(clock.now() + timedelta(hours=12))
+
+Body = dict[str, Any]
+
+PERSONAL = {
+    "name": "Åsa Lind",
+    "email": "asa@example.se",
+    "phone": "070-123 45 67",
+    "personal_number": "19800102-1230",
+    "birth_date": "1980-01-02",
+    "union": {"organisation": "Kommunal", "official": True, "consent_at": f"{RECENT}T10:00:00Z"},
+    "affiliations": ["s-kvinnor"],
+}
+INSTEAD: dict[str, Any] = {
+    "doors_by_floor": [1, 3, 2],
+    **PERSONAL,
+    "street": "Provgatan 1",
+    "postal_code": "211 19",
+    "city": "Malmö",
+    "language": "en",
+    "revision": "0" * 16,
+    "into_revision": "0" * 16,
+    "member_number": "104233",
+    "protected": False,
+    "left_on": str(RECENT),
+    "reason": "unpaid",
+    "compare": False,
+    "update": False,
+    "dry_run": False,
+    "description": "En forskare berättar.",
+    "campaign_id": str(uuid4()),
+    "session_id": str(uuid4()),
+    "assigned_at": f"{TODAY}T00:00:00Z",
+    "done_since": f"{TODAY}T00:00:00Z",
+    "text": "Lyssna först.",
+    "entrances": [{"label": "A", "floors": 3, "doors": 2}],
+    "topics": ["skola"],
+    "interest": "skola",
+    "competence": "juridik",
+    "member_ids": [str(uuid4())],
+    "partners": ["abf"],
+    "open": True,
+    "signatures": 40,
+    "prospects": [str(uuid4())],
+    "type": "campaign.conversation_logged.v1",
+    "all": True,
+    # The default body omits this field, because tests reuse the body and a prospect can become a
+    # member only once.
+    "prospect_id": str(uuid4()),
+    "task_id": str(uuid4()),
+    "closed_reason": "Lokalen är liten.",
+    "areas": [str(uuid4())],
+    "absent": [str(uuid4())],
+    "activity_id": str(uuid4()),
+    "conference_id": str(uuid4()),
+    "unit_kind": "branch",
+    "assignment_id": str(uuid4()),
+    "conversation_id": str(uuid4()),
+    "label": "Kvällen",
+}
+"""Valid values for the optional request fields that are left out of `EXAMPLES`.
+
+Those fields need extra setup or conflict with other fields.
+"""
+
+
+def letters_only() -> str:
+    """Return a unique string without digits, so that it cannot look like a phone number."""
+    return uuid4().hex.translate(str.maketrans("0123456789", "ghijklmnop"))

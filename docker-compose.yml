@@ -148,7 +148,7 @@ services:
       - sh
       - -c
       - >-
-        samtal import units --first services/membership/units/data/organisation.csv
+        samtal import units --first services/membership/organisation/data/organisation.csv
         && echo "Samtal is ready at $$SAMTAL_PUBLIC_ADDRESS. To appoint the first chair, run:"
         && echo "docker compose run --rm --no-deps migrate samtal setup"
     restart: on-failure:5

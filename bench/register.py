@@ -28,11 +28,11 @@ from infra.config import SERVICES
 from infra.database import Database
 from infra.database.bulk import insert_all
 from infra.security.encryption import Cipher
-from services.membership.journeys.models import Journey
-from services.membership.members.models import Member
-from services.membership.personal_data.name_index import index_names
-from services.membership.personal_data.vault import Vault, Vaults
-from services.membership.tasks.consents import TaskConsent
+from services.membership.member_record.identities import index_names
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault, Vaults
+from services.membership.posts.willingness import TaskConsent
+from services.membership.welcome.onboarding import Journey
 from tests.support import browser, process
 from tests.support.process import TIMEOUT_SECONDS, Running, eventually
 

@@ -4,8 +4,7 @@ import types
 import typing
 from dataclasses import fields
 from importlib import import_module
-from importlib.util import find_spec
-from pkgutil import iter_modules
+from pkgutil import walk_packages
 from typing import Any
 
 from infra.config import SERVICES
@@ -19,10 +18,9 @@ def facts() -> list[type[Fact]]:
     """The classes of all published events, sorted by type."""
     event_types: set[type[Fact]] = set()
     for service in SERVICES:
-        for feature in iter_modules(import_module(f"services.{service}").__path__):
-            module = f"services.{service}.{feature.name}.events"
-            if feature.ispkg and find_spec(module) is not None:
-                event_types.update(filter(_is_event, vars(import_module(module)).values()))
+        package = import_module(f"services.{service}")
+        for module in walk_packages(package.__path__, f"{package.__name__}."):
+            event_types.update(filter(_is_event, vars(import_module(module.name)).values()))
     return sorted(event_types, key=lambda fact: fact.type())
 
 

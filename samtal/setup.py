@@ -15,10 +15,10 @@ from samtal.data_key import exposure
 from samtal.demo.separation import check_not_demo
 from samtal.doctor.sign_in import check_address
 from samtal.first_wheel import create_first_wheel
-from services.membership.import_files.unit_names import UnitNames
-from services.membership.members.models import HOME_KINDS
-from services.membership.personal_data.normalisation import normalise_email
-from services.membership.register.first_chair import SETUP, is_same_name
+from services.membership.importing.files.unit_names import UnitNames
+from services.membership.importing.rows.first_chair import SETUP, is_same_name
+from services.membership.member_record.formats import normalise_email
+from services.membership.member_record.member import HOME_KINDS
 
 SCOPES = (
     "membership:read",

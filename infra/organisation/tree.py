@@ -1,13 +1,14 @@
 """The organisation's units as a tree in memory."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date
 
 from infra.errors import invalid
 
 KINDS = ("party", "district", "branch", "association", "club", "side_organisation")
+ACTIVE_KINDS = tuple(kind for kind in KINDS if kind != "side_organisation")
 ROOT = "SE"
 
 
@@ -107,3 +108,14 @@ class Tree:
             raise invalid(field, reason)
         if not node.open and day >= node.valid_from:
             raise invalid(field, f"The unit was closed on {node.valid_from}. Use an open unit.")
+
+
+def check_open_unit(
+    tree: Tree, code: str, kinds: Collection[str] = ACTIVE_KINDS, field: str = "unit"
+) -> None:
+    """Raise Invalid unless the unit is open and its kind is in `kinds`."""
+    node = tree.check_known(code, field)
+    if node.kind not in kinds:
+        raise invalid(field, f"Use a unit of one of these kinds: {', '.join(kinds)}.")
+    if not node.open:
+        raise invalid(field, "The unit is closed. Use an open one.")

@@ -13,8 +13,7 @@ from infra.organisation.apportion import apportion
 from infra.organisation.tree import ROOT
 from samtal.demo.profiles import FEATURED, OTHERS, Profile
 from services.access.demo_roles.schemas import TRIED_BRANCH
-from services.membership.units.organisation_file import reference_units
-from services.membership.units.schemas import EditionUnit
+from services.membership.organisation.organisation_file import EditionUnit, reference_units
 
 NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")
 MEMBERS = 95_000

@@ -32,9 +32,9 @@ from samtal.importing.summary import Summary
 from samtal.importing.upload import Upload
 from samtal.terminal import progress
 from services.campaign.conversations.schemas import ConversationRequest
-from services.membership.import_files.items import RowRules
-from services.membership.import_files.unit_names import UnitNames
-from services.membership.members.models import HOME_KINDS
+from services.membership.importing.files.items import RowRules
+from services.membership.importing.files.unit_names import UnitNames
+from services.membership.member_record.member import HOME_KINDS
 from services.training.completions.schemas import SessionCompletionRequest
 
 OPTIONS = {"sheet": "--sheet", "header": "--header-row", "encoding": "--encoding"}

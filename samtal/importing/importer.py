@@ -15,7 +15,7 @@ from infra.tables.rejects import header_line, rejected_line
 from infra.tables.tables import Row, Table
 from samtal.client import BATCH_SIZE, Client, Refused, Unreachable
 from samtal.importing.summary import Summary
-from services.membership.import_files.items import PURPOSE, Item, Items, RowRules
+from services.membership.importing.files.items import PURPOSE, Item, Items, RowRules
 
 MAX_BATCH_BYTES = 4_000_000
 """The batch size limit, kept below the services' request limit of 5 MB."""

@@ -11,7 +11,7 @@ from infra.tables.cells import plain_number, restore, restore_unit_code
 from infra.tables.columns import Columns
 from infra.tables.tables import Layout, Row, Table
 from samtal.client import Client
-from services.membership.units.organisation_file import COLUMNS, read_units
+from services.membership.organisation.organisation_file import COLUMNS, read_units
 
 
 def read_table(file: Path, layout: Layout | None = None) -> Table:

@@ -1,7 +1,9 @@
-"""The dependencies that only membership's routes need."""
+"""The dependencies that membership's entrypoints share."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from typing import Any, TypeVar
+from uuid import UUID
 
 from eventlet import GreenPool
 from nameko.exceptions import RemoteError
@@ -18,7 +20,12 @@ from infra.rpc.client import RpcClient
 from infra.security.encryption import Cipher
 from infra.service import Provider, Service
 from infra.validation.schema import dump, schema_of
-from services.membership.personal_data.vault import Vault, Vaults, check_key
+from services.membership.member_record.access_log import log_access
+from services.membership.member_record.identities import Duplicate
+from services.membership.member_record.member import Member, Revised, check_revision
+from services.membership.member_record.permissions import PERSONAL_SCOPE
+from services.membership.member_record.vault import Vault, Vaults, check_key
+from services.membership.member_record.views import MemberView
 
 Reply = TypeVar("Reply")
 
@@ -48,11 +55,17 @@ class TreeProvider(DependencyProvider):
         return self._tree
 
 
-class MembershipRoutesBase(Service):
-    """Base class that gives routes the vault and the unit tree."""
+class EntrypointsBase(Service):
+    """Gives each subject's entrypoints the vault, the unit tree and the other services."""
 
     vaults = VaultsProvider()
     tree = TreeProvider()
+
+    call_access = RpcClient("access", CALL_TIMEOUT_SECONDS)
+    call_campaign = RpcClient("campaign", CALL_TIMEOUT_SECONDS)
+    call_mail = RpcClient("mail", CALL_TIMEOUT_SECONDS)
+    call_metrics = RpcClient("metrics", CALL_TIMEOUT_SECONDS)
+    call_training = RpcClient("training", CALL_TIMEOUT_SECONDS)
 
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
@@ -71,15 +84,50 @@ class MembershipRoutesBase(Service):
         tree: Tree = self.tree.get(session, lock=lock)
         return tree
 
+    def lock_unchanged(self, session: Session, member_id: UUID, request: Revised) -> Member:
+        """Lock a member whom the caller reaches, and check the request's revision."""
+        member = self.get_reachable(session, Member, member_id, lock=True)
+        check_revision(member, request.revision)
+        return member
 
-class CallingBase(Service):
-    """Base class for the routes that ask the other services about a person."""
+    @contextmanager
+    def open_view(self, purpose: str | None, scope: str = PERSONAL_SCOPE) -> Iterator[MemberView]:
+        """Yield a MemberView with its own database session.
 
-    call_access = RpcClient("access", CALL_TIMEOUT_SECONDS)
-    call_campaign = RpcClient("campaign", CALL_TIMEOUT_SECONDS)
-    call_mail = RpcClient("mail", CALL_TIMEOUT_SECONDS)
-    call_metrics = RpcClient("metrics", CALL_TIMEOUT_SECONDS)
-    call_training = RpcClient("training", CALL_TIMEOUT_SECONDS)
+        Personal data is available only if a purpose is given. The caller must then have the given
+        scope, and each access is logged.
+        """
+        who = self.caller.subject
+        if purpose is None:
+            with self.database.read_only() as session:
+                yield MemberView(session, who, None, None, whole=False)
+        else:
+            self.caller.require(scope)
+            vault = self.open_vault()
+            whole = PERSONAL_SCOPE in self.caller.scopes
+            with self.database.transaction() as session:
+                yield MemberView(session, who, purpose, vault, whole)
+
+    @contextmanager
+    def log_refusal(self, purpose: str) -> Iterator[None]:
+        """Write access log entries if the `with` block raises Duplicate, then re-raise.
+
+        The entries are written in a new transaction, because the request's transaction is rolled
+        back.
+        """
+        try:
+            yield
+        except Duplicate as duplicate:
+            self.log_duplicates([duplicate], purpose)
+            raise
+
+    def log_duplicates(self, duplicates: Iterable[Duplicate], purpose: str) -> None:
+        """Write an access log entry for each member that these Duplicate errors revealed."""
+        ids = {member_id for duplicate in duplicates for member_id in duplicate.member_ids}
+        if ids:
+            who = self.caller.subject
+            with self.database.transaction() as session:
+                log_access(session, who=who, members=ids, purpose=purpose, what="duplicate")
 
     def ask_services(
         self, services: Sequence[str], method: str, request: object, cls: type[Reply]

@@ -41,11 +41,10 @@ from services.campaign.member_events.use_cases import erase_members
 from services.campaign.privacy import export as campaign
 from services.mail.member_changes.erasure import erase_people
 from services.mail.privacy import export as mail
-from services.membership.personal_data.blind_index import BlindIndex
-from services.membership.personal_data.vault import Vault
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_record.vault import BlindIndex, Vault
 from services.membership.privacy import export as membership
 from services.membership.privacy.erasure import erase_member, erase_prospect
-from services.membership.prospects.models import Prospect
 from services.metrics.privacy import export as metrics
 from services.training.member_changes.handlers import MemberHandlers
 from services.training.privacy import export as training

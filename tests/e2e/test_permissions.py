@@ -14,7 +14,7 @@ from pika.exceptions import ChannelClosedByBroker
 from infra.config import SERVICES
 from tests.conftest import System
 from tests.e2e.subscriber_process import Subscriber
-from tests.membership.oversight.test_routes import read
+from tests.membership.privacy.test_audit_routes import read
 from tests.membership.requests import post_member
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage

@@ -17,7 +17,7 @@ from infra.security.auth import Tokens
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.campaign.service import CampaignService
-from services.membership.members import routes
+from services.membership.register import entrypoints
 from services.membership.service import MembershipService
 from tests.support.process import eventually, session
 
@@ -109,7 +109,7 @@ def test_tracer_sees_all_entrypoints_but_no_personal_data(site, monkeypatch):
         assert person["email"] in str(site.http("GET", f"/members/{member}"))
         read = site.rpc("get_member", member_id=member, headers={"X-Purpose": "test"})
         assert person["email"] in str(read)
-    monkeypatch.setattr(routes, "join", fail)
+    monkeypatch.setattr(entrypoints, "join", fail)
     assert [join(site, kind)["status"] for kind in PEOPLE] == [500, 500]
     eventually(lambda: results(site, "copy_units") and results(site, "close_waves"), "traced", 20)
 

@@ -12,10 +12,9 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.security.encryption import Cipher
-from services.membership.personal_data.blind_index import BlindIndex
-from services.membership.personal_data.vault import Vault
-from services.membership.units.organisation_file import reference_units
-from services.membership.units.use_cases import load_edition
+from services.membership.member_record.vault import BlindIndex, Vault
+from services.membership.organisation.organisation_file import reference_units
+from services.membership.organisation.units import load_edition
 from tests.membership.factories.members import clear_published, small_edition
 from tests.servers import PostgresServer
 from tests.support import fork_server

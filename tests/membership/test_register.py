@@ -36,30 +36,33 @@ from infra.errors import Conflict
 from infra.events.outbox import OutboxRow
 from infra.organisation.units import load_tree
 from infra.security.encryption import Cipher
-from services.membership.assignments.corrections import void_assignment
-from services.membership.assignments.schemas import AssignmentRequest
-from services.membership.assignments.use_cases import start_assignment
-from services.membership.checks import reaches_all
-from services.membership.duplicates.merge import merge_members
-from services.membership.duplicates.void import void_merge
-from services.membership.lifecycle import joins as members_joins
-from services.membership.lifecycle.corrections import correct_membership, void_leave
-from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
-from services.membership.member_calls.schemas import MemberCallRequest
-from services.membership.member_calls.use_cases import record_call, void_call
-from services.membership.members.events import LEAVE_REASONS, SOURCES
-from services.membership.members.models import HOME_KINDS, Member
-from services.membership.members.schemas import (
+from services.membership.member_record.events import LEAVE_REASONS, SOURCES
+from services.membership.member_record.member import HOME_KINDS, Member
+from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.vault import BlindIndex, Vault
+from services.membership.organisation.units import UnitPatch, change_unit, load_edition, lock_tree
+from services.membership.posts.assignments import (
+    AssignmentRequest,
+    start_assignment,
+    void_assignment,
+)
+from services.membership.privacy.erasure import erase_member
+from services.membership.register import joins as members_joins
+from services.membership.register.corrections import (
     CorrectionRequest,
+    correct_membership,
+    void_leave,
+)
+from services.membership.register.memberships import (
     LeaveRequest,
     RejoinRequest,
     TransferRequest,
+    end_membership,
+    rejoin_member,
+    transfer_member,
 )
-from services.membership.personal_data.blind_index import BlindIndex
-from services.membership.personal_data.vault import Vault
-from services.membership.privacy.erasure import erase_member
-from services.membership.units.schemas import UnitPatch
-from services.membership.units.use_cases import change_unit, load_edition, lock_tree
+from services.membership.register.merges import merge_members, void_merge
+from services.membership.welcome.calls import MemberCallRequest, record_call, void_call
 from services.metrics.counters.models import YearCounter
 from tests.membership.factories.members import edition_unit, join_request
 from tests.metrics.feeds import Metrics

@@ -10,7 +10,7 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
-from services.membership.units.organisation_file import reference_units
+from services.membership.organisation.organisation_file import reference_units
 from tests.membership.factories.members import Row
 from tests.membership.requests import feed_head, post
 from tests.support import fork_server, people

@@ -9,9 +9,9 @@ from infra.correspondence.recipients import AnswerLinksRequest
 from infra.database import Database
 from infra.security.encryption import Cipher
 from services.access.consultation_links.use_cases import create_links
+from services.membership.member_record.vault import Vaults
 from services.membership.panel.models import Drawn
 from services.membership.panel.use_cases import create_answer_links
-from services.membership.personal_data.vault import Vaults
 from tests.support.process import DATA_KEY, Running
 
 

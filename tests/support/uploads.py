@@ -4,7 +4,7 @@ from base64 import b64encode
 from dataclasses import dataclass
 from typing import Any
 
-from services.membership.imports.schemas import PART_BYTES
+from services.membership.importing.schemas import PART_BYTES
 from tests.support.process import Running, eventually
 
 BUSY = ("reading", "previewing", "applying")

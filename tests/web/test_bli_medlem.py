@@ -14,7 +14,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.access.people import ok
 from tests.conftest import System
-from tests.membership.oversight.test_routes import read
+from tests.membership.privacy.test_audit_routes import read
 from tests.support.process import eventually
 from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web.conftest import check, expect_on_board, new_page, sign_in

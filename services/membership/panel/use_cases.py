@@ -1,24 +1,30 @@
+"""Plans, lists and closes waves, and records their answers."""
+
 import secrets
-from collections.abc import Mapping
-from datetime import date
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime, time
 from uuid import UUID
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
+from infra.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest, Question
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, matches_request
+from infra.database.paging import Page, page
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
+from infra.organisation.tree import ROOT
 from infra.validation.date_checks import check_not_before
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
+from services.membership.member_record.vault import Vault
 from services.membership.panel.models import Drawn, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
-from services.membership.panel.schemas import PanelRequest, WaveRequest
+from services.membership.panel.schemas import PanelRequest, WaveRequest, WaveResponse
 from services.membership.panel.tokens import claimed_wave, hash_token, new_token, signed_unit
-from services.membership.personal_data.vault import Vault
 
 
 def plan_wave(session: Session, request: WaveRequest) -> tuple[Wave, bool]:
@@ -118,3 +124,34 @@ def _close(session: Session, wave: Wave) -> None:
         tally.answers = []
     secrets.SystemRandom().shuffle(events)
     outbox.append(session, *events)
+
+
+def list_waves(session: Session, query: Paging) -> Page[Wave]:
+    """Return a page of survey rounds, latest opening date first."""
+    return page(session, select(Wave), (Wave.opens_on, Wave.id), query)
+
+
+def waves_with_counts(session: Session, waves: Sequence[Wave]) -> list[WaveResponse]:
+    """Return the survey rounds with their invitation and answer counts."""
+    sums = (
+        select(Tally.wave_id, func.sum(Tally.invited), func.sum(Tally.answered))
+        .where(Tally.wave_id.in_([wave.id for wave in waves]))
+        .group_by(Tally.wave_id)
+    )
+    counts = {row[0]: (row[1], row[2]) for row in session.execute(sums)}
+    responses = []
+    for wave in waves:
+        invited, answered = counts.get(wave.id, (0, 0))
+        responses.append(from_attributes(WaveResponse, wave, invited=invited, answered=answered))
+    return responses
+
+
+def question_of(wave: Wave) -> Question:
+    return Question(
+        title=wave.name,
+        unit=ROOT,
+        units=[ROOT],
+        opens_at=datetime.combine(wave.opens_on, time.min, clock.STOCKHOLM),
+        closes_at=datetime.combine(wave.closes_on, time.max, clock.STOCKHOLM),
+        is_over=wave.is_over(clock.today()),
+    )

@@ -1,1 +1,1 @@
-"""Exports, erases and re-encrypts personal data across all features."""
+"""The access log, the audit, export, erasure, key rotation and harassment reports."""

@@ -1,6 +1,7 @@
-"""Erases a former member's personal data. Statistics are not affected."""
+"""Erases the personal data of a former member or a prospect. Statistics are not affected."""
 
 from collections.abc import Callable
+from dataclasses import dataclass
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -8,35 +9,36 @@ from sqlalchemy.orm import Session
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
-from services.membership.addresses.use_cases import erase_address_changes
-from services.membership.assignments.holders import check_may_change
-from services.membership.assignments.use_cases import erase_assignments
-from services.membership.audit.use_cases import record
-from services.membership.checks import Reaches
-from services.membership.contact_marks.use_cases import erase_marks
-from services.membership.duplicates.merge_details import erase_details
-from services.membership.duplicates.queries import merged_ids_of
-from services.membership.harassment.use_cases import remove_recipient
-from services.membership.imports.use_cases import erase_import_rows
-from services.membership.journeys.use_cases import erase_journey
-from services.membership.member_calls.use_cases import erase_calls
-from services.membership.members.erased_people import keep_erased_indexes
-from services.membership.members.events import MemberErased
-from services.membership.members.field_rules import erase_columns
-from services.membership.members.identity_indexes import erase_identity_indexes
-from services.membership.members.models import Member
-from services.membership.mentorships.use_cases import erase_mentorships
-from services.membership.panel.use_cases import erase_panel
-from services.membership.personal_data.name_index import erase_name
-from services.membership.privacy.references import erase_references
-from services.membership.prospects.models import DELETED, WITHDRAWN, Prospect
-from services.membership.prospects.retention import (
+from services.membership.importing.use_cases import erase_import_rows
+from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
+from services.membership.joining.prospects.retention import (
     delete_prospect,
     delete_same_person,
     erase_prospects,
 )
-from services.membership.tasks.consents import erase_consents
-from services.membership.union_contacts.use_cases import erase_union_consent
+from services.membership.member_record.audit_log import record
+from services.membership.member_record.contact_marks import erase_marks
+from services.membership.member_record.events import MemberErased
+from services.membership.member_record.identities import (
+    erase_identity_indexes,
+    erase_name,
+    keep_erased_indexes,
+)
+from services.membership.member_record.member import Member, erase_columns
+from services.membership.member_record.permissions import Reaches
+from services.membership.panel.use_cases import erase_panel
+from services.membership.posts.assignments import erase_assignments
+from services.membership.posts.holders import check_may_change
+from services.membership.posts.mentorships import erase_mentorships
+from services.membership.posts.report_recipients import remove_recipient
+from services.membership.posts.willingness import erase_consents
+from services.membership.privacy.references import erase_references
+from services.membership.register.addresses import erase_address_changes
+from services.membership.register.duplicates import merged_ids_of
+from services.membership.register.merges import erase_details
+from services.membership.register.union_contacts import erase_union_consent
+from services.membership.welcome.calls import erase_calls
+from services.membership.welcome.onboarding import erase_journey
 
 ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_prospects,
@@ -57,6 +59,16 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_import_rows,
 )
 """Each function erases one feature's data about a member. The access log and the audit are kept."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class EraseRequest:
+    """An empty object."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ErasedProspectResponse:
+    id: UUID
 
 
 def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[Member, bool]:

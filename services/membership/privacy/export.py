@@ -1,41 +1,78 @@
 """Exports everything that membership stores about one person."""
 
 from collections.abc import Callable, Collection, Iterator, Mapping
+from dataclasses import make_dataclass
 from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.config import SERVICES
 from infra.database import Base
 from infra.database.queries import get_row
 from infra.organisation.tree import Tree
 from infra.privacy.schemas import PersonRequest, Rows
 from infra.privacy.sections import Section, read_sections
-from services.membership.addresses.use_cases import export_address_changes, export_address_requests
-from services.membership.assignments.use_cases import export_assignments
-from services.membership.audit.queries import export_audit
-from services.membership.contact_marks.use_cases import export_marks
-from services.membership.duplicates.merge_details import export_details
-from services.membership.duplicates.queries import merged_ids_of
-from services.membership.imports.use_cases import export_import_rows
-from services.membership.journeys.use_cases import export_journey
-from services.membership.member_calls.use_cases import export_calls
-from services.membership.members.field_rules import COLUMNS, ENCRYPTED
-from services.membership.members.models import Member, PastMembership, Transfer
-from services.membership.mentorships.use_cases import export_mentorships
+from services.membership.importing.use_cases import export_import_rows
+from services.membership.joining.prospects.asks import RecruitmentContact
+from services.membership.joining.prospects.models import InterestKey, Prospect
+from services.membership.joining.prospects.queries import (
+    decrypt_prospect,
+    prospect_ids_of,
+    without_members,
+)
+from services.membership.joining.prospects.retention import export_prospects
+from services.membership.member_record.audit_log import export_audit
+from services.membership.member_record.contact_marks import export_marks
+from services.membership.member_record.member import (
+    COLUMNS,
+    ENCRYPTED,
+    Member,
+    PastMembership,
+    Transfer,
+)
+from services.membership.member_record.vault import Vault
 from services.membership.panel.use_cases import export_panel
-from services.membership.personal_data.vault import Vault
+from services.membership.posts.assignments import export_assignments
+from services.membership.posts.mentorships import export_mentorships
+from services.membership.posts.willingness import export_consents
 from services.membership.privacy.readers import export_accesses
 from services.membership.privacy.references import SECTIONS
-from services.membership.prospects.contacts import RecruitmentContact
-from services.membership.prospects.models import InterestKey, Prospect
-from services.membership.prospects.person_ids import prospect_ids_of, without_members
-from services.membership.prospects.queries import decrypt_prospect
-from services.membership.prospects.retention import export_prospects
-from services.membership.tasks.consents import export_consents
-from services.membership.union_contacts.use_cases import export_union_consent
+from services.membership.register.addresses import export_address_changes, export_address_requests
+from services.membership.register.duplicates import merged_ids_of
+from services.membership.register.merges import export_details
+from services.membership.register.union_contacts import export_union_consent
+from services.membership.welcome.calls import export_calls
+from services.membership.welcome.onboarding import export_journey
 
 ExportRows = Callable[[Session, Vault, UUID], list[Mapping[str, object]]]
+
+PROSPECT_SECTIONS = {
+    "asks": Section(
+        select(RecruitmentContact.asked_on, RecruitmentContact.answer, RecruitmentContact.voided),
+        RecruitmentContact.prospect_id,
+    ),
+    "form_requests": Section(
+        select(InterestKey.sent_at, InterestKey.wish, InterestKey.activity_id),
+        InterestKey.prospect_id,
+    ),
+}
+
+OTHER_SERVICES = tuple(name for name in SERVICES if name != "membership")
+
+_OF_EVERY_EXPORT = [
+    *((name, Mapping[str, Rows]) for name in OTHER_SERVICES),
+    ("unit_names", Mapping[str, str]),
+]
+
+ProspectExportResponse = make_dataclass(
+    "ProspectExportResponse",
+    [
+        ("prospect", Mapping[str, object]),
+        *((name, Rows) for name in (*PROSPECT_SECTIONS, "contact_marks", "access_log")),
+        *_OF_EVERY_EXPORT,
+    ],
+)
 
 
 def export_past_memberships(
@@ -70,18 +107,6 @@ EXPORTS: Mapping[str, ExportRows] = {
     "audit": export_audit,
 }
 """Each function returns one feature's rows about a member."""
-
-
-PROSPECT_SECTIONS = {
-    "asks": Section(
-        select(RecruitmentContact.asked_on, RecruitmentContact.answer, RecruitmentContact.voided),
-        RecruitmentContact.prospect_id,
-    ),
-    "form_requests": Section(
-        select(InterestKey.sent_at, InterestKey.wish, InterestKey.activity_id),
-        InterestKey.prospect_id,
-    ),
-}
 
 
 def all_ids_of(session: Session, member_id: UUID) -> list[UUID]:
@@ -153,3 +178,15 @@ def _member_fields(vault: Vault, member: Member) -> Mapping[str, object]:
 
 def _columns(row: Base) -> Mapping[str, object]:
     return {column.key: getattr(row, column.key) for column in row.__table__.columns}
+
+
+ExportResponse = make_dataclass(
+    "ExportResponse",
+    [
+        ("member", Mapping[str, object]),
+        *((name, Rows) for name in ("merged", *EXPORTS)),
+        ("mentions", Mapping[str, Rows]),
+        *_OF_EVERY_EXPORT,
+    ],
+)
+"""Everything stored about a member: a list for each feature, and an object for each service."""

@@ -11,15 +11,15 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database import Base, Database, update_all
 from infra.security.encryption import Cipher
-from services.membership.addresses.models import AddressChange, AddressRequest
-from services.membership.applications.models import Application
-from services.membership.duplicates.merge_details import MergeDetails
-from services.membership.follow_ups.models import FollowUp
-from services.membership.harassment.models import HarassmentReport
-from services.membership.imports.models import Import, ImportPiece, ImportRow
-from services.membership.members.models import Member
-from services.membership.personal_data.vault import BlindKey, Vaults, WrongDataKey
-from services.membership.prospects.models import Prospect
+from services.membership.importing.models import Import, ImportPiece, ImportRow
+from services.membership.joining.applications import Application
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import BlindKey, Vaults, WrongDataKey
+from services.membership.organisation.support import FollowUp
+from services.membership.posts.report_recipients import HarassmentReport
+from services.membership.register.addresses import AddressChange, AddressRequest
+from services.membership.register.merges import MergeDetails
 
 ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     Member.personal,

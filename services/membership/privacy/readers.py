@@ -14,10 +14,16 @@ from infra.organisation.tree import Tree
 from infra.organisation.units import load_tree
 from infra.security.caller import NO_UNIT
 from infra.validation.fields import Word
+from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.membership.members.officers import Names, OfficerResponse
-from services.membership.personal_data.access_log import ACCESS_KINDS, Access
-from services.membership.personal_data.vault import Vault
+from services.membership.member_record.access_log import ACCESS_KINDS, Access
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import Names, OfficerResponse
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccessQuery(Paging):
+    """Paging parameters for the access log."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -6,14 +6,14 @@ from sqlalchemy import delete, func, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra.privacy.sections import Section
-from services.membership.addresses.models import AddressChange
-from services.membership.duplicates.models import DifferentMembers
-from services.membership.harassment.models import HarassmentContacts, HarassmentReport
-from services.membership.imports.models import Import
-from services.membership.member_calls.models import MemberCall
-from services.membership.members.models import Member
-from services.membership.personal_data.access_log import Access
-from services.membership.prospects.contacts import RecruitmentContact
+from services.membership.importing.models import Import
+from services.membership.joining.prospects.asks import RecruitmentContact
+from services.membership.member_record.access_log import Access
+from services.membership.member_record.member import Member
+from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport
+from services.membership.register.addresses import AddressChange
+from services.membership.register.duplicates import DifferentMembers
+from services.membership.welcome.calls import MemberCall
 
 ERASED_CALLER = "forgotten"
 

@@ -1,1 +1,1 @@
-"""Imports rows from an external register by creating, comparing or updating members."""
+"""Keeping the register: joins, leaves, transfers, corrections, duplicates, lists and search."""

@@ -8,7 +8,7 @@ from infra.validation.query_strings import Paging
 from services.campaign.campaigns.models import METHODS
 from services.campaign.guides.schemas import GuideRequest
 from services.campaign.guides.use_cases import list_guides, replace_guide
-from services.membership.assignments.events import ROLES
+from services.membership.posts.events import ROLES
 
 
 def test_default_guide_can_be_replaced(database: Database) -> None:

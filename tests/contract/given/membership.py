@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from uuid import UUID, uuid4
 
 from infra.security.caller import Person
-from services.membership.units.organisation_file import reference_units
+from services.membership.organisation.organisation_file import reference_units
 from tests.access.people import ok
 from tests.contract.given.base import Example, Factory, PathValues, empty
 from tests.contract.given.values import (

@@ -4,7 +4,7 @@ import pytest
 
 from infra.tables import tables
 from infra.tables.cells import DateOrder, clean, iso_day, restore
-from services.membership.personal_data.normalisation import normalise_phone
+from services.membership.member_record.formats import normalise_phone
 from tests.infra.tables.spreadsheets import SAVED
 
 

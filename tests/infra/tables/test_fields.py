@@ -6,7 +6,7 @@ from infra.errors import Invalid
 from infra.tables.fields import BodyFields, types_of
 from infra.validation.schema import schema_of
 from services.campaign.conversations.schemas import ConversationRequest
-from services.membership.members.schemas import MemberRequest
+from services.membership.member_record.member import MemberRequest
 
 
 @pytest.fixture(scope="module")

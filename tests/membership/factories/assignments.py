@@ -5,14 +5,11 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from infra.database import Database
-from services.membership.assignments.models import Assignment
-from services.membership.assignments.schemas import AssignmentRequest
-from services.membership.assignments.use_cases import start_assignment
-from services.membership.mentorships.models import Mentorship
-from services.membership.mentorships.schemas import MentorshipRequest
-from services.membership.mentorships.use_cases import start_mentorship
-from services.membership.personal_data.vault import Vault
-from services.membership.units.use_cases import lock_tree
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.posts.assignments import AssignmentRequest, start_assignment
+from services.membership.posts.mentorships import Mentorship, MentorshipRequest, start_mentorship
+from services.membership.posts.models import Assignment
 from tests.membership.factories.members import clear_outbox, seed_member
 
 STARTED = date(2024, 6, 1)

@@ -11,18 +11,20 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.organisation.units import load_tree
 from infra.validation.schema import load
-from services.membership.checks import reaches_all
-from services.membership.duplicates.merge import merge_members
-from services.membership.duplicates.void import void_merge
-from services.membership.lifecycle.corrections import correct_membership, void_leave
-from services.membership.lifecycle.updates import update_member
-from services.membership.lifecycle.use_cases import rejoin_member
-from services.membership.members.models import Member
-from services.membership.members.schemas import CorrectionRequest, MemberPatch, RejoinRequest
-from services.membership.personal_data.vault import Vault
+from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.importing.rows.use_cases import RegisterImport
+from services.membership.member_record.member import Member, MemberPatch
+from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.vault import Vault
 from services.membership.privacy.erasure import erase_member
-from services.membership.register.schemas import RegisterRow
-from services.membership.register.use_cases import RegisterImport
+from services.membership.register.corrections import (
+    CorrectionRequest,
+    correct_membership,
+    void_leave,
+)
+from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.register.merges import merge_members, void_merge
+from services.membership.register.updates import update_member
 from tests.membership.factories.members import create_member, leave, transfer
 
 LEFT = date(2025, 1, 1)

@@ -7,8 +7,12 @@ from uuid import UUID, uuid4
 
 from infra.database import Database
 from infra.events.event import Event
-from services.membership.journeys.schemas import CompletedData, ObligationData
-from services.membership.journeys.use_cases import apply_completions, apply_obligations
+from services.membership.welcome.onboarding import (
+    CompletedData,
+    ObligationData,
+    apply_completions,
+    apply_obligations,
+)
 
 OPENED = "training.obligation_opened.v1"
 MET = "training.obligation_met.v1"

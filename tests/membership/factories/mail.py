@@ -4,10 +4,14 @@ from uuid import UUID
 
 from infra.correspondence.recipients import RecipientsRequest, RecipientsResponse
 from infra.database import Database
-from services.membership.correspondence.recipients import get_recipients
-from services.membership.correspondence.schemas import BounceData, CallChoiceData
-from services.membership.correspondence.use_cases import apply_bounces, apply_call_choices
-from services.membership.personal_data.vault import Vault
+from services.membership.member_record.vault import Vault
+from services.membership.register.correspondence.recipients import (
+    BounceData,
+    CallChoiceData,
+    apply_bounces,
+    apply_call_choices,
+    get_recipients,
+)
 
 
 def recipients(database: Database, vault: Vault, *ids: UUID) -> RecipientsResponse:

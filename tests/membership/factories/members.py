@@ -15,14 +15,18 @@ from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import get_row
 from infra.events.outbox import OutboxRow
-from services.membership.lifecycle.joins import join, join_all
-from services.membership.lifecycle.use_cases import end_membership, transfer_member
-from services.membership.members.models import Member
-from services.membership.members.schemas import LeaveRequest, MemberRequest, TransferRequest
-from services.membership.personal_data.normalisation import normalise_phone
-from services.membership.personal_data.vault import Vault
-from services.membership.units.schemas import EditionUnit, UnitRequest
-from services.membership.units.use_cases import lock_tree
+from services.membership.member_record.formats import normalise_phone
+from services.membership.member_record.member import Member, MemberRequest
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.organisation_file import EditionUnit
+from services.membership.organisation.units import UnitRequest, lock_tree
+from services.membership.register.joins import join, join_all
+from services.membership.register.memberships import (
+    LeaveRequest,
+    TransferRequest,
+    end_membership,
+    transfer_member,
+)
 from tests.support import people
 
 Row = dict[str, Any]

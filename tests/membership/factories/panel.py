@@ -13,8 +13,8 @@ from infra.database import Database
 from infra.events.outbox import OutboxRow
 from infra.organisation.units import load_tree
 from infra.security.encryption import Cipher
-from services.membership.correspondence.audience import list_audience
-from services.membership.lifecycle.joins import join_all
+from services.membership.member_record.vault import BlindIndex, Vault
+from services.membership.organisation.units import lock_tree
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample
 from services.membership.panel.schemas import InvitationsRequest, PanelRequest, WaveRequest
@@ -24,9 +24,8 @@ from services.membership.panel.use_cases import (
     plan_wave,
     record_answer,
 )
-from services.membership.personal_data.blind_index import BlindIndex
-from services.membership.personal_data.vault import Vault
-from services.membership.units.use_cases import lock_tree
+from services.membership.register.correspondence.audience import list_audience
+from services.membership.register.joins import join_all
 from tests.membership.factories.members import Row, clear_published, join_request
 
 TODAY = clock.today()

@@ -6,13 +6,13 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from infra.database import Database
-from services.membership.personal_data.vault import Vault
-from services.membership.prospects.contacts import RecruitmentContact, contact_prospect
-from services.membership.prospects.models import Prospect
-from services.membership.prospects.queries import get_prospect
-from services.membership.prospects.schemas import AskRequest, ProspectRequest
-from services.membership.prospects.use_cases import register_prospect
-from services.membership.units.use_cases import lock_tree
+from services.membership.joining.prospects.asks import RecruitmentContact, contact_prospect
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.queries import get_prospect
+from services.membership.joining.prospects.schemas import AskRequest, ProspectRequest
+from services.membership.joining.prospects.use_cases import register_prospect
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
 
 CONSENT = datetime(2024, 3, 1, 12, tzinfo=UTC)
 CONSENT_DAY = date(2024, 3, 1)

@@ -10,12 +10,16 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import Conflict
 from infra.organisation.units import load_tree
+from services.membership.member_record.vault import Vault
 from services.membership.panel.models import Wave
-from services.membership.panel.queries import waves_with_counts
 from services.membership.panel.sampling import invite_sample
 from services.membership.panel.schemas import InvitationsRequest, PanelRequest
-from services.membership.panel.use_cases import close_finished_wave, close_wave, record_answer
-from services.membership.personal_data.vault import Vault
+from services.membership.panel.use_cases import (
+    close_finished_wave,
+    close_wave,
+    record_answer,
+    waves_with_counts,
+)
 from tests.membership.factories.members import published_events
 from tests.membership.factories.panel import (
     SIGNER,

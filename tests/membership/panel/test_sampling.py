@@ -12,12 +12,11 @@ from infra import clock, context
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
-from services.membership.lifecycle.use_cases import end_membership
-from services.membership.members.schemas import LeaveRequest
+from services.membership.member_record.vault import Vault
 from services.membership.panel.models import Tally
 from services.membership.panel.sampling import draw_members, invite_sample
 from services.membership.panel.schemas import InvitationsRequest
-from services.membership.personal_data.vault import Vault
+from services.membership.register.memberships import LeaveRequest, end_membership
 from tests.membership.factories.mail import bounce
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.panel import (

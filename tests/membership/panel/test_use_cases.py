@@ -16,16 +16,17 @@ from infra import clock
 from infra.database import Base, Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.query_strings import Paging
+from services.membership.member_record.vault import Vault
 from services.membership.panel.models import QUESTIONS, Drawn, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
-from services.membership.panel.queries import list_waves, waves_with_counts
 from services.membership.panel.tokens import hash_token, new_token
 from services.membership.panel.use_cases import (
     close_finished_wave,
     erase_panel,
     export_panel,
+    list_waves,
+    waves_with_counts,
 )
-from services.membership.personal_data.vault import Vault
 from tests.membership.factories.members import Row, published_events
 from tests.membership.factories.panel import (
     TODAY,

@@ -12,23 +12,31 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound
-from services.membership.checks import reaches_all
-from services.membership.duplicates.merge import merge_members
-from services.membership.lifecycle.use_cases import end_membership, transfer_member
-from services.membership.members.field_rules import PERSONAL_FIELDS
-from services.membership.members.models import Member, Transfer
-from services.membership.members.queries import decrypt_member
-from services.membership.members.schemas import LeaveRequest, MemberRequest, TransferRequest
-from services.membership.personal_data.vault import Vault
+from services.membership.member_record.member import (
+    PERSONAL_FIELDS,
+    Member,
+    MemberRequest,
+    Transfer,
+)
+from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.queries import decrypt_member
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
-from services.membership.units.use_cases import lock_tree
+from services.membership.register.memberships import (
+    LeaveRequest,
+    TransferRequest,
+    end_membership,
+    transfer_member,
+)
+from services.membership.register.merges import merge_members
 from tests.membership.factories.members import (
     join_request,
     published_events,
     register_member,
     stored_member,
 )
-from tests.membership.personal_data.test_access_log import get_with_purpose, post_with_personal_data
+from tests.membership.member_record.test_access_log import get_with_purpose, post_with_personal_data
 from tests.support.concurrency import during
 from tests.support.process import Running
 

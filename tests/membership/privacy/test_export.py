@@ -11,16 +11,14 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import NotFound
 from infra.formats import json
-from services.membership.lifecycle.use_cases import transfer_member
-from services.membership.members.field_rules import PERSONAL_FIELDS
-from services.membership.members.models import Member, PastMembership
-from services.membership.members.schemas import TransferRequest
-from services.membership.personal_data.access_log import log_access
-from services.membership.personal_data.vault import Vault
+from services.membership.member_record.access_log import log_access
+from services.membership.member_record.member import PERSONAL_FIELDS, Member, PastMembership
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
 from services.membership.privacy.export import EXPORTS, export_member
-from services.membership.units.use_cases import lock_tree
+from services.membership.register.memberships import TransferRequest, transfer_member
 from tests.membership.factories.members import create_member
-from tests.membership.personal_data.test_access_log import (
+from tests.membership.member_record.test_access_log import (
     WHY,
 )
 

@@ -14,13 +14,18 @@ from sqlalchemy import LargeBinary, Table, delete, update
 from infra.database import Base, Database
 from infra.database.queries import get_row
 from infra.security.encryption import Cipher
-from services.membership.checks import reaches_all
-from services.membership.lifecycle.joins import join
-from services.membership.members.erased_people import Erased
-from services.membership.members.identity_indexes import IDENTIFYING_INDEXES, LIKELY_INDEXES
-from services.membership.members.models import Member
-from services.membership.personal_data.blind_index import BlindIndex
-from services.membership.personal_data.vault import BlindKey, Vault, Vaults, WrongDataKey, check_key
+from services.membership.member_record.identities import IDENTIFYING_INDEXES, LIKELY_INDEXES, Erased
+from services.membership.member_record.member import Member
+from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.vault import (
+    BlindIndex,
+    BlindKey,
+    Vault,
+    Vaults,
+    WrongDataKey,
+    check_key,
+)
+from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.key_rotation import (
     ENCRYPTED_COLUMNS,
@@ -28,7 +33,7 @@ from services.membership.privacy.key_rotation import (
     count_encrypted_rows,
     rotate_rows,
 )
-from services.membership.units.use_cases import lock_tree
+from services.membership.register.joins import join
 from tests.membership.factories.members import join_request
 
 OLD, NEW, LOST = (Fernet.generate_key().decode() for _ in range(3))

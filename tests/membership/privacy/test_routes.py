@@ -17,7 +17,7 @@ from infra.security.caller import Person
 from services.access.roles import scopes_of
 from tests.conftest import System
 from tests.membership.factories.members import Row
-from tests.membership.oversight.test_routes import appoint, read, token_for
+from tests.membership.privacy.test_audit_routes import appoint, read, token_for
 from tests.membership.requests import get, post_member
 from tests.support import fork_server, people
 from tests.support.process import TIMEOUT_SECONDS, Running, answer_token, eventually

@@ -1,191 +1,317 @@
-"""Tests that re-importing a register applies and reports only the differences."""
+"""HTTP tests for vocabulary, rejoining, member updates, expiring fees and retention."""
 
+from datetime import timedelta
 from typing import Any
+from unittest.mock import ANY
+from uuid import uuid4
 
 import pytest
+import requests
 
+from infra import clock
 from tests.membership.factories.members import Row
-from tests.support.process import TIMEOUT_SECONDS, Running
+from tests.membership.requests import feed_head, get, post, post_member
+from tests.support.process import Running, eventually
 
-SCOPES = "membership:read membership:write membership:personal events:read"
-SVEA = {
-    "unit": "1280",
-    "joined_on": "2020-03-04",
-    "source": "import",
-    "name": "Svea Provsson",
-    "member_number": "104233",
-    "phone": "070-174 06 20",
-}
+TODAY = clock.today()
+TOMORROW = (TODAY + timedelta(days=1)).isoformat()
+NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
+BACK = {"unit": "1280", "joined_on": "2025-02-03", "source": "recruiter"}
+UNION = {"organisation": "Kommunal", "official": True, "consent_at": "2024-06-01T12:00:00Z"}
 
 
-def send_json(membership: Running, method: str, path: str, body: Any = None, **headers: str) -> Any:
-    token = membership.token(SCOPES)
-    response = membership.http.request(
-        method,
-        membership.url("membership") + path,
-        json=body,
-        headers={"Authorization": f"Bearer {token}", **headers},
-        timeout=TIMEOUT_SECONDS,
-    )
-    return response.json()
+def patch(
+    membership: Running,
+    member: Row,
+    body: Any,
+    purpose: str | None = "nytt nummer",
+    scopes: str = "membership:write membership:personal",
+    unit: str = "SE",
+) -> requests.Response:
+    """Send a PATCH request for the member."""
+    headers = {"Authorization": f"Bearer {membership.token(scopes, unit)}"}
+    if purpose is not None:
+        headers["X-Purpose"] = purpose
+    url = f"{membership.url('membership')}/members/{member['id']}"
+    return membership.http.patch(url, json=body, headers=headers, timeout=90)
 
 
-def post_rows(membership: Running, *rows: Row, **options: bool) -> list[str]:
-    """Send the rows as an update batch and return each row's status."""
-    body = {"items": rows, "update": True, **options}
-    response = send_json(membership, "POST", "/members/batch", body, **{"X-Purpose": "Import"})
-    return [result["status"] for result in response["results"]]
+def post_former_member(membership: Running, **changes: Any) -> Row:
+    """Create a member, end the membership and return the former member."""
+    member = post_member(membership, **changes)
+    leaving = {"left_on": "2024-09-01", "reason": "exclusion"}
+    status, left = post(membership, f"/members/{member['id']}/leave", leaving)
+    assert status == 200
+    return left
 
 
-def find_member(membership: Running, **details: str) -> Row:
-    body = {**details, "unit": "SE"}
-    response = send_json(membership, "POST", "/members/search", body, **{"X-Purpose": "Kontroll"})
-    (member,) = response["members"]
-    result: Row = member
-    return result
+def member_events(membership: Running, member: Row, after: int) -> list[Row]:
+    """Return the payloads of the member's events that follow the given feed position."""
+    items = get(membership, f"/events?after={after}&limit=5000")["items"]
+    return [item["data"] for item in items if item["data"].get("member_id") == member["id"]]
 
 
-def test_update_changes_only_fields_that_differ(membership: Running) -> None:
-    moved = {**SVEA, "unit": "0180", "email": "svea@example.org"}
-    del moved["phone"]
-
-    assert post_rows(membership, SVEA, dry_run=True) == ["created"]
-    assert post_rows(membership, SVEA, SVEA) == ["created", "exists"]
-    assert post_rows(membership, moved, dry_run=True) == ["changed"]
-    assert find_member(membership, phone="0701740620")["unit"] == "1280"
-    assert post_rows(membership, moved) == ["changed"]
-    assert post_rows(membership, moved, SVEA) == ["exists", "changed"]
-
-    member = find_member(membership, email="svea@example.org")
-    assert (member["unit"], member["personal"]["phone"]) == ("1280", "+46701740620")
-    log = send_json(
-        membership, "GET", f"/members/{member['id']}/access-log", **{"X-Purpose": "Insyn"}
-    )["items"]
-    assert ("patch", "Import") in [(each["what"], each["purpose"]) for each in log]
+def read_personal(membership: Running, member: Row) -> Row:
+    headers = {"Authorization": f"Bearer {membership.token('membership:personal membership:read')}"}
+    url = f"{membership.url('membership')}/members/{member['id']}"
+    return dict(membership.http.get(url, headers={**headers, "X-Purpose": "prov"}).json())
 
 
-def test_rejected_row_changes_nothing(membership: Running) -> None:
-    first = {**SVEA, "member_number": "7", "name": "Bo Ek", "phone": "070-174 06 21"}
-    second = {**SVEA, "member_number": "8", "name": "Eva Ek", "phone": "070-174 06 22"}
-    assert post_rows(membership, first, second) == ["created", "created"]
+def test_postal_address_and_language_are_stored(membership: Running) -> None:
+    member = post_member(membership, street="Provgatan 1", postal_code="21119", city="Malmö")
 
-    as_the_second = {**second, "member_number": "7", "interests": ["skola"]}
-    assert post_rows(membership, as_the_second) == ["rejected"]
-    assert find_member(membership, phone="0701740621")["interests"] == []
+    refused = patch(membership, member, {"language": "tlh"})
+    patch(membership, member, {"language": "en", "city": None})
 
-
-def test_dry_run_returns_random_ids_for_new_members(membership: Running) -> None:
-    row = {**SVEA, "member_number": None, "phone": None, "personal_number": "19800102-9811"}
-    body = {"items": [row], "dry_run": True}
-    answers = [send_json(membership, "POST", "/members/batch", body) for _ in range(2)]
-    (first,), (second,) = (answer["results"] for answer in answers)
-    assert first["status"] == second["status"] == "created", first
-    assert first["id"] != second["id"]
+    personal = read_personal(membership, member)["personal"]
+    values = [personal[name] for name in ("street", "postal_code", "city", "language")]
+    assert values == ["Provgatan 1", "211 19", None, "en"]
+    assert (refused.status_code, set(refused.json()["errors"])) == (422, {"language"})
 
 
-def test_dry_run_does_not_reveal_existing_members(membership: Running) -> None:
-    def answers(name: str, phone: str) -> list[Row]:
-        """Dry-run a batch that registers the same person three times. Return the results."""
-        person = {**SVEA, "member_number": None, "name": name, "phone": phone}
-        person["personal_number"] = "19800102-9811"
-        items = [person, person, {**person, "source": "digital"}]
-        response = send_json(
-            membership, "POST", "/members/batch", {"items": items, "dry_run": True}
-        )
-        return [{**result, "id": None} for result in response["results"]]
+def test_second_of_two_concurrent_edits_is_refused(membership: Running) -> None:
+    member = post_member(membership)
+    read = {"revision": member["revision"]}
 
-    member = {**SVEA, "member_number": "12", "name": "Siv Ek", "phone": "070-174 06 24"}
-    member["personal_number"] = "19800104-1238"
-    assert post_rows(membership, member) == ["created"]
-    assert answers("Siv Ek", "070-174 06 24") == answers("Ingen Alls", "070-174 06 25")
+    first = patch(membership, member, {"city": "Lund", **read})
+    second = patch(membership, member, {"city": "Ystad", **read})
+
+    assert (first.status_code, second.status_code, second.json()["stale"]) == (200, 409, True)
+    stored = read_personal(membership, member)
+    assert (stored["personal"]["city"], stored["revision"]) == ("Lund", first.json()["revision"])
+    assert patch(membership, member, {"revision": stored["revision"]}).status_code == 422
 
 
-def test_unchanged_import_row_is_recorded_in_access_log(membership: Running) -> None:
-    row = {**SVEA, "member_number": "11", "name": "Ida Ek", "phone": "070-174 06 23"}
-    assert post_rows(membership, row) == ["created"]
-    assert post_rows(membership, row, dry_run=True) == ["exists"]
-    member = find_member(membership, phone="0701740623")
-    path = f"/members/{member['id']}/access-log"
-    log = send_json(membership, "GET", path, **{"X-Purpose": "Insyn"})["items"]
-    assert [each["what"] for each in log].count("patch") == 1
+def test_membership_changes_need_the_current_revision(membership: Running) -> None:
+    member = post_member(membership)
+    path = f"/members/{member['id']}"
+    leave = ("leave", {"left_on": "2024-09-01", "reason": "unpaid"})
+    stale, current = member["revision"], patch(membership, member, {"city": "Lund"}).json()
+
+    for action, body in (
+        ("correct", {"source": "union"}),
+        ("transfer", {"unit": "0114", "on": "2024-08-01"}),
+        leave,
+        ("leave/void", {"left_on": "2024-09-01"}),
+        leave,
+        ("rejoin", BACK),
+    ):
+        status, refusal = post(membership, f"{path}/{action}", {**body, "revision": stale})
+        assert (status, refusal["stale"]) == (409, True)
+        stale = current["revision"]
+        status, current = post(membership, f"{path}/{action}", {**body, "revision": stale})
+        assert status == 200, action
 
 
-@pytest.mark.parametrize("dry_run", [False, True])
-def test_rejected_import_row_is_recorded_in_access_log(membership: Running, dry_run: bool) -> None:
-    row = {**SVEA, "member_number": f"12-{dry_run}", "phone": None}
-    member = send_json(membership, "POST", "/members", row)
-    early = {**row, "paid_until": "2001-12-31"}
-    body = {"items": [early], "update": True, "dry_run": dry_run}
+def test_new_vocabulary_word_is_usable_immediately(membership: Running) -> None:
+    word = {"kind": "interest", "word": f"ord {uuid4().hex}", "label": "Ett ord"}
+    joining = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Åsa"}
+    joining["interests"] = [word["word"]]  # type: ignore[assignment]
 
-    (result,) = send_json(membership, "POST", "/members/batch", body, **{"X-Purpose": "Sök"})[
-        "results"
-    ]
+    refused = post(membership, "/members", joining)
+    first, again = (post(membership, "/vocabulary", word) for _ in range(2))
+    other = post(membership, "/vocabulary", {**word, "label": "Ett annat"})
 
-    assert (result["status"], list(result["errors"])) == ("rejected", ["paid_until"])
-    path = f"/members/{member['id']}/access-log"
-    log = send_json(membership, "GET", path, **{"X-Purpose": "Insyn"})["items"]
-    assert [each["purpose"] for each in log] == ["Sök", "Insyn"]
+    assert (refused[0], set(refused[1]["errors"])) == (422, {"interests"})
+    assert (first, again) == ((201, word), (200, word))
+    assert other[0] == 409
+    assert post(membership, "/members", joining)[0] == 201
 
 
-def test_importing_former_member_publishes_no_events(membership: Running) -> None:
-    head = send_json(membership, "GET", "/events?limit=1")["head"]
-    former = {
-        **SVEA,
-        "member_number": "9",
-        "name": "Per Provsson",
-        "phone": None,
-        "email": "per@example.org",
-        "left_on": "2022-01-31",
-        "reason": "own_request",
+def test_branch_token_can_list_vocabulary_by_kind(membership: Running) -> None:
+    token = membership.token("membership:read", "1280")
+
+    result = get(membership, "/vocabulary?kind=competence&limit=500", token=token)
+    page = get(membership, "/vocabulary?limit=3")
+    rest = get(membership, f"/vocabulary?limit=500&cursor={page['next']}")
+    whole = get(membership, "/vocabulary?limit=500")
+
+    assert {"kind": "competence", "word": "ekonomi", "label": "Ekonomi"} in result["items"]
+    assert {word["kind"] for word in result["items"]} == {"competence"}
+    assert page["items"] + rest["items"] == whole["items"]
+
+
+@pytest.mark.parametrize(
+    ("changes", "fields"),
+    [
+        ({"kind": "hobby"}, {"kind"}),
+        ({"word": "Skola"}, {"word"}),
+        ({"word": "asa@example.se"}, {"word"}),
+        ({"word": "x" * 51}, {"word"}),
+        ({"word": None}, {"word"}),
+        ({"label": ""}, {"label"}),
+        ({"label": "x" * 101}, {"label"}),
+        ({"more": 1}, {"more"}),
+    ],
+)
+def test_invalid_word_returns_422_naming_field(
+    membership: Running, changes: Row, fields: set[str]
+) -> None:
+    body = {"kind": "interest", "word": "cykling", "label": None, **changes}
+
+    status, problem = post(membership, "/vocabulary", body)
+
+    assert (status, set(problem["errors"])) == (422, fields)
+
+
+def test_former_member_can_rejoin(membership: Running) -> None:
+    before = feed_head(membership)
+    member = post_former_member(membership, unit="0114", recruited_by="m-7", interests=["skola"])
+    path = f"/members/{member['id']}/rejoin"
+
+    first, again = (post(membership, path, BACK) for _ in range(2))
+    other = post(membership, path, {**BACK, "source": "union"})
+
+    assert first == again == (200, get(membership, f"/members/{member['id']}"))
+    assert first[1] == {
+        **member,
+        "revision": ANY,
+        **BACK,
+        "status": "member",
+        "left_on": None,
+        "reason": None,
+        "previous_left_on": "2024-09-01",
+    }
+    assert other[0] == 409
+    eventually(lambda: len(member_events(membership, member, before)) == 3, "it is published")
+    assert member_events(membership, member, before)[-1] == {
+        "member_id": member["id"],
+        **BACK,
+        "rejoined": True,
+        "previous_left_on": "2024-09-01",
     }
 
-    assert post_rows(membership, former) == ["created"]
 
-    member = find_member(membership, email="per@example.org")
-    assert (member["status"], member["left_on"]) == ("left", "2022-01-31")
-    events = send_json(membership, "GET", f"/events?after={head}")["items"]
-    assert member["id"] not in str(events)
+def test_unknown_member_cannot_rejoin(membership: Running) -> None:
+    assert post(membership, f"/members/{NOBODY}/rejoin", BACK)[0] == 404
+    assert post(membership, "/members/7/rejoin", BACK)[0] == 404
 
 
-@pytest.mark.parametrize("changes", [{"left_on": "2022-01-31"}, {"reason": "death"}])
-def test_row_for_former_member_requires_leave_date_and_reason(
-    membership: Running, changes: Row
+def test_rejoin_requires_access_to_old_and_new_unit(membership: Running) -> None:
+    here, there = post_former_member(membership), post_former_member(membership, unit="0114")
+    token = membership.token("membership:write", "skane")
+
+    out = post(membership, f"/members/{here['id']}/rejoin", {**BACK, "unit": "0114"}, token=token)
+    into = post(membership, f"/members/{there['id']}/rejoin", BACK, token=token)
+    within = post(membership, f"/members/{here['id']}/rejoin", BACK, token=token)
+
+    assert (out[0], into[0], within[0]) == (403, 403, 200)
+
+
+@pytest.mark.parametrize(
+    ("changes", "fields"),
+    [
+        ({"unit": "nowhere"}, {"unit"}),
+        ({"unit": "skane"}, {"unit"}),
+        ({"unit": None}, {"unit"}),
+        ({"joined_on": "2024-08-31"}, {"joined_on"}),
+        ({"joined_on": TOMORROW}, {"joined_on"}),
+        ({"joined_on": "2025-02-30"}, {"joined_on"}),
+        ({"source": "guess"}, {"source"}),
+        ({"name": "Åsa"}, {"name"}),
+    ],
+)
+def test_invalid_rejoin_returns_422_naming_field(
+    membership: Running, changes: Row, fields: set[str]
 ) -> None:
-    assert post_rows(membership, {**SVEA, **changes}) == ["rejected"]
+    member = post_former_member(membership)
+
+    status, problem = post(membership, f"/members/{member['id']}/rejoin", {**BACK, **changes})
+
+    assert (status, set(problem["errors"])) == (422, fields)
+    assert get(membership, f"/members/{member['id']}") == member
 
 
-def test_update_requires_purpose_header(membership: Running) -> None:
-    response = send_json(membership, "POST", "/members/batch", {"items": [SVEA], "update": True})
-    assert set(response["errors"]) == {"X-Purpose"}
+def test_patched_personal_data_is_absent_from_response_and_log(membership: Running) -> None:
+    body = {
+        "name": "Sigbritt Hemlig",
+        "email": "hemlig@example.se",
+        "union": UNION,
+        "interests": ["vård"],
+        "competences": ["ekonomi"],
+        "recruited_by": "m-9",
+        "paid_until": "2026-12-31",
+    }
+    member = post_member(membership)
+    before = feed_head(membership)
+
+    answers = [patch(membership, member, body) for _ in range(2)]
+
+    assert [answer.status_code for answer in answers] == [200, 200]
+    assert answers[0].json() == answers[1].json()
+    assert feed_head(membership) == before + 1  # The address changed, once.
+    updated = answers[0].json()
+    assert updated["interests"] == ["vård"]
+    assert (updated["recruited_by"], updated["paid_until"]) == ("m-9", "2026-12-31")
+    log = membership.log.read_text(encoding="utf-8")
+    for secret in ("Hemlig", "hemlig@", "Kommunal"):
+        assert secret not in answers[0].text + log
 
 
-@pytest.mark.parametrize("line_break", ["\n", "\r", "\x85", "\u2028"])
-def test_name_with_line_break_is_refused_on_every_route(
-    membership: Running, line_break: str
+def test_patching_interests_needs_no_purpose_or_personal_scope(membership: Running) -> None:
+    member = post_member(membership)
+
+    answer = patch(membership, member, {"interests": []}, None, "membership:write")
+
+    assert answer.status_code == 200
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"name": "Ny"},
+        {"email": None},
+        {"phone": "08-123456"},
+        {"personal_number": None},
+        {"birth_date": None},
+        {"union": None},
+        {"affiliations": []},
+    ],
+)
+def test_patching_personal_data_needs_scope_and_purpose(membership: Running, change: Row) -> None:
+    member = post_member(membership)
+    body = {"interests": ["vård"], **change}
+
+    no_scope = patch(membership, member, body, scopes="membership:write")
+    no_purpose = patch(membership, member, body, purpose=None)
+    no_write = patch(membership, member, body, scopes="membership:personal membership:read")
+
+    assert (no_scope.status_code, no_write.status_code) == (403, 403)
+    assert no_purpose.status_code == 422
+    assert set(no_purpose.json()["errors"]) == {"X-Purpose"}
+    assert get(membership, f"/members/{member['id']}") == member
+    assert patch(membership, member, body).status_code == 200
+
+
+@pytest.mark.parametrize(
+    ("body", "field"),
+    [
+        ({}, "body"),
+        ({"name": ""}, "name"),
+        ({"name": None}, "name"),
+        ({"email": "asa"}, "email"),
+        ({"email": f"{'x' * 10_000}@a.se"}, "email"),
+        ({"phone": "1234"}, "phone"),
+        ({"personal_number": "800102-1234"}, "personal_number"),
+        ({"birth_date": TOMORROW}, "birth_date"),
+        ({"birth_date": "2024-05-07"}, "birth_date"),
+        ({"union": {"organisation": "Kommunal"}}, "union.consent_at"),
+        ({"union": {**UNION, "consent_at": f"{TOMORROW}T23:00:00Z"}}, "union.consent_at"),
+        ({"affiliations": ["kommunal"]}, "affiliations.0"),
+        ({"interests": ["finns inte"]}, "interests"),
+        ({"competences": ["skola"]}, "competences"),
+        ({"paid_until": "2024-05-05"}, "paid_until"),
+        ({"recruited_by": ""}, "recruited_by"),
+        ({"unit": "1280"}, "unit"),
+        ({"status": "left"}, "status"),
+    ],
+)
+def test_invalid_patch_returns_422_and_changes_nothing(
+    membership: Running, body: Row, field: str
 ) -> None:
-    member = {"unit": "1280", "joined_on": "2020-03-04", "source": "import", "name": "Bo Ek"}
-    member_id = send_json(membership, "POST", "/members", member)["id"]
-    name = {"name": f"Bo{line_break}Bcc: x@example.org"}
-    contact = {"unit": "1280", "email": "bo@example.org", **name}
-    prospect = {**contact, "source": "conversation", "consent_at": "2024-03-01T12:00:00Z"}
-    interest = {**contact, "key": "k" * 32, "wish": "join", "consent": True}
+    member = post_member(membership)
 
-    results = [
-        send_json(membership, "POST", "/members", member | name),
-        send_json(membership, "PATCH", f"/members/{member_id}", name, **{"X-Purpose": "Rättelse"}),
-        send_json(membership, "POST", "/prospects", prospect),
-        send_json(membership, "POST", "/interest", interest),
-    ]
-    for update in (False, True):
-        body = {"items": [member | name], "update": update}
-        batch = send_json(membership, "POST", "/members/batch", body, **{"X-Purpose": "Import"})
-        results += batch["results"]
+    answer = patch(membership, member, body)
 
-    assert ["line break" in each["errors"]["name"][0] for each in results] == [True] * 6
-
-
-def test_address_with_swedish_letters_is_stored(membership: Running) -> None:
-    row = {"unit": "1280", "joined_on": "2020-03-04", "name": "Åsa Ås", "email": "åsa@Umeå.se"}
-
-    assert post_rows(membership, row) == ["created"]
-    assert find_member(membership, email="åsa@umeå.se")["personal"]["email"] == "åsa@umeå.se"
+    assert (answer.status_code, set(answer.json()["errors"])) == (422, {field})
+    assert get(membership, f"/members/{member['id']}") == member

@@ -16,8 +16,13 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.events.outbox import OutboxRow
 from infra.organisation.units import load_tree
-from services.membership.units.schemas import UnitPatch
-from services.membership.units.use_cases import change_unit, get_unit, load_edition, lock_tree
+from services.membership.organisation.units import (
+    UnitPatch,
+    change_unit,
+    get_unit,
+    load_edition,
+    lock_tree,
+)
 from services.metrics.counters.queries import values_in_year
 from tests.membership.factories.members import edition_unit, small_edition
 from tests.metrics.feeds import Metrics, rows

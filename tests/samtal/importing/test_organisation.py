@@ -7,7 +7,7 @@ import click
 import pytest
 
 from samtal.importing import organisation
-from services.membership.units.organisation_file import REFERENCE, reference_units
+from services.membership.organisation.organisation_file import REFERENCE, reference_units
 
 HEADER = "municipality_code,municipality_name,population,district_code,district_name\n"
 

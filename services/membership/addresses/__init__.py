@@ -1,1 +1,0 @@
-"""Changes of e-mail addresses, which members sign in with."""

@@ -1,1 +1,0 @@
-"""Roles and tasks that members hold in units."""

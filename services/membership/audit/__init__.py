@@ -1,1 +1,0 @@
-"""Records who appointed, invited, exported or read much."""

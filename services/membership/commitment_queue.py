@@ -1,0 +1,33 @@
+"""Queues the units whose commitments may have changed, for the job that publishes them."""
+
+from collections.abc import Collection
+from datetime import date
+
+from sqlalchemy import String
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, upsert_all
+
+EVER = date.max.year
+"""A sentinel year that stands for all time."""
+
+
+class FactChange(Base):
+    """A queue entry for a unit and year whose commitments need to be checked again."""
+
+    __tablename__ = "fact_change"
+
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    year: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+
+
+def note_changes(session: Session, changes: Collection[tuple[str, int]]) -> None:
+    """Queue (unit, year) pairs for the job that publishes commitment changes.
+
+    Use EVER as the year for one-time commitments.
+
+    The queue rows stay locked until the commit. The job therefore cannot process them before this
+    transaction's writes are visible.
+    """
+    rows = [{"unit": unit, "year": year} for unit, year in changes]
+    upsert_all(session, FactChange, rows, "year")

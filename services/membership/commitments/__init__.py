@@ -1,1 +1,0 @@
-"""Tracks which commitments in the party's reform programme each unit has fulfilled."""

@@ -1,1 +1,0 @@
-"""What the mail service asks about people: who is on a list, and their addresses."""

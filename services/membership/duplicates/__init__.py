@@ -1,1 +1,0 @@
-"""Finds and merges members who may be the same person."""

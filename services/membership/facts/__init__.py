@@ -1,1 +1,0 @@
-"""Counts events such as conversations and activities, by unit and day."""

@@ -1,1 +1,0 @@
-"""Finds units that need support, and records the support agreed with them."""

@@ -1,1 +1,0 @@
-"""Reports of harassment, which only two named members can read."""

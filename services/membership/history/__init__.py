@@ -1,1 +1,0 @@
-"""One history of a member or prospect, from all services."""

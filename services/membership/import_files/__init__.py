@@ -1,1 +1,0 @@
-"""Turns the rows of a file into requests, for uploads and for `samtal import`."""

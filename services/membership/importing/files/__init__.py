@@ -1,0 +1,1 @@
+"""Reads a file, and converts its rows to requests."""

@@ -1,0 +1,133 @@
+"""Reads an uploaded file in a process of its own, with limited memory and time.
+
+A spreadsheet library cannot pause, and a small file can make it allocate gigabytes. The process
+gets a Task as a line of JSON, followed by the file. It answers with lines of JSON.
+"""
+
+import resource
+import sys
+from collections.abc import Iterator
+from contextlib import suppress
+from itertools import islice
+from typing import Any, NotRequired, TypedDict
+
+import orjson
+
+from infra.tables.cells import DateOrder
+from infra.tables.columns import Columns, header_test, propose_columns
+from infra.tables.errors import TableError
+from infra.tables.files import MemoryFile
+from infra.tables.tables import Layout, Table, find_table, read_sheets
+
+MAX_MEMORY_BYTES = 320 * 2**20
+"""Leaves room for the service in a container of 512 MB."""
+
+
+MAX_CPU_SECONDS = 600
+MAX_ROWS = 200_000
+MAX_COLUMNS = 200
+MAX_ROW_CHARACTERS = 10_000
+MAX_CELL_CHARACTERS = 200
+EXAMPLE_ROWS = 3
+
+CHUNK_ROWS = 100
+"""Rows per line, and so per transaction."""
+
+
+NO_TABLE: dict[str, Any] = {
+    "sheets": [],
+    "sheet": None,
+    "header_row": None,
+    "columns": [],
+    "notes": [],
+}
+
+
+class Task(TypedDict):
+    """Without `columns`, the answer describes the table. With them, it is the validated rows."""
+
+    fields: list[str]
+    layout: dict[str, Any]
+    columns: NotRequired[Columns]
+    date_order: NotRequired[DateOrder | None]
+    unit: NotRequired[str | None]
+    units: NotRequired[list[dict[str, Any]]]
+
+
+def answer(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
+    """Yield `{"table", "problem"}`, or a `{"rows"}` for each chunk of rows."""
+    file, layout = MemoryFile("The file", content), Layout(**task["layout"])
+    is_header = header_test(task["fields"], {})
+    empty = NO_TABLE | {"sheet": layout.sheet}
+    try:
+        sheets = read_sheets(file, is_header, layout)
+        empty["sheets"] = [sheet.name for sheet in sheets if sheet.name]
+        table = find_table(file, sheets, is_header, layout)
+        if "columns" not in task:
+            yield {"table": empty | _describe(table, task["fields"])}
+            return
+    except TableError as error:
+        yield {"table": empty, "problem": {"kind": error.kind, "detail": error.message}}
+        return
+    del sheets
+    rows = _validated_rows(task, table)
+    while chunk := list(islice(rows, CHUNK_ROWS)):
+        yield {"rows": chunk}
+
+
+def _describe(table: Table, fields: list[str]) -> dict[str, Any]:
+    count = 0
+    for count, row in enumerate(table.rows(), start=1):
+        if count > MAX_ROWS:
+            raise TableError("too_complex", f"The table has over {MAX_ROWS:,} rows. Split it.")
+        if sum(map(len, row.texts)) + len(row.texts) > MAX_ROW_CHARACTERS:
+            raise TableError("too_complex", f"Row {row.number} is too long. Remove its long texts.")
+    if count == 0:
+        raise TableError("empty", "The table has no rows below its header. Choose another file.")
+    if len(table.columns) > MAX_COLUMNS or max(map(len, table.columns)) > MAX_CELL_CHARACTERS:
+        raise TableError("not_a_table", "The header has too many or too long cells. Remove some.")
+    proposed = propose_columns(table.columns, fields, {})
+    examples = [row.cells for row in islice(table.rows(), EXAMPLE_ROWS) if row.cells]
+    columns = [
+        {
+            "name": name,
+            "field": proposed.get(name) or None,
+            "examples": [cells[name][:MAX_CELL_CHARACTERS] for cells in examples if cells[name]],
+        }
+        for name in table.columns
+        if name
+    ]
+    return {
+        "sheet": table.sheet.name or None,
+        "header_row": table.header_row,
+        "headers": table.columns,
+        "columns": columns,
+        "notes": table.notes,
+        "rows": count,
+    }
+
+
+def _validated_rows(task: Task, table: Table) -> Iterator[dict[str, Any]]:
+    # The service's modules load slowly, and reading a workbook needs the memory more.
+    from services.membership.importing.files.member_rows import validate_rows  # noqa: PLC0415
+
+    return validate_rows(table, task["columns"], task["date_order"], task["unit"], task["units"])
+
+
+def main() -> None:
+    limits = {
+        resource.RLIMIT_CORE: 0,
+        resource.RLIMIT_CPU: MAX_CPU_SECONDS,
+        resource.RLIMIT_DATA: MAX_MEMORY_BYTES,
+    }
+    for kind, limit in limits.items():
+        # The system may have a lower limit already, or lack this one.
+        with suppress(ValueError):
+            resource.setrlimit(kind, (limit, limit))
+    task = orjson.loads(sys.stdin.buffer.readline())
+    for line in answer(task, sys.stdin.buffer.read()):
+        sys.stdout.buffer.write(orjson.dumps(line) + b"\n")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,71 @@
+"""Runs `reader.py`, and passes on its answers without blocking other requests."""
+
+import os
+import select
+import signal
+import subprocess
+import sys
+from collections.abc import Generator, Iterable, Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import IO, Any, cast
+
+import orjson
+
+from infra.errors import Unavailable
+from services.membership.importing.files import reader
+
+WAIT_SECONDS = 0.5
+READ_BYTES = 1 << 16
+PACKAGES = Path(reader.__file__).parents[4]
+
+TOO_COMPLEX = {
+    "kind": "too_complex",
+    "detail": "The file is damaged, or too large to read. Save its table alone as CSV.",
+}
+
+
+def run_reader(
+    task: reader.Task, pieces: Iterable[bytes]
+) -> Generator[dict[str, Any] | None, None, None]:
+    """Yield the reader's answers, and None while waiting. Closing the generator ends the reader.
+
+    If the reader exceeds its limits, the last answer is a `{"problem"}`.
+    """
+    process = subprocess.Popen(  # noqa: S603
+        [sys.executable, "-m", reader.__name__],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        # A traceback can quote the file.
+        stderr=subprocess.DEVNULL,
+        cwd=PACKAGES,
+        env={name: value for name, value in os.environ.items() if not name.startswith("SAMTAL_")},
+    )
+    source, sink = cast("IO[bytes]", process.stdout), cast("IO[bytes]", process.stdin)
+    try:
+        with suppress(BrokenPipeError), sink:
+            sink.write(orjson.dumps(task) + b"\n")
+            for piece in pieces:
+                sink.write(piece)
+        yield from _answers(source.fileno())
+        status = process.wait()
+    finally:
+        process.kill()
+        process.wait()
+        source.close()
+    if -status in (signal.SIGINT, signal.SIGTERM):
+        raise Unavailable("The service is stopping. The file is read after its start.")
+    if status:
+        yield {"problem": TOO_COMPLEX}
+
+
+def _answers(descriptor: int) -> Iterator[dict[str, Any] | None]:
+    rest = b""
+    while True:
+        if not select.select([descriptor], [], [], WAIT_SECONDS)[0]:
+            yield None
+        elif data := os.read(descriptor, READ_BYTES):
+            *lines, rest = (rest + data).split(b"\n")
+            yield from map(orjson.loads, lines)
+        else:
+            return

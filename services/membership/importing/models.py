@@ -1,0 +1,182 @@
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from typing import Any, NotRequired, TypedDict
+from uuid import UUID
+
+from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, literal
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra import clock
+from infra.database import Base, BigKey, Instant
+from infra.database.idempotent_create import Replayable
+from infra.errors import Conflict, Forbidden
+from infra.organisation.tree import ROOT, Tree
+from infra.security.caller import Caller, Person
+from services.membership.member_record.access_log import Acted, acting_as
+from services.membership.member_record.vault import Vault
+
+RETENTION = timedelta(days=7)
+
+MANY_ENDED = 10
+"""An import asks first if it ends at least one in this many of the unit's memberships."""
+
+
+REMEDIES = {
+    "uploading": "Upload the rest of the file first.",
+    "reading": "Wait until the file is read.",
+    "read": "Confirm its columns and preview it first.",
+    "previewing": "Wait for the preview.",
+    "applying": "Wait until it is applied, or cancel it.",
+}
+
+
+class Details(TypedDict):
+    """What is encrypted of an import, since even a file's name can name a person.
+
+    `layout` and `choices` are the uploader's requests, and `table` is what the reader found.
+    """
+
+    name: str
+    layout: NotRequired[dict[str, Any]]
+    table: NotRequired[dict[str, Any]]
+    choices: NotRequired[dict[str, Any] | None]
+    problem: NotRequired[dict[str, Any] | None]
+
+
+class RowContent(TypedDict):
+    """A row's cells, the validated `values` of a RegisterRow, and its result."""
+
+    texts: list[str]
+    values: dict[str, Any]
+    fields: list[str]
+    problem: str | None
+
+
+class Import(Acted, Replayable):
+    """An uploaded file on its way into the register.
+
+    `rights` has the rest of the uploader's latest token. `attempt` increases whenever the file is
+    to be read again, so that a job can tell that its work is obsolete.
+
+    `counts` are those of the attempt's first `rows_listed` rows. Other rows are leftovers, which a
+    job deletes. So is a file that will not be read again.
+    """
+
+    __tablename__ = "member_import"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    rights: Mapped[dict[str, Any]] = mapped_column(JSON)
+    size: Mapped[int]
+    details: Mapped[bytes] = mapped_column(LargeBinary)
+    status: Mapped[str] = mapped_column(String(10))
+    attempt: Mapped[int]
+    rows: Mapped[int]
+    rows_done: Mapped[int]
+    rows_listed: Mapped[int]
+    counts: Mapped[dict[str, int]] = mapped_column(JSON)
+    members: Mapped[int]
+    has_leftovers: Mapped[bool]
+    created_at: Mapped[datetime] = mapped_column(Instant)
+    applied_at: Mapped[datetime | None] = mapped_column(Instant)
+    expires_at: Mapped[datetime] = mapped_column(Instant)
+
+    @classmethod
+    def is_seen_by(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
+        """Build a filter. Others above the uploader's unit would see its protected identities."""
+        is_reached = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(caller.unit == ROOT)
+        return (cls.who_unit == caller.unit) | ((cls.who == caller.subject) & is_reached)
+
+    @property
+    def ends_many(self) -> bool:
+        ended = self.counts.get("ended", 0)
+        return ended > 0 and ended * MANY_ENDED >= self.members
+
+    @property
+    def needs_file(self) -> bool:
+        return self.applied_at is None and self.status != "cancelled"
+
+    @property
+    def uploader(self) -> Caller:
+        """The uploader as a caller. They count as confirmed, since applying asks for that."""
+        person = None
+        if claim := self.rights["person"]:
+            person = Person.from_claim(self.who, claim | {"verified_at": clock.now().isoformat()})
+        scopes = frozenset(self.rights["scopes"])
+        return Caller(self.who, scopes, self.who_unit or "", expires=0, person=person)
+
+    def continue_as(self, caller: Caller) -> None:
+        """Take over the caller's present rights. Raises Forbidden unless they are the uploader."""
+        if caller.subject != self.who:
+            raise Forbidden("Only the uploader can continue an import. Upload the file yourself.")
+        if caller.unit == self.who_unit:
+            self.who_posts = acting_as(caller.subject)["who_posts"]
+            self.rights = rights_of(caller)
+
+    def require(self, *statuses: str) -> None:
+        if self.status not in statuses:
+            remedy = REMEDIES.get(self.status, "Upload the file again.")
+            raise Conflict(f"The import's status is {self.status}. {remedy}")
+
+    def restart(self, status: str) -> None:
+        """Drop the preview, if there is one, and go on with this status."""
+        if self.applied_at is not None:
+            raise Conflict("The import has begun to change the register. Upload the file again.")
+        self.status, self.attempt, self.has_leftovers = status, self.attempt + 1, True
+        self.rows_done, self.rows_listed, self.counts = 0, 0, {}
+
+    def count(self, changes: Mapping[str, int]) -> None:
+        statuses = self.counts.keys() | changes.keys()
+        self.counts = {each: self.counts.get(each, 0) + changes.get(each, 0) for each in statuses}
+
+    def read_details(self, vault: Vault) -> Details:
+        details: Details = vault.decrypt(self.details)
+        return details
+
+    def update_details(self, vault: Vault, **changes: object) -> None:
+        self.details = vault.encrypt({**self.read_details(vault), **changes})
+
+    def has_row(self) -> ColumnElement[bool]:
+        """Build a filter for the rows of the present attempt."""
+        return (ImportRow.import_id == self.id) & (ImportRow.attempt == self.attempt)
+
+    def lists_row(self) -> ColumnElement[bool]:
+        return self.has_row() & (ImportRow.position <= self.rows_listed)
+
+
+class ImportPiece(Base):
+    """An encrypted piece of a file, from the byte `start`. It is small, for key rotation."""
+
+    __tablename__ = "import_piece"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    import_id: Mapped[UUID] = mapped_column(ForeignKey("member_import.id"))
+    start: Mapped[int]
+    content: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+class ImportRow(Base):
+    """A row with what it would do, or has done.
+
+    `position` counts the rows from 1, and `number` is the spreadsheet's. `content` is an encrypted
+    RowContent, and is empty once the member is erased.
+    """
+
+    __tablename__ = "import_row"
+
+    id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
+    import_id: Mapped[UUID] = mapped_column(ForeignKey("member_import.id"))
+    attempt: Mapped[int]
+    position: Mapped[int]
+    number: Mapped[int]
+    status: Mapped[str] = mapped_column(String(10))
+    member_id: Mapped[UUID | None]
+    content: Mapped[bytes] = mapped_column(LargeBinary)
+
+    def read_content(self, vault: Vault) -> RowContent:
+        erased = RowContent(texts=[], values={}, fields=[], problem="The member was erased.")
+        return vault.decrypt(self.content) or erased
+
+
+def rights_of(caller: Caller) -> dict[str, Any]:
+    return {"scopes": sorted(caller.scopes), "person": caller.person and caller.person.as_claim()}

@@ -1,0 +1,149 @@
+from collections.abc import Sequence
+from typing import cast, get_args
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.database.paging import Page, page
+from infra.database.queries import is_within
+from infra.organisation.tree import Tree
+from infra.security.caller import Caller
+from infra.tables.columns import Columns, fields_of_row, with_name_parts
+from infra.tables.rejects import header_line, rejected_line
+from infra.tables.tables import Row
+from infra.validation.query_strings import Paging, UnitPageQuery
+from infra.validation.schema import from_attributes
+from services.membership.importing import schemas
+from services.membership.importing.files.items import MEMBER_KEYS
+from services.membership.importing.files.reader import NO_TABLE
+from services.membership.importing.models import Details, Import, ImportRow, RowContent
+from services.membership.importing.rows.schemas import FIELD_TYPES
+from services.membership.member_record.access_log import log_access
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+
+
+def describe_import(vault: Vault, caller: Caller, upload: Import) -> schemas.ImportResponse:
+    details = upload.read_details(vault)
+    counts = {status: upload.counts.get(status, 0) for status in get_args(schemas.RowStatus)}
+    problem = details.get("problem")
+    return from_attributes(
+        schemas.ImportResponse,
+        upload,
+        name=details["name"],
+        part_bytes=schemas.PART_BYTES,
+        is_mine=upload.who == caller.subject,
+        counts=schemas.ImportCounts(**counts),
+        problem=schemas.ImportProblem(**problem) if problem else None,
+    )
+
+
+def list_imports(
+    session: Session, tree: Tree, vault: Vault, caller: Caller, query: UnitPageQuery
+) -> Page[schemas.ImportResponse]:
+    statement = select(Import).where(
+        Import.is_seen_by(caller, tree), is_within(Import.unit, tree, query.unit)
+    )
+    uploads = page(session, statement, (Import.created_at, Import.id), query)
+    return Page([describe_import(vault, caller, each) for each in uploads.items], uploads.next)
+
+
+def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
+    details = upload.read_details(vault)
+    table, choices = details.get("table", NO_TABLE), details.get("choices") or {}
+    fields = choices.get("fields") or [column["field"] for column in table["columns"]]
+    return schemas.ImportTableResponse(
+        sheets=table["sheets"],
+        sheet=table["sheet"],
+        header_row=table["header_row"],
+        columns=[
+            schemas.ImportColumn(**column | {"field": field})
+            for column, field in zip(table["columns"], fields, strict=True)
+        ],
+        date_order=choices.get("date_order"),
+        fields=with_name_parts(FIELD_TYPES),
+        key_fields=list(MEMBER_KEYS),
+        notes=table["notes"],
+    )
+
+
+def chosen_columns(details: Details) -> Columns:
+    """Return the field of each column that the uploader confirmed, by its header."""
+    if not (choices := details.get("choices")):
+        return {}
+    pairs = zip(details["table"]["columns"], choices["fields"], strict=True)
+    return {column["name"]: field or "" for column, field in pairs}
+
+
+def list_rows(
+    session: Session,
+    vault: Vault,
+    caller: Caller,
+    upload: Import,
+    query: schemas.ImportRowsQuery,
+    purpose: str,
+) -> Page[schemas.ImportRowResponse]:
+    details = upload.read_details(vault)
+    headers, columns = _headers(details), chosen_columns(details)
+    rows = _page_of_rows(session, upload, query.status, query)
+    items = []
+    for row, member_id, content in _read_rows(session, vault, caller, rows.items, purpose):
+        cells = dict(zip(headers, content["texts"], strict=False))
+        values = fields_of_row(Row(row.number, content["texts"], cells), columns)
+        items.append(
+            schemas.ImportRowResponse(
+                number=row.number,
+                status=cast("schemas.RowStatus", row.status),
+                member_id=member_id,
+                values={field: text for field, text in values.items() if text},
+                fields=content["fields"],
+                problem=content["problem"],
+            )
+        )
+    return Page(items, rows.next)
+
+
+def rejected_lines(
+    session: Session, vault: Vault, caller: Caller, upload: Import, paging: Paging, purpose: str
+) -> tuple[bytes, str | None]:
+    """Return a page of the rejected rows as CSV, and the next cursor.
+
+    The delimiter is a semicolon, which is what a Swedish Excel expects.
+    """
+    headers = _headers(upload.read_details(vault))
+    rows = _page_of_rows(session, upload, "rejected", paging)
+    lines = [header_line(headers, ";")] if paging.cursor is None else []
+    for _, _, content in _read_rows(session, vault, caller, rows.items, purpose):
+        lines.append(rejected_line(headers, content["texts"], content["problem"] or "", ";"))
+    return b"".join(lines), rows.next
+
+
+def _headers(details: Details) -> list[str]:
+    """Return the header of each of the file's columns, also of those whose header is empty."""
+    return list(details.get("table", NO_TABLE).get("headers", ()))
+
+
+def _page_of_rows(
+    session: Session, upload: Import, status: str | None, paging: Paging
+) -> Page[ImportRow]:
+    statement = select(ImportRow).where(upload.lists_row())
+    if status is not None:
+        statement = statement.where(ImportRow.status == status)
+    return page(session, statement, (ImportRow.position,), paging, ascending=True)
+
+
+def _read_rows(
+    session: Session, vault: Vault, caller: Caller, rows: Sequence[ImportRow], purpose: str
+) -> list[tuple[ImportRow, UUID | None, RowContent]]:
+    """Log the reading, and return each row with its member and content, unless those are hidden."""
+    ids = {row.member_id for row in rows if row.member_id}
+    hidden = set(session.scalars(select(Member.id).where(Member.id.in_(ids), ~Member.is_visible())))
+    log_access(session, who=caller.subject, members=ids - hidden, purpose=purpose, what="list")
+    empty = RowContent(texts=[], values={}, fields=[], problem="The row cannot be shown.")
+    return [
+        (row, None, empty)
+        if row.member_id in hidden
+        else (row, row.member_id, row.read_content(vault))
+        for row in rows
+    ]

@@ -1,0 +1,1 @@
+"""Matches each row to a member, and creates or updates that member."""

@@ -1,0 +1,61 @@
+"""Recognises the member whom `samtal setup` registered before the register was imported.
+
+Setup knows only a name, an address and a branch. The member's first imported row replaces them.
+"""
+
+import re
+from collections.abc import Sequence
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.member_record.formats import typed_words
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+
+SETUP = "samtal setup"
+"""The member's `recruited_by`, until an import has found them."""
+
+
+SAME_SOUNDS = (
+    *(("ch|c|q", "k"), ("ph", "f"), ("th", "t"), ("w", "v"), ("z", "s")),
+    *(("(?<=[ao])e", ""), (r"(.)\1", r"\1")),
+)
+
+
+def awaits_import(member: Member) -> bool:
+    is_from_setup = member.recruited_by == SETUP and member.identified_by is None
+    return is_from_setup and member.status == "member"
+
+
+def find_awaiting(session: Session, vault: Vault, rows: Sequence[RegisterRow]) -> list[Member]:
+    """Return the members from setup who have the address of one of the rows."""
+    marks = {vault.index("email", row.email.casefold()) for row in rows if row.email}
+    query = select(Member).where(Member.email_mark.in_(marks), Member.recruited_by == SETUP)
+    return list(session.scalars(query.order_by(Member.id))) if marks else []
+
+
+def is_first_row(vault: Vault, member: Member, row: RegisterRow) -> bool:
+    """Return whether the member awaits an import, and this row describes them as a member."""
+    if not (awaits_import(member) and row.email and row.name and row.joined_on) or row.left_on:
+        return False
+    personal = vault.decrypt(member.personal)
+    has_address = row.email.casefold() == (personal.get("email") or "").casefold()
+    return has_address and is_same_name(row.name, personal["name"])
+
+
+def is_same_name(name: str, other: str) -> bool:
+    """Return whether two names differ only in spelling, in order, or by further names.
+
+    A family may share an address, so a common surname or a similar first name is not enough.
+    """
+    shorter, longer = sorted((_sounds(name), _sounds(other)), key=len)
+    return shorter <= longer and len(shorter) >= min(2, len(longer))
+
+
+def _sounds(name: str) -> set[str]:
+    text = " ".join(typed_words(name))
+    for pattern, replacement in SAME_SOUNDS:
+        text = re.sub(pattern, replacement, text)
+    return set(text.split())

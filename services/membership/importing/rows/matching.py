@@ -1,0 +1,86 @@
+"""Matches imported rows to existing members."""
+
+from collections.abc import Sequence
+
+from sqlalchemy.orm import Session
+
+from infra.database.queries import rows_by_id
+from infra.errors import Conflict
+from infra.organisation.tree import Tree
+from services.membership.importing.rows.first_chair import find_awaiting, is_first_row
+from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.member_record.identities import (
+    ERROR_TEXTS,
+    NUMBER_INDEXES,
+    Match,
+    Matches,
+    blocks,
+    identity_indexes_of,
+)
+from services.membership.member_record.member import Member, personal_part
+from services.membership.member_record.permissions import Reaches
+from services.membership.member_record.vault import Vault
+
+
+class Ambiguous(Conflict):
+    """Raised when an imported row matches several members.
+
+    Before returning this error to a client, write an access log entry for each id in `member_ids`.
+    """
+
+    def __init__(self, matches: Sequence[Match]) -> None:
+        text = "The row matches several members. Correct the row, or merge the members."
+        super().__init__(text, {ERROR_TEXTS[name][0]: [text] for name, _ in matches})
+        self.member_ids = {member.id for _, member in matches}
+
+
+def find_members(
+    session: Session, tree: Tree, vault: Vault, reaches: Reaches, rows: Sequence[RegisterRow]
+) -> list[Member | Ambiguous | None]:
+    """Return the matching member for each row, among the members visible to the caller."""
+    people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
+    matches = Matches(session, people)
+    by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
+    awaiting = [
+        m for m in find_awaiting(session, vault, rows) if reaches(m.unit) and not m.is_hidden
+    ]
+    members: list[Member | Ambiguous | None] = []
+    for row, indexes in zip(rows, people, strict=True):
+        member = by_id.get(row.id) if row.id else None
+        if member and reaches(member.unit) and not member.is_hidden:
+            members.append(member)
+        else:
+            seen = [
+                (name, m) for name, m in matches.of(indexes) if reaches(m.unit) and not m.is_hidden
+            ]
+            from_setup = next((m for m in awaiting if is_first_row(vault, m, row)), None)
+            members.append(_choose(tree, row, seen) or from_setup)
+    return members
+
+
+def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambiguous | None:
+    """Pick the member who best matches the row. Returns Ambiguous if there is a tie.
+
+    Trusted member records are preferred, such as those created with a party-wide token. Among
+    equally trusted records, a match on personal number or member number is preferred to a match on
+    name.
+    """
+    living = [(name, member) for name, member in matches if member.status != "merged"]
+    # An untrusted record matches only if the join date is the same. A different date means a new
+    # membership.
+    same_join = [each for each in matches if row.joined_on in (None, each[1].joined_on)]
+    trusted = [each for each in matches if _is_trusted(tree, each[1], row.unit)]
+    for name, member in trusted + same_join:
+        is_only_holder = all(name != other for other, _ in living)
+        if member.status == "merged" and is_only_holder and (name in NUMBER_INDEXES or not living):
+            return member
+    candidates = [each for each in living if each in trusted]
+    candidates = candidates or [each for each in living if each in same_join]
+    candidates = [each for each in candidates if each[0] in NUMBER_INDEXES] or candidates
+    if len({member.id for _, member in candidates}) > 1:
+        return Ambiguous(candidates)
+    return candidates[0][1] if candidates else None
+
+
+def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
+    return member.identified_by is None if unit is None else blocks(tree, member, unit)

@@ -1,0 +1,175 @@
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Annotated, Literal
+from uuid import UUID
+
+from marshmallow.validate import Length
+
+from infra.ids import new_id
+from infra.tables.errors import ProblemKind
+from infra.validation.fields import Count, NewId, Text, UnitCode
+from infra.validation.query_strings import Paging
+from services.membership.importing.files.reader import MAX_COLUMNS
+
+MAX_FILE_BYTES = 30_000_000
+PART_BYTES = 1_500_000
+
+Status = Literal[
+    "uploading",
+    "reading",
+    "read",
+    "previewing",
+    "previewed",
+    "applying",
+    "applied",
+    "failed",
+    "cancelled",
+]
+RowStatus = Literal["created", "changed", "ended", "rejected", "unchanged"]
+Encoding = Literal["utf-8-sig", "cp1252", "mac_roman", "cp850"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportRequest:
+    """A file of at most 30 MB that is about to be uploaded. `size` is in bytes.
+
+    Rows without a unit belong to `unit`, and rows outside it are rejected.
+    """
+
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    name: str
+    size: Annotated[int, Count(1)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class FilePartRequest:
+    """`part_bytes` bytes of the file from `offset`, or the rest of the file, in Base64."""
+
+    offset: int
+    content: Annotated[str, Text(high=PART_BYTES * 4 // 3)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class LayoutRequest:
+    """Where the table is in the file. Values that are null or left out are detected."""
+
+    sheet: str | None = None
+    header_row: Annotated[int | None, Count(1, 1000)] = None
+    encoding: Encoding | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class PreviewRequest:
+    """`fields` has the field of each of the table's columns, in order. Null leaves a column out.
+
+    `date_order` says whether 1/3/2024 is the first of March (dmy) or the third of January (mdy).
+    """
+
+    fields: Annotated[list[str | None], Length(max=MAX_COLUMNS)]
+    date_order: Literal["dmy", "mdy"] | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApplyRequest:
+    """If the import `ends_many`, `ended` must repeat how many memberships it ends."""
+
+    ended: int | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportCounts:
+    """How many rows have each status. Each figure is the length of its list of rows."""
+
+    created: int
+    changed: int
+    ended: int
+    rejected: int
+    unchanged: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportProblem:
+    """Why an import failed. `detail` says what to do, in English."""
+
+    kind: Literal[ProblemKind, "rights_ended", "internal"]
+    detail: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportResponse:
+    """An import. Poll it while it is `reading`, `previewing` or `applying`.
+
+    While previewing and applying, `rows_done` of `rows` are done. `counts` are the preview's, and
+    each applied row then counts by its real result. If an import is cancelled or fails while it is
+    applied, its first `rows_done` rows stay applied, and only they are counted and listed.
+
+    `members` is how many members the unit had at the preview. `ends_many` is true if the file ends
+    at least a tenth of them. `is_mine` is true for the uploader, who alone can continue.
+    The import is deleted at `expires_at`, with its file and rows.
+    """
+
+    id: UUID
+    unit: UnitCode
+    name: str
+    size: int
+    part_bytes: int
+    status: Status
+    is_mine: bool
+    created_at: datetime
+    applied_at: datetime | None
+    expires_at: datetime
+    rows: int
+    rows_done: int
+    counts: ImportCounts
+    members: int
+    ends_many: bool
+    problem: ImportProblem | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportColumn:
+    """A column with its proposed or chosen field, and its first values while the file is kept."""
+
+    name: str
+    field: str | None
+    examples: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportTableResponse:
+    """The table that was found in the file. `columns` is empty if none was found.
+
+    `sheets` is empty for a CSV file. `fields` are those that a column can have, and at least one
+    column must have one of the `key_fields`. `notes` name what is not imported, in English.
+    """
+
+    sheets: list[str]
+    sheet: str | None
+    header_row: int | None
+    columns: list[ImportColumn]
+    date_order: Literal["dmy", "mdy"] | None
+    fields: list[str]
+    key_fields: list[str]
+    notes: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportRowsQuery(Paging):
+    status: RowStatus | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportRowResponse:
+    """A row, numbered as in the spreadsheet. `values` are its cells by field, such as `name`.
+
+    `fields` are those that change, or those that are wrong in a rejected row. `problem` says why
+    the row is rejected, in English. `member_id` is null until the member exists.
+    """
+
+    number: int
+    status: RowStatus
+    member_id: UUID | None
+    values: dict[str, str]
+    fields: list[str]
+    problem: str | None

@@ -1,0 +1,224 @@
+from base64 import b64decode
+from collections.abc import Mapping
+from uuid import UUID, uuid5
+
+from sqlalchemy import delete, func, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import insert_ignore
+from infra.database.idempotent_create import create_one
+from infra.database.queries import is_within
+from infra.errors import Conflict, TooLarge, invalid
+from infra.organisation.tree import Tree
+from infra.security.caller import Caller
+from infra.tables.columns import check_columns
+from infra.tables.errors import TableError
+from services.membership.importing import schemas
+from services.membership.importing.files.items import MEMBER_KEYS
+from services.membership.importing.models import (
+    RETENTION,
+    Import,
+    ImportPiece,
+    ImportRow,
+    rights_of,
+)
+from services.membership.importing.queries import chosen_columns
+from services.membership.importing.rows.schemas import FIELD_TYPES
+from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES
+from services.membership.member_record.access_log import acting_as
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+
+PIECE_BYTES = PART_BYTES // 20
+DELETE_BATCH_SIZE = 2000
+
+REREADABLE = ("reading", "read", "previewing", "previewed", "failed")
+
+
+def create_import(
+    session: Session, vault: Vault, caller: Caller, request: schemas.ImportRequest
+) -> tuple[Import, bool]:
+    if request.size > MAX_FILE_BYTES:
+        text = (
+            f"The file is larger than {MAX_FILE_BYTES // 10**6} MB, which is enough for 100,000 "
+            "members. Check that it is the right file, or split it."
+        )
+        raise TooLarge(text, {"size": [text]})
+    now = clock.now()
+    upload = Import(
+        id=request.id,
+        unit=request.unit,
+        size=request.size,
+        details=vault.encrypt({"name": request.name}),
+        rights=rights_of(caller),
+        status="uploading",
+        counts={},
+        has_leftovers=False,
+        created_at=now,
+        expires_at=now + RETENTION,
+        **dict.fromkeys(("attempt", "rows", "rows_done", "rows_listed", "members"), 0),
+        **acting_as(caller.subject),
+    )
+
+    def is_replay(stored: Import) -> bool:
+        name = stored.read_details(vault)["name"]
+        return (stored.unit, stored.size, name) == (request.unit, request.size, request.name)
+
+    return create_one(session, upload, is_replay=is_replay)
+
+
+def store_part(
+    session: Session, vault: Vault, upload: Import, part: schemas.FilePartRequest
+) -> None:
+    """Store a part of the file. A part that is sent again changes nothing."""
+    _check_part(upload, part)
+    if upload.status == "cancelled":
+        upload.require("uploading")
+    if upload.status != "uploading":
+        return
+    length = PIECE_BYTES * 4 // 3
+    pieces = []
+    for index in range(0, len(part.content), length):
+        start = part.offset + index * 3 // 4
+        content = vault.encrypt({"base64": part.content[index : index + length]})
+        piece_id = uuid5(upload.id, str(start))
+        pieces.append(ImportPiece(id=piece_id, import_id=upload.id, start=start, content=content))
+    insert_ignore(session, ImportPiece, pieces)
+    stored = select(func.count()).where(ImportPiece.import_id == upload.id)
+    if session.scalars(stored).one() * PIECE_BYTES >= upload.size:
+        upload.status = "reading"
+
+
+def _check_part(upload: Import, part: schemas.FilePartRequest) -> None:
+    if part.offset % PART_BYTES or part.offset >= upload.size:
+        raise invalid("offset", f"Use a multiple of {PART_BYTES} that is below the file's size.")
+    try:
+        size = len(b64decode(part.content, validate=True))
+    except ValueError:
+        raise invalid("content", "Not Base64. Encode the bytes without line breaks.") from None
+    expected = min(PART_BYTES, upload.size - part.offset)
+    if size != expected or len(part.content) != (expected + 2) // 3 * 4:
+        raise invalid("content", f"The part has the wrong size. Send {expected} bytes.")
+
+
+def start_reading(vault: Vault, upload: Import, layout: schemas.LayoutRequest) -> None:
+    upload.require(*REREADABLE)
+    upload.restart("reading")
+    upload.update_details(vault, layout=vars(layout), choices=None, problem=None)
+
+
+def start_preview(
+    session: Session, tree: Tree, vault: Vault, upload: Import, request: schemas.PreviewRequest
+) -> None:
+    upload.require("read", "previewing", "previewed")
+    columns = upload.read_details(vault)["table"]["columns"]
+    if len(request.fields) != len(columns):
+        raise invalid("fields", f"Send a field or null for each of the {len(columns)} columns.")
+    upload.update_details(vault, choices=vars(request))
+    _check_fields(chosen_columns(upload.read_details(vault)))
+    upload.restart("previewing")
+    is_counted = is_within(Member.unit, tree, upload.unit) & Member.is_visible()
+    members = select(func.count()).where(Member.status == "member", is_counted)
+    upload.members = session.scalars(members).one()
+
+
+def _check_fields(columns: Mapping[str, str]) -> None:
+    try:
+        check_columns(columns, FIELD_TYPES)
+    except TableError:
+        # The error names columns, and a wrong header row has personal data in their names.
+        text = "Use the table's `fields`, each at most once, and either `name` or its two parts."
+        raise invalid("fields", text) from None
+    if set(columns.values()).isdisjoint(MEMBER_KEYS):
+        raise invalid("fields", f"Choose a column for {' or '.join(MEMBER_KEYS)}.")
+
+
+def start_applying(upload: Import, request: schemas.ApplyRequest) -> None:
+    if upload.status in ("applying", "applied"):
+        return
+    upload.require("previewed")
+    ended = upload.counts.get("ended", 0)
+    if upload.ends_many and request.ended != ended:
+        text = (
+            f"The file ends {ended} of {upload.members} memberships. If that is right, send "
+            f"{ended} as `ended`."
+        )
+        raise Conflict(text, {"ended": [text]})
+    upload.status, upload.rows_done, upload.has_leftovers = "applying", 0, True
+    upload.applied_at = clock.now()
+    upload.expires_at = upload.applied_at + RETENTION
+
+
+def cancel_import(session: Session, upload: Import) -> None:
+    if upload.status == "applied":
+        raise Conflict("The import is already applied. Correct the members, or import a new file.")
+    stop_import(session, upload, "cancelled")
+
+
+def fail_import(session: Session, vault: Vault, upload: Import, kind: str, detail: str) -> None:
+    stop_import(session, upload, "failed")
+    upload.update_details(vault, problem={"kind": kind, "detail": detail})
+
+
+def stop_import(session: Session, upload: Import, status: str) -> None:
+    """End the import with this status. Only rows that were applied stay counted and listed."""
+    if upload.applied_at is None:
+        upload.restart(status)
+        return
+    upload.status, upload.rows_listed, upload.has_leftovers = status, upload.rows_done, True
+    counts = select(ImportRow.status, func.count()).where(upload.lists_row())
+    upload.counts = dict(session.execute(counts.group_by(ImportRow.status)).all())
+
+
+def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
+    """Delete a batch of what the import no longer needs. An expired one goes with its last row."""
+    is_expired = upload.expires_at <= clock.now()
+    if is_expired:
+        upload.status, upload.rows_listed, upload.counts = "cancelled", 0, {}
+    if not upload.needs_file:
+        _delete_examples(vault, upload)
+        pieces = select(ImportPiece.id).filter_by(import_id=upload.id).limit(100)
+        if ids := session.scalars(pieces).all():
+            session.execute(delete(ImportPiece).where(ImportPiece.id.in_(ids)))
+            return
+    earlier = (ImportRow.import_id == upload.id) & (ImportRow.attempt < upload.attempt)
+    for is_leftover in (earlier, upload.has_row() & (ImportRow.position > upload.rows_listed)):
+        rows = select(ImportRow.id).where(is_leftover).limit(DELETE_BATCH_SIZE)
+        if row_ids := session.scalars(rows).all():
+            session.execute(delete(ImportRow).where(ImportRow.id.in_(row_ids)))
+            return
+    upload.has_leftovers = False
+    if is_expired:
+        session.delete(upload)
+
+
+def _delete_examples(vault: Vault, upload: Import) -> None:
+    """They are the file's first rows, which an erasure would not find."""
+    table = upload.read_details(vault).get("table")
+    if table and any(column["examples"] for column in table["columns"]):
+        columns = [column | {"examples": []} for column in table["columns"]]
+        upload.update_details(vault, table=table | {"columns": columns})
+
+
+def export_import_rows(
+    session: Session, vault: Vault, member_id: UUID
+) -> list[Mapping[str, object]]:
+    """Leave out the cells of rejected rows. They can be another person's, with a wrong number."""
+    query = (
+        select(ImportRow, Import.created_at).join(Import).where(ImportRow.member_id == member_id)
+    )
+    return [
+        {
+            "at": at,
+            "status": row.status,
+            "cells": [] if row.status == "rejected" else row.read_content(vault)["texts"],
+        }
+        for row, at in session.execute(query.order_by(ImportRow.id))
+    ]
+
+
+def erase_import_rows(session: Session, member_id: UUID) -> None:
+    """Empty the member's rows. They stay, so that the figures still equal the lists."""
+    rows = update(ImportRow).where(ImportRow.member_id == member_id)
+    session.execute(rows.values(member_id=None, content=b""))

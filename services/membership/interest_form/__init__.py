@@ -1,1 +1,0 @@
-"""The public form on which people register their interest in the party."""

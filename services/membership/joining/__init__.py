@@ -1,0 +1,1 @@
+"""People on their way in: prospects, and the public forms for interest and for joining."""

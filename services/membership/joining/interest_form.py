@@ -1,0 +1,352 @@
+"""The public form on which people register their interest in the party.
+
+All requests from one person belong to one prospect, and each has its own withdrawal key. No
+response or rate limit reveals whether a person is registered.
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, timedelta
+from typing import Annotated, Literal
+from uuid import UUID, uuid5
+
+from marshmallow import ValidationError
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import advisory_lock
+from infra.database.queries import get_row
+from infra.errors import Conflict, TooManyRequests
+from infra.events import outbox
+from infra.ids import new_id
+from infra.organisation.tree import Tree
+from infra.security.url_keys import digest
+from infra.validation.fields import NewId, Text, UnitCode, Word
+from infra.validation.schema import from_attributes
+from services.membership.events import MembershipFact
+from services.membership.joining.prospects.models import (
+    OPEN_STATUSES,
+    WISHES,
+    WITHDRAWN,
+    InterestKey,
+    Prospect,
+)
+from services.membership.joining.prospects.retention import withdraw_prospect
+from services.membership.joining.prospects.schemas import ProspectRequest, Wish
+from services.membership.joining.prospects.use_cases import REGISTRATIONS_LOCK, register_prospect
+from services.membership.member_record.events import Source
+from services.membership.member_record.formats import Email, Phone, fold_name
+from services.membership.member_record.vault import Vault
+
+Key = Annotated[str, Text(22, 100)]
+"""A random withdrawal key that the web page generates."""
+
+
+MAX_DAILY_REQUESTS_PER_UNIT = 200
+MAX_PROSPECTS_PER_NUMBER = 5
+"""The maximum number of prospects in one unit with the same phone number or e-mail address.
+
+Several are allowed because a family can share a phone. One more can have the number and no address.
+"""
+
+
+RETRY_SECONDS = 3600
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterestRequest:
+    """A person's request to be contacted, with their consent to store the details.
+
+    `key` lets the person withdraw the request later. `activity_id` is an activity that they plan to
+    attend. `conversation_id` is the conversation with a volunteer that led to the request.
+    """
+
+    id: NewId = field(default_factory=new_id)
+    key: Key
+    unit: UnitCode
+    wish: Annotated[str, Word(*WISHES)]
+    name: Annotated[str, Text(high=100)]
+    phone: Phone | None = None
+    email: Email | None = None
+    consent: bool
+    activity_id: UUID | None = None
+    conversation_id: UUID | None = None
+
+    def __post_init__(self) -> None:
+        if self.phone is None and self.email is None:
+            raise ValidationError("Send a telephone number or an e-mail address.", "phone")
+        if not self.consent:
+            raise ValidationError("The person must agree that the party stores this.", "consent")
+
+
+@dataclass(frozen=True, kw_only=True)
+class WithdrawalRequest:
+    key: Key
+
+
+@dataclass(frozen=True, kw_only=True)
+class DiscardRequest:
+    """An empty object."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterestResponse:
+    """An empty object, so that the response does not reveal whether the person is known."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectSignedUp(MembershipFact, subject="prospect/{prospect_id}"):
+    """A person signed up for an activity on the public page. The sign-up is unverified.
+
+    If a prospect signs up for the same activity twice, the later sign-up has the greater
+    `signup_id`.
+    """
+
+    prospect_id: UUID
+    activity_id: UUID
+    signup_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectSignupWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
+    """A sign-up from the public page was withdrawn, and the person stays a prospect."""
+
+    prospect_id: UUID
+    activity_id: UUID
+    signup_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
+    """All of a prospect's public form requests were withdrawn or discarded as spam.
+
+    The person no longer counts as a prospect, and their activity sign-ups no longer apply.
+    `asked_on` is the day the person was first invited to join the party.
+    """
+
+    prospect_id: UUID
+    unit: UnitCode
+    source: Source
+    registered_on: date
+    asked_on: date | None = None
+
+
+def register_interest(session: Session, tree: Tree, request: InterestRequest, vault: Vault) -> None:
+    """Register the person as a prospect of the unit. The call is idempotent.
+
+    An existing prospect is matched only if name, phone and e-mail are all the same. A looser match
+    would let a caller change another person's details.
+    """
+    details = (request.unit, fold_name(request.name), request.phone, request.email)
+    person_mark = vault.index("interest", "/".join(detail or "" for detail in details))
+    # Serialise registrations, because concurrent requests would not see each other's new prospect.
+    advisory_lock(session, REGISTRATIONS_LOCK)
+    if _is_replay(session, request, person_mark):
+        return
+    # Check before looking up the person, so that known and unknown people get the same errors.
+    tree.check_active_on(request.unit, clock.today())
+    check_unit_limit(session, request.unit)
+    prospect = _same_person(session, person_mark) or prospect_to_reuse(session, vault, request)
+    if prospect is None:
+        new = _prospect(without_full_number(session, vault, request))
+        prospect, _ = register_prospect(session, tree, new, vault, request.wish)
+    earlier = requests_of(session, [prospect.id])
+    stored = InterestKey(
+        digest=digest(request.key),
+        prospect_id=prospect.id,
+        person_mark=person_mark,
+        sent_at=clock.now(),
+        wish=request.wish,
+        conversation_id=request.conversation_id,
+        activity_id=request.activity_id,
+    )
+    _sign_up(session, stored, earlier)
+    session.add(stored)
+    _summarise(prospect, [*earlier, stored])
+
+
+def _is_replay(session: Session, request: InterestRequest, person_mark: bytes) -> bool:
+    stored = session.get(InterestKey, digest(request.key))
+    if stored is None:
+        return session.get(Prospect, _prospect_id(request)) is not None
+    sent = (person_mark, request.wish, request.activity_id)
+    if (stored.person_mark, stored.wish, stored.activity_id) != sent:
+        message = "The key belongs to another request. Send a new key."
+        raise Conflict(message, {"key": [message]})
+    return True
+
+
+def _same_person(session: Session, person_mark: bytes) -> Prospect | None:
+    sent_before = select(InterestKey.prospect_id).where(InterestKey.person_mark == person_mark)
+    query = select(Prospect).where(Prospect.id.in_(sent_before), Prospect.status.in_(OPEN_STATUSES))
+    return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
+
+
+def _sign_up(session: Session, request: InterestKey, earlier: list[InterestKey]) -> None:
+    if request.activity_id is None:
+        return
+    signup_id = {each.activity_id: each.signup_id for each in earlier}.get(request.activity_id)
+    request.signup_id = signup_id or new_id()
+    outbox.append(session, from_attributes(ProspectSignedUp, request))
+
+
+def _summarise(prospect: Prospect, requests: list[InterestKey]) -> None:
+    """Update the prospect's fields from their requests, which must be sorted oldest first."""
+    prospect.wish = max((each.wish for each in requests), key=WISHES.index, default=None)
+    prospect.conversation_id = next(filter(None, (each.conversation_id for each in requests)), None)
+    prospect.activity_id = next(filter(None, (each.activity_id for each in requests)), None)
+    if not requests:
+        return
+    consent_at = requests[-1].sent_at
+    # An officer may have recorded a more recent consent.
+    if prospect.confirmed and prospect.consent_at is not None:
+        consent_at = max(consent_at, prospect.consent_at)
+    prospect.consent_at = consent_at
+    prospect.heard_on = max(filter(None, (clock.day_of(consent_at), prospect.last_asked_on)))
+
+
+def _prospect_id(request: InterestRequest) -> UUID:
+    """Derive the prospect's id by hashing, so that the caller cannot choose the id.
+
+    Otherwise an attacker could give a new prospect the id of a member. Withdrawing the form request
+    would then erase that member.
+    """
+    return uuid5(request.id, request.key)
+
+
+def _prospect(request: InterestRequest) -> ProspectRequest:
+    source = "conversation" if request.conversation_id else "digital"
+    return ProspectRequest(
+        id=_prospect_id(request),
+        unit=request.unit,
+        consent_at=clock.now(),
+        source="activity" if request.activity_id else source,
+        interests=[],
+        conversation_id=request.conversation_id,
+        activity_id=request.activity_id,
+        name=request.name,
+        email=request.email,
+        phone=request.phone,
+        union=None,
+        birth_year=None,
+    )
+
+
+def withdraw_interest(session: Session, key: str) -> None:
+    """Delete the form request with this key, if it still exists.
+
+    The request is already gone if the person has joined the party.
+    """
+    request = session.get(InterestKey, digest(key))
+    if request is not None:
+        prospect = get_row(session, Prospect, request.prospect_id, lock=True)
+        # Read again, because another transaction may have deleted the request before we got the
+        # lock.
+        requests = requests_of(session, [prospect.id])
+        if request in requests:
+            _delete_requests(session, prospect, requests, [request])
+
+
+def discard_requests(session: Session, prospect: Prospect) -> None:
+    """Withdraw all of a prospect's form requests. The caller must have locked the prospect."""
+    if prospect.status == WITHDRAWN:
+        return
+    requests = requests_of(session, [prospect.id])
+    if requests:
+        _delete_requests(session, prospect, requests, requests)
+    elif not (prospect.confirmed and prospect.status in OPEN_STATUSES):
+        raise Conflict("The prospect has no request from the public page. Decline them instead.")
+
+
+def _delete_requests(
+    session: Session, prospect: Prospect, requests: list[InterestKey], deleted: list[InterestKey]
+) -> None:
+    remaining = [each for each in requests if each not in deleted]
+    if not remaining and not prospect.confirmed:
+        event = from_attributes(ProspectWithdrawn, prospect, prospect_id=prospect.id)
+        outbox.append(session, event)
+        withdraw_prospect(session, prospect.id)
+        return
+    kept_signups = {None, *(each.signup_id for each in remaining)}
+    for signup_id, request in {each.signup_id: each for each in deleted}.items():
+        if signup_id not in kept_signups:
+            outbox.append(session, from_attributes(ProspectSignupWithdrawn, request))
+    for request in deleted:
+        session.delete(request)
+    _summarise(prospect, remaining)
+
+
+def check_unit_limit(session: Session, unit: str) -> None:
+    """Raise TooManyRequests if the unit has had too many form requests in 24 hours.
+
+    Repeat requests from the same person also count, so the limit does not reveal who is already
+    registered.
+    """
+    since = clock.now() - timedelta(days=1)
+    query = select(func.count()).where(
+        InterestKey.sent_at > since, InterestKey.prospect_id == Prospect.id, Prospect.unit == unit
+    )
+    if session.scalars(query).one() >= MAX_DAILY_REQUESTS_PER_UNIT:
+        message = "The unit has had too many requests in 24 hours. Try again tomorrow."
+        error = TooManyRequests(message, {"unit": [message]})
+        error.headers["Retry-After"] = str(RETRY_SECONDS)
+        raise error
+
+
+def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) -> Prospect | None:
+    """Lock and return a prospect to reuse, if the request's address or only number is full.
+
+    An error would reveal that it is registered. The prospect has the request's address, or none,
+    so that mail never goes to somebody else and never depends on who else uses the number.
+    """
+    prospects = _with_same(session, vault, request, "phone" if request.email is None else "email")
+    if len(prospects) < MAX_PROSPECTS_PER_NUMBER:
+        return None
+    return next((each for each in prospects if request.email or each.email_mark is None), None)
+
+
+def without_full_number(
+    session: Session, vault: Vault, request: InterestRequest
+) -> InterestRequest:
+    """Leave out a number that is full, if the person can be reached by mail."""
+    if request.phone is None or request.email is None:
+        return request
+    is_full = len(_with_same(session, vault, request, "phone")) >= MAX_PROSPECTS_PER_NUMBER
+    return replace(request, phone=None) if is_full else request
+
+
+def _with_same(
+    session: Session, vault: Vault, request: InterestRequest, field: Literal["phone", "email"]
+) -> Sequence[Prospect]:
+    mark = Prospect.phone_mark if field == "phone" else Prospect.email_mark
+    query = select(Prospect).where(
+        mark == vault.index(field, getattr(request, field).casefold()),
+        Prospect.unit == request.unit,
+        Prospect.status.in_(OPEN_STATUSES),
+        Prospect.wish.is_not(None),
+    )
+    return session.scalars(query.order_by(Prospect.id).with_for_update()).all()
+
+
+def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[InterestKey]:
+    """Return the form requests of these prospects, oldest first."""
+    query = select(InterestKey).where(InterestKey.prospect_id.in_(prospect_ids))
+    return list(session.scalars(query.order_by(InterestKey.sent_at, InterestKey.digest)))
+
+
+def wishes_of(session: Session, prospect_ids: Collection[UUID]) -> dict[UUID, list[Wish]]:
+    """Return what each prospect asked for on the public form, by prospect id.
+
+    A repeated wish is listed once, with its latest date. A wish to join the party is listed first.
+    """
+    latest = {
+        (each.prospect_id, each.wish, each.activity_id): clock.day_of(each.sent_at)
+        for each in requests_of(session, prospect_ids)
+    }
+    wishes: dict[UUID, list[Wish]] = {prospect_id: [] for prospect_id in prospect_ids}
+    for (prospect_id, wish, activity_id), sent_on in latest.items():
+        wishes[prospect_id].append(Wish(wish=wish, activity_id=activity_id, sent_on=sent_on))
+    for of_prospect in wishes.values():
+        of_prospect.sort(key=lambda each: -WISHES.index(each.wish))
+    return wishes

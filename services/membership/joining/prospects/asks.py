@@ -1,0 +1,112 @@
+"""Records when a member asked a prospect to join, and the prospect's answer."""
+
+from collections.abc import Collection, Sequence
+from datetime import date, datetime
+from uuid import UUID
+
+from sqlalchemy import ForeignKey, String, false, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Instant
+from infra.database.idempotent_create import Replayable, create_one, matches_request
+from infra.errors import Conflict
+from infra.events import outbox
+from infra.validation.schema import from_attributes
+from services.membership.joining.prospects.events import ProspectAsked, ProspectAskVoided
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.queries import get_prospect
+from services.membership.joining.prospects.schemas import AskRequest
+from services.membership.member_record.access_log import Acted, acting_now
+
+
+class RecruitmentContact(Acted, Replayable):
+    """One occasion on which a prospect was asked to join.
+
+    `by` is an opaque reference to the person who asked. `voided` marks a mistake.
+    """
+
+    __tablename__ = "prospect_ask"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    prospect_id: Mapped[UUID] = mapped_column(ForeignKey("prospect.id"))
+    unit: Mapped[str] = mapped_column(String(64))
+    asked_on: Mapped[date]
+    by: Mapped[str] = mapped_column(String(64))
+    answer: Mapped[str | None] = mapped_column(String(10))
+    recorded_at: Mapped[datetime] = mapped_column(Instant)
+    voided: Mapped[bool] = mapped_column(server_default=false())
+
+
+ASK_ORDER = (RecruitmentContact.asked_on, RecruitmentContact.recorded_at)
+
+
+def contact_prospect(
+    session: Session, prospect_id: UUID, request: AskRequest
+) -> tuple[RecruitmentContact, bool]:
+    """Record that a prospect was asked to join. Returns (contact, created).
+
+    If the answer is "declined", the prospect is marked as declined. If the answer is "joined", the
+    prospect is not yet marked as joined. That happens when a member is registered with the
+    prospect's id.
+    """
+    prospect = get_prospect(session, prospect_id, lock=True)
+    contact, new = create_one(
+        session,
+        RecruitmentContact(
+            **vars(request),
+            **acting_now(),
+            prospect_id=prospect_id,
+            unit=prospect.unit,
+            recorded_at=clock.now(),
+            voided=False,
+        ),
+        is_replay=lambda stored: (
+            stored.prospect_id == prospect_id and matches_request(stored, request)
+        ),
+    )
+    if new:
+        prospect.ask(request.asked_on, request.answer)
+        outbox.append(
+            session,
+            ProspectAsked(prospect_id=prospect.id, unit=prospect.unit, asked_on=request.asked_on),
+        )
+    return contact, new
+
+
+def void_ask(session: Session, prospect: Prospect, ask: RecruitmentContact) -> None:
+    """Restore the prospect as if the ask never happened. The caller must hold both locks."""
+    if ask.voided:
+        return
+    if prospect.status == "joined":
+        raise Conflict("The prospect has joined, so the asks can no longer be changed.")
+    ask.voided = True
+    session.flush()
+    asks = _asks(session, [prospect.id])
+    prospect.asks = len(asks)
+    prospect.asked_on = asks[0].asked_on if asks else None
+    prospect.last_asked_on = asks[-1].asked_on if asks else None
+    prospect.answer = asks[-1].answer if asks else None
+    consent_on = prospect.consent_at and clock.day_of(prospect.consent_at)
+    days = (prospect.registered_on, consent_on, prospect.last_asked_on)
+    prospect.heard_on = max(filter(None, days))
+    if ask.answer == "declined" and prospect.declined_on == ask.asked_on:
+        prospect.declined_on = None
+    if prospect.declined_on is None and prospect.answer == "declined":
+        prospect.declined_on = prospect.last_asked_on
+    if prospect.declined_on is None:
+        prospect.status = "asked" if asks else "registered"
+    else:
+        prospect.status = "declined"
+    outbox.append(session, from_attributes(ProspectAskVoided, ask))
+
+
+def latest_asks(session: Session, prospect_ids: Collection[UUID]) -> dict[UUID, RecruitmentContact]:
+    return {ask.prospect_id: ask for ask in _asks(session, prospect_ids)}
+
+
+def _asks(session: Session, prospect_ids: Collection[UUID]) -> Sequence[RecruitmentContact]:
+    query = select(RecruitmentContact).where(
+        RecruitmentContact.prospect_id.in_(prospect_ids), ~RecruitmentContact.voided
+    )
+    return session.scalars(query.order_by(*ASK_ORDER)).all()

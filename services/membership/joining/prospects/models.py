@@ -1,0 +1,132 @@
+from datetime import date, datetime
+from uuid import UUID
+
+from sqlalchemy import JSON, LargeBinary, String, false
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra.database import Base, Instant
+from infra.errors import Conflict
+from infra.validation.date_checks import check_not_before, check_not_future
+
+STATUSES = ("registered", "asked", "joined", "declined")
+OPEN_STATUSES = ("registered", "asked")
+DELETED = "deleted"
+"""The status of a deleted prospect.
+
+The funnel still counts the row, but the API treats it as not found.
+"""
+
+
+WITHDRAWN = "withdrawn"
+"""Like DELETED, but not counted in the recruitment funnel.
+
+This status is set when the person's submissions from the public form are withdrawn or discarded.
+"""
+
+
+ANSWERS = ("joined", "declined", "later")
+WISHES = ("know_more", "come", "join")
+"""The choices on the public page, weakest first: learn more, come along, or join."""
+
+
+PUBLIC_FIELDS = ("unit", "source", "interests", "conversation_id", "activity_id")
+PERSONAL_FIELDS = ("name", "email", "phone", "union", "birth_year")
+
+
+class Prospect(Base):
+    """A person who agreed to be contacted about membership.
+
+    `registered_on` is the date of the first consent. `asked_on` is the date the prospect was first
+    asked to join. `last_asked_on` and `answer` describe the latest contact. `heard_on` is the date
+    of the latest contact or consent, and starts the retention period.
+
+    `personal` holds the encrypted PERSONAL_FIELDS until the prospect joins.
+
+    `wish` and `confirmed` apply only to prospects from the public form. `wish` is their strongest
+    choice on the form (see WISHES). `confirmed` is true if an officer also registered the person. A
+    confirmed prospect is kept even if their form submissions are removed.
+    """
+
+    __tablename__ = "prospect"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    status: Mapped[str] = mapped_column(String(10))
+    source: Mapped[str] = mapped_column(String(20))
+    registered_on: Mapped[date]
+    heard_on: Mapped[date]
+    consent_at: Mapped[datetime | None] = mapped_column(Instant)
+    interests: Mapped[list[str]] = mapped_column(JSON)
+    conversation_id: Mapped[UUID | None]
+    activity_id: Mapped[UUID | None]
+    asks: Mapped[int]
+    asked_on: Mapped[date | None]
+    last_asked_on: Mapped[date | None]
+    answer: Mapped[str | None] = mapped_column(String(10))
+    declined_on: Mapped[date | None]
+    joined_on: Mapped[date | None]
+    member_id: Mapped[UUID | None]
+    wish: Mapped[str | None] = mapped_column(String(10))
+    confirmed: Mapped[bool] = mapped_column(default=False, server_default=false())
+    personal: Mapped[bytes | None] = mapped_column(LargeBinary)
+    digest: Mapped[bytes | None] = mapped_column(LargeBinary)
+    email_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+
+    def ask(self, asked_on: date, answer: str | None) -> None:
+        """Record that the prospect was asked to join.
+
+        The stored answer is replaced, unless it has a later date than the new answer.
+        """
+        if self.status not in OPEN_STATUSES:
+            raise Conflict("The prospect has joined or declined.")
+        check_not_future("asked_on", asked_on)
+        check_not_before("asked_on", asked_on, self.registered_on, "the consent")
+        self.status, self.asks = "asked", self.asks + 1
+        self.asked_on = min(self.asked_on or asked_on, asked_on)
+        self.heard_on = max(self.heard_on, asked_on)
+        if self.last_asked_on is None or asked_on >= self.last_asked_on:
+            self.last_asked_on, self.answer = asked_on, answer
+            if answer == "declined":
+                self.decline(asked_on)
+
+    def check_not_joined(self) -> None:
+        if self.status == "joined":
+            raise Conflict("The prospect has joined. Export or erase the member instead.")
+
+    def decline(self, declined_on: date) -> bool:
+        """Mark the prospect as declined.
+
+        Returns False if the prospect is already marked as declined with the same date.
+        """
+        if self.status == "declined" and self.declined_on == declined_on:
+            return False
+        if self.status not in OPEN_STATUSES:
+            raise Conflict("The prospect has joined, or declined on another day.")
+        check_not_future("declined_on", declined_on)
+        first_day = self.last_asked_on or self.registered_on
+        check_not_before("declined_on", declined_on, first_day, "the consent or the latest ask")
+        self.status, self.declined_on = "declined", declined_on
+        return True
+
+
+class InterestKey(Base):
+    """One submission of the public interest form.
+
+    The sender gets a secret key for withdrawing the submission. `digest` is the hash of that key.
+    `person_mark` is a blind index that matches later submissions by the same person.
+
+    A prospect's submissions for the same activity share a `signup_id`. This row is deleted when the
+    prospect's personal data is erased.
+    """
+
+    __tablename__ = "interest_key"
+
+    digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    prospect_id: Mapped[UUID] = mapped_column(index=True)
+    person_mark: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    sent_at: Mapped[datetime] = mapped_column(Instant, index=True)
+    wish: Mapped[str] = mapped_column(String(10))
+    conversation_id: Mapped[UUID | None]
+    activity_id: Mapped[UUID | None]
+    signup_id: Mapped[UUID | None]

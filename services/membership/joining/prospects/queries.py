@@ -1,0 +1,140 @@
+"""Finds prospects, and lists those to contact. Members of the unit are left out of that list."""
+
+from collections.abc import Collection, Mapping, Sequence
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, Select, exists, false, func, or_, select, true
+from sqlalchemy.orm import Session, aliased
+
+from infra.database.paging import Page, page
+from infra.database.queries import get_row, is_within, matches
+from infra.errors import NotFound
+from infra.organisation.tree import ROOT, Tree
+from infra.organisation.units import Unit
+from services.membership.joining.prospects.models import (
+    DELETED,
+    OPEN_STATUSES,
+    PERSONAL_FIELDS,
+    WITHDRAWN,
+    Prospect,
+)
+from services.membership.joining.prospects.schemas import ProspectsQuery
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.vocabulary import has_word
+
+
+def get_prospect(session: Session, prospect_id: UUID, *, lock: bool = False) -> Prospect:
+    """Return the prospect. Raises NotFound if it is unknown, deleted or withdrawn."""
+    prospect = get_row(session, Prospect, prospect_id, lock=lock)
+    if prospect.status in (DELETED, WITHDRAWN):
+        raise NotFound("There is no such prospect.")
+    return prospect
+
+
+def decrypt_prospect(vault: Vault, prospect: Prospect) -> Mapping[str, object]:
+    """Return a prospect's decrypted personal fields.
+
+    Every field is None if the prospect has joined the party.
+    """
+    personal = vault.decrypt(prospect.personal or b"")
+    return {name: personal.get(name) for name in PERSONAL_FIELDS}
+
+
+def prospect_ids_of(session: Session, member_ids: Collection[UUID]) -> list[UUID]:
+    """Return the ids that these members had as prospects."""
+    return [*session.scalars(select(Prospect.id).where(Prospect.member_id.in_(member_ids)))]
+
+
+def without_members(session: Session, prospect_ids: Collection[UUID]) -> list[UUID]:
+    """Leave out the ids that are also a member's.
+
+    Callers choose ids, so they could give a prospect a member's id to read or erase that member.
+    """
+    members = session.scalars(select(Member.id).where(Member.id.in_(prospect_ids)))
+    return sorted(set(prospect_ids) - set(members))
+
+
+def list_prospects_to_contact(
+    session: Session, tree: Tree, query: ProspectsQuery
+) -> Page[Prospect]:
+    """Return a page of prospects in a unit and its sub-units, oldest consent first.
+
+    Without a status filter, only prospects who have neither joined nor declined are listed.
+    """
+    statuses = OPEN_STATUSES if query.status is None else (query.status,)
+    statement: Select[Prospect] = select(Prospect).where(
+        is_within(Prospect.unit, tree, query.unit),
+        Prospect.status.in_(statuses),
+        *matches(Prospect, query, "source"),
+        has_word(session, Prospect.interests, "interest", query.interest),
+        is_to_contact(),
+    )
+    order = (Prospect.registered_on, Prospect.id)
+    return page(session, statement, order, query, ascending=True)
+
+
+def members_like(session: Session, tree: Tree, prospect: Prospect) -> Sequence[UUID]:
+    """Return the ids of members who have the prospect's e-mail or phone.
+
+    Only the prospect's unit and its sub-units are searched.
+    """
+    marks = {Member.email_mark: prospect.email_mark, Member.phone_mark: prospect.phone_mark}
+    same = or_(false(), *(column == mark for column, mark in marks.items() if mark is not None))
+    return session.scalars(
+        select(Member.id).where(same, is_within(Member.unit, tree, prospect.unit))
+    ).all()
+
+
+def count_not_yet_asked(
+    session: Session, tree: Tree, unit: str = ROOT, selected: ColumnElement[bool] | None = None
+) -> dict[str, int]:
+    """Count the prospects not yet asked to join, per unit.
+
+    The `selected` argument is an optional extra SQL filter.
+    """
+    rows = session.execute(
+        select(Prospect.unit, func.count())
+        .where(is_within(Prospect.unit, tree, unit), true() if selected is None else selected)
+        .where(Prospect.status == "registered", is_to_contact())
+        .group_by(Prospect.unit)
+    )
+    return {row[0]: row[1] for row in rows}
+
+
+def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
+    """SQL condition: some member has the prospect's e-mail or phone.
+
+    The member must also satisfy the given conditions. One shared detail is enough, so that an
+    expelled member is never asked to join. As a side effect, a member's relative can match too.
+    """
+    # Use two subqueries, so that each can use its own index.
+    return or_(
+        exists().where(Member.email_mark == Prospect.email_mark, *conditions),
+        exists().where(Member.phone_mark == Prospect.phone_mark, *conditions),
+    )
+
+
+def is_to_contact() -> ColumnElement[bool]:
+    """SQL condition: the prospect is not a known member, or came from the public form.
+
+    Prospects from the public form are listed even if they are members. If they were hidden, a
+    caller could submit a phone number and see whether it appears in the list. That would reveal
+    membership without an access log entry.
+    """
+    return or_(Prospect.wish.is_not(None), ~_is_known_member())
+
+
+def _is_known_member() -> ColumnElement[bool]:
+    """SQL condition: the prospect is a current or former member.
+
+    Only membership in the prospect's unit or its sub-units counts. Hiding a prospect who is a
+    member elsewhere would reveal that membership to the unit.
+    """
+    home, parent = aliased(Unit), aliased(Unit)
+    return shares_contact_details(
+        home.code == Member.unit,
+        parent.code == home.parent,
+        Prospect.unit.in_((home.code, parent.code, parent.parent, ROOT)),
+        Member.is_visible(),
+    )

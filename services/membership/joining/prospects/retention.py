@@ -1,0 +1,125 @@
+"""Deletes expired prospects, and erases or exports members' prospect records."""
+
+from collections.abc import Collection, Mapping
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import delete, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.events import outbox
+from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
+from services.membership.joining.prospects.events import ProspectErased
+from services.membership.joining.prospects.models import DELETED, WITHDRAWN, InterestKey, Prospect
+from services.membership.joining.prospects.queries import shares_contact_details, without_members
+from services.membership.member_record.contact_marks import delete_marks
+from services.membership.member_record.identities import erase_prospect_names
+from services.membership.member_record.member import Member
+from services.membership.member_record.permissions import Reaches
+from services.membership.member_record.vault import Vault
+
+DELETABLE_STATUSES = ("registered", "asked", "declined")
+ERASED_VALUES: Mapping[str, object] = {
+    "consent_at": None,
+    "interests": [],
+    "conversation_id": None,
+    "activity_id": None,
+    "answer": None,
+    "wish": None,
+    "member_id": None,
+    "personal": None,
+    "digest": None,
+    "email_mark": None,
+    "phone_mark": None,
+}
+
+
+def delete_old_prospects(session: Session, before: date, limit: int = 500) -> int:
+    """Delete prospects whose latest contact or consent is older than the cutoff date.
+
+    Returns the number deleted. Replicas can run this concurrently without blocking each other.
+    """
+    query = (
+        select(Prospect.id)
+        .where(Prospect.status.in_(DELETABLE_STATUSES), Prospect.heard_on < before)
+        .order_by(Prospect.heard_on, Prospect.id)
+        .limit(limit)
+        .with_for_update(skip_locked=True)
+    )
+    prospects = session.scalars(query).all()
+    _erase(session, prospects, status=DELETED)
+    return len(prospects)
+
+
+def withdraw_prospect(session: Session, prospect_id: UUID) -> None:
+    """Erase a prospect's personal data and exclude the prospect from the funnel.
+
+    The caller must hold the row lock.
+    """
+    _erase(session, [prospect_id], status=WITHDRAWN)
+
+
+def delete_prospect(session: Session, prospect_id: UUID) -> None:
+    """Erase a prospect, who still counts in the funnel. The caller must hold the row lock."""
+    _erase(session, [prospect_id], status=DELETED)
+
+
+def erase_prospects(session: Session, member_id: UUID) -> None:
+    """Erase the member's earlier prospect records."""
+    became_member = select(Prospect.id).where(Prospect.member_id == member_id)
+    _erase(session, session.scalars(became_member).all())
+
+
+def delete_same_person(session: Session, member_id: UUID, reaches: Reaches) -> None:
+    """Delete prospects in the caller's units who have the member's e-mail or phone.
+
+    The list of people to contact hides prospects who match a member. Without this deletion, they
+    would reappear in the list once the member is erased.
+    """
+    query = select(Prospect.id, Prospect.unit).where(shares_contact_details(Member.id == member_id))
+    prospects = [row.id for row in session.execute(query) if reaches(row.unit)]
+    _erase(session, prospects, status=DELETED)
+
+
+def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    """Return the prospect records from before the member joined.
+
+    These records contain no encrypted data, because it is erased on joining.
+    """
+    rows: list[Mapping[str, object]] = []
+    for prospect in session.scalars(select(Prospect).where(Prospect.member_id == member_id)).all():
+        query = select(RecruitmentContact).where(RecruitmentContact.prospect_id == prospect.id)
+        contacts = session.scalars(query.where(~RecruitmentContact.voided).order_by(*ASK_ORDER))
+        consent_at = prospect.consent_at
+        rows.append(
+            {
+                "kind": "prospect",
+                "id": prospect.id,
+                "conversation_id": prospect.conversation_id,
+                "activity_id": prospect.activity_id,
+                "unit": prospect.unit,
+                "source": prospect.source,
+                "consent_at": None if consent_at is None else clock.rfc3339(consent_at),
+                "interests": prospect.interests,
+                "asks": [{"asked_on": each.asked_on, "answer": each.answer} for each in contacts],
+            }
+        )
+    return rows
+
+
+def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None:
+    erase_prospect_names(session, prospects)
+    own_ids = without_members(session, prospects)
+    delete_marks(session, own_ids)
+    # A withdrawal has an event of its own.
+    if others.get("status") != WITHDRAWN:
+        outbox.append(session, *(ProspectErased(prospect_id=each) for each in own_ids))
+    session.execute(delete(InterestKey).where(InterestKey.prospect_id.in_(prospects)))
+    session.execute(
+        update(Prospect)
+        .where(Prospect.id.in_(prospects))
+        .values(**ERASED_VALUES, **others)
+        .execution_options(synchronize_session=False)
+    )

@@ -1,0 +1,269 @@
+"""Registers and corrects prospects, and links them to the members they become."""
+
+from collections.abc import Collection
+from datetime import UTC, date
+from hashlib import sha256
+from uuid import UUID
+
+import orjson
+from sqlalchemy import delete, exists, or_, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import advisory_lock
+from infra.database.idempotent_create import create_one
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.organisation.tree import Tree
+from infra.validation.date_checks import check_not_future
+from infra.validation.schema import from_attributes
+from services.membership.joining.prospects.events import ProspectRegistered
+from services.membership.joining.prospects.models import (
+    OPEN_STATUSES,
+    PUBLIC_FIELDS,
+    WITHDRAWN,
+    InterestKey,
+    Prospect,
+)
+from services.membership.joining.prospects.schemas import ProspectPatch, ProspectRequest
+from services.membership.member_record.contact_marks import copy_bounces
+from services.membership.member_record.formats import fold_name
+from services.membership.member_record.identities import ProspectNameWord, replace_prospect_name
+from services.membership.member_record.member import Member, changed_fields, union_data
+from services.membership.member_record.permissions import Reaches
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.vocabulary import check_words
+
+REGISTRATIONS_LOCK = 20191114
+
+ClaimedProspects = dict[UUID, UUID | None]
+"""Maps each prospect id to its member id, or None if the prospect has not joined."""
+
+
+def register_prospect(
+    session: Session,
+    tree: Tree,
+    request: ProspectRequest,
+    vault: Vault,
+    wish: str | None = None,
+    *,
+    match: bool = True,
+) -> tuple[Prospect, bool]:
+    """Register a prospect. Returns (prospect, created).
+
+    If `match` is true and the unit has an open prospect for the same person, that prospect is
+    reused.
+
+    The `wish` argument is given only for requests from the public form. These requests never reuse
+    a prospect, because anyone can enter another person's phone number in the form.
+    """
+    requested = _new_prospect(request, vault)
+    requested.wish = wish
+    if match and wish is None and session.get(Prospect, request.id) is None:
+        same_person = find_same_person(session, vault, requested)
+        if same_person is not None:
+            _check_registration(session, tree, request)
+            renew_registration(vault, same_person, requested)
+            if request.name is not None:
+                replace_prospect_name(session, vault, same_person.id, request.name)
+            return same_person, False
+    prospect, new = create_one(
+        session,
+        requested,
+        check=lambda: _check_registration(session, tree, request),
+        is_replay=lambda stored: stored.digest == requested.digest,
+    )
+    if new:
+        if request.name is not None:
+            replace_prospect_name(session, vault, prospect.id, request.name)
+        event = from_attributes(ProspectRegistered, prospect, prospect_id=prospect.id)
+        outbox.append(session, event)
+    return prospect, new
+
+
+def _check_registration(session: Session, tree: Tree, request: ProspectRequest) -> None:
+    check_words(session, request)
+    registered_on = clock.day_of(request.consent_at)
+    check_not_future("consent_at", registered_on)
+    if request.union is not None:
+        check_not_future("union.consent_at", clock.day_of(request.union.consent_at))
+    if request.birth_year is not None:
+        check_not_future("birth_year.consent_at", clock.day_of(request.birth_year.consent_at))
+        check_not_future("birth_year.year", date(request.birth_year.year, 1, 1))
+    tree.check_active_on(request.unit, registered_on)
+
+
+def _new_prospect(request: ProspectRequest, vault: Vault) -> Prospect:
+    registered_on = clock.day_of(request.consent_at)
+    public = {name: getattr(request, name) for name in PUBLIC_FIELDS}
+    personal = _personal_part(request)
+    consent_at = clock.rfc3339(request.consent_at)
+    return Prospect(
+        id=request.id,
+        **public,
+        status="registered",
+        registered_on=registered_on,
+        heard_on=registered_on,
+        consent_at=request.consent_at.astimezone(UTC),
+        asks=0,
+        personal=vault.encrypt(personal),
+        digest=vault.digest("prospect", {**public, "consent_at": consent_at, **personal}),
+        email_mark=request.email and vault.index("email", request.email.casefold()),
+        phone_mark=request.phone and vault.index("phone", request.phone),
+    )
+
+
+def _personal_part(request: ProspectRequest) -> dict[str, object]:
+    """Return the request fields that are stored encrypted, as a JSON-serialisable dict."""
+    birth_year = request.birth_year
+    return {
+        "name": request.name,
+        "email": request.email,
+        "phone": request.phone,
+        "union": request.union and union_data(request.union),
+        "birth_year": birth_year
+        and {"year": birth_year.year, "consent_at": clock.rfc3339(birth_year.consent_at)},
+    }
+
+
+def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Prospect | None:
+    """Lock and return the unit's open prospect with the same e-mail or phone, if any.
+
+    Relatives can share contact details, so a prospect with a different first name is not a match.
+    """
+    marks = {"email_mark": requested.email_mark, "phone_mark": requested.phone_mark}
+    same = [getattr(Prospect, name) == mark for name, mark in marks.items() if mark is not None]
+    if not same:
+        return None
+    # Serialise registrations, because concurrent requests would not see each other's new prospect.
+    advisory_lock(session, REGISTRATIONS_LOCK)
+    query = select(Prospect).where(
+        Prospect.unit == requested.unit, Prospect.status.in_(OPEN_STATUSES), or_(*same)
+    )
+    first_name = _first_name(vault, requested)
+    for prospect in session.scalars(query.order_by(Prospect.id).with_for_update()):
+        if first_name is None or _first_name(vault, prospect) in (first_name, None):
+            return prospect
+    return None
+
+
+def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) -> None:
+    """Merge a repeat registration into the existing prospect. New details replace old ones."""
+    new = {name: value for name, value in _personal(vault, requested).items() if value is not None}
+    prospect.personal = vault.encrypt(_personal(vault, prospect) | new)
+    prospect.confirmed |= prospect.wish is not None
+    prospect.email_mark = requested.email_mark or prospect.email_mark
+    prospect.phone_mark = requested.phone_mark or prospect.phone_mark
+    prospect.interests = list(dict.fromkeys([*prospect.interests, *requested.interests]))
+    prospect.consent_at = max(filter(None, (prospect.consent_at, requested.consent_at)))
+    prospect.heard_on = max(prospect.heard_on, requested.heard_on)
+
+
+def _personal(vault: Vault, prospect: Prospect) -> dict[str, object]:
+    personal: dict[str, object] = vault.decrypt(prospect.personal or b"")
+    return personal
+
+
+def _first_name(vault: Vault, prospect: Prospect) -> str | None:
+    name = _personal(vault, prospect).get("name")
+    return fold_name(str(name)).split()[0] if name else None
+
+
+def prospect_revision(prospect: Prospect) -> str:
+    """Return a hash of everything that `change_prospect` can overwrite."""
+    return sha256((prospect.personal or b"") + orjson.dumps(prospect.interests)).hexdigest()[:16]
+
+
+def change_prospect(
+    session: Session, vault: Vault, prospect: Prospect, changes: ProspectPatch
+) -> None:
+    """Set the provided fields. The caller must hold the row lock.
+
+    A correction is no new consent, so it does not extend the retention period.
+    """
+    if prospect.status == "joined":
+        raise Conflict("The prospect has joined. Change the member instead.")
+    if changes.revision not in (None, prospect_revision(prospect)):
+        conflict = Conflict(
+            "Somebody changed the prospect after you read it, so nothing was saved. "
+            "Read the prospect again, and repeat your change."
+        )
+        conflict.more["stale"] = True
+        raise conflict
+    check_words(session, changes)
+    provided = changed_fields(changes)
+    prospect.interests = provided.pop("interests", prospect.interests)
+    stored = vault.decrypt(prospect.personal or b"")
+    if (personal := stored | provided) == stored:
+        return
+    prospect.personal = vault.encrypt(personal)
+    email, phone = personal.get("email"), personal.get("phone")
+    prospect.email_mark = email and vault.index("email", email.casefold())
+    prospect.phone_mark = phone and vault.index("phone", phone)
+    replace_prospect_name(session, vault, prospect.id, personal.get("name") or "")
+
+
+def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) -> ClaimedProspects:
+    """Lock the prospects with these ids, and return those that the caller may access."""
+    if not ids - {None}:
+        return {}
+    # Lock in id order, to avoid a deadlock between two batches.
+    query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
+    ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
+    # Callers choose ids. A prospect with a member's id would hand over that member's choices.
+    is_own_id = Prospect.joined_on.is_not(None) | ~exists().where(Member.id == Prospect.id)
+    rows = session.execute(ordered.where(Prospect.status != WITHDRAWN, is_own_id).with_for_update())
+    # If the prospect became a member who was later erased, the member id is gone. Use the
+    # prospect's id as a placeholder, so that no other member can claim the prospect.
+    return {
+        row.id: row.member_id or (row.id if row.joined_on else None)
+        for row in rows
+        if reaches(row.unit)
+    }
+
+
+def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID | None, member_id: UUID) -> None:
+    """Reserve the prospect for this member by updating the `claimed` dict.
+
+    Raises Invalid if the prospect is unknown or is already linked to a different member.
+    """
+    if prospect_id is None:
+        return
+    if prospect_id not in claimed:
+        raise invalid("prospect_id", "There is no such prospect.")
+    if claimed[prospect_id] not in (None, member_id):
+        raise invalid("prospect_id", "The prospect has become another member.")
+    claimed[prospect_id] = member_id
+
+
+def mark_joined(session: Session, members: Collection[UUID]) -> None:
+    """Mark the prospect records of these new members as joined.
+
+    The personal data in those records is erased. Declined and deleted prospects are also marked as
+    joined.
+    """
+    if not members:
+        return
+    became_members = select(Member.prospect_id).where(Member.id.in_(members))
+    joins = session.execute(became_members.add_columns(Member.id))
+    copy_bounces(session, {old: new for old, new in joins if old is not None})
+    for model in (InterestKey, ProspectNameWord):
+        session.execute(delete(model).where(model.prospect_id.in_(became_members)))
+    session.execute(
+        update(Prospect)
+        .where(Member.id.in_(members), Member.prospect_id == Prospect.id)
+        .values(
+            status="joined",
+            member_id=Member.id,
+            joined_on=Member.joined_on,
+            declined_on=None,
+            personal=None,
+            email_mark=None,
+            phone_mark=None,
+        )
+        .execution_options(synchronize_session=False)
+    )
+
+
+def reassign_prospect(session: Session, from_id: UUID, into_id: UUID) -> None:
+    session.execute(update(Prospect).where(Prospect.member_id == from_id).values(member_id=into_id))

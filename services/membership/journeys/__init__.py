@@ -1,1 +1,0 @@
-"""Tracks a new member's progress from joining to their first task."""

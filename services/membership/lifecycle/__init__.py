@@ -1,1 +1,0 @@
-"""Joining, leaving, transfers and corrections, with their effects on other features."""

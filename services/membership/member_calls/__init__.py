@@ -1,1 +1,0 @@
-"""Phone calls to members, and their answers."""

@@ -1,1 +1,0 @@
-"""The named lists of members: who is on them, their counts, their order and their export."""

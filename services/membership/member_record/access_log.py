@@ -1,0 +1,117 @@
+"""An append-only log of reads of personal data, with the reader, time and purpose."""
+
+from collections.abc import Collection
+from datetime import date, datetime
+from uuid import UUID
+
+from sqlalchemy import String, Text, insert, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock, context
+from infra.database import Base, BigKey, Instant
+from infra.database.paging import Page, page
+from infra.validation.query_strings import Paging
+
+ACCESS_KINDS = (
+    "read",
+    "list",
+    "access_log",
+    "export",
+    "patch",
+    "duplicate",
+    "search",
+    "mail",
+    "history",
+)
+"""The kinds of access that are logged.
+
+`duplicate` means that a duplicate check revealed to the caller that a person is or was a member.
+`mail` means that the mail service read the address, in order to send a message.
+"""
+
+
+COUNTED_KINDS = ("read", "list", "search")
+"""The kinds that show people's details, and so count towards a reader's daily limit."""
+
+
+class Acted:
+    """Mixin for rows that say who acted.
+
+    `who` and `who_unit` are the subject and the unit of the token. For a person, `who` is the
+    member id, and `who_posts` has the token's posts with spaces between. For others it is None.
+    """
+
+    who: Mapped[str] = mapped_column(Text)
+    who_posts: Mapped[str | None] = mapped_column(Text)
+    who_unit: Mapped[str | None] = mapped_column(String(64))
+
+    @property
+    def actor_id(self) -> UUID | None:
+        """The member who acted, or None if a system did."""
+        return None if self.who_posts is None else UUID(self.who)
+
+
+def acting_now() -> dict[str, str | None]:
+    """Return the columns of `Acted` for the current request. A command has no subject."""
+    return acting_as(context.current().caller or "")
+
+
+def acting_as(who: str) -> dict[str, str | None]:
+    """Return the columns of `Acted` for the current request, whose token has the subject `who`."""
+    about = context.current()
+    if about.person is not None and who.startswith("service:"):
+        # The service acts in the person's place, so nothing may point to them.
+        return {"who": who, "who_posts": None, "who_unit": None}
+    posts = None if about.person is None else " ".join(about.person.posts)
+    return {"who": who, "who_posts": posts, "who_unit": about.unit or None}
+
+
+class Access(Acted, Base):
+    """An entry in the access log.
+
+    `what` is one of ACCESS_KINDS. `counted_on` is the day, if it counts towards the reader's limit.
+    """
+
+    __tablename__ = "access_log"
+
+    id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
+    member_id: Mapped[UUID]
+    at: Mapped[datetime] = mapped_column(Instant)
+    purpose: Mapped[str] = mapped_column(String(200))
+    what: Mapped[str] = mapped_column(String(10))
+    counted_on: Mapped[date | None]
+
+
+class UncheckedReading(Base):
+    """A request whose reader has not yet been checked against the day's limit.
+
+    The row is committed with the entries. So no entry is missed, in whatever order they commit.
+    """
+
+    __tablename__ = "unchecked_reading"
+
+    id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
+    who: Mapped[str] = mapped_column(Text)
+    day: Mapped[date]
+
+
+def log_access(
+    session: Session, *, who: str, members: Collection[UUID], purpose: str, what: str
+) -> None:
+    """Log an access to each of these members."""
+    if not members:
+        return
+    now = clock.now()
+    common: dict[str, object] = {"at": now, "purpose": purpose, "what": what, **acting_as(who)}
+    if what in COUNTED_KINDS and not who.startswith("service:"):
+        common["counted_on"] = clock.day_of(now)
+        session.execute(insert(UncheckedReading).values(who=who, day=clock.day_of(now)))
+    session.execute(insert(Access), [{"member_id": each, **common} for each in members])
+
+
+def accesses_to_member(
+    session: Session, ids: Collection[UUID], query: Paging, *, oldest_first: bool = True
+) -> Page[Access]:
+    """Return a page of access log entries for these member ids."""
+    statement = select(Access).where(Access.member_id.in_(ids))
+    return page(session, statement, (Access.id,), query, ascending=oldest_first)

@@ -1,0 +1,76 @@
+"""What mail has learnt about reaching a person: bounced addresses, and "do not call"."""
+
+from collections.abc import Collection, Mapping
+from uuid import UUID
+
+from sqlalchemy import BigInteger, ColumnElement, LargeBinary, delete, exists, select
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
+
+from infra.database import Base, insert_ignore
+
+
+class BouncedAddress(Base):
+    """The blind index of an address at which a member or prospect could not be reached.
+
+    The row counts only while it equals the person's `email_mark`, so a new address clears it.
+    """
+
+    __tablename__ = "bounced_address"
+
+    person_id: Mapped[UUID] = mapped_column(primary_key=True)
+    email_mark: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+
+
+class CallChoice(Base):
+    """A copy of a member's or prospect's latest choice about calls. Mail owns the choice."""
+
+    __tablename__ = "call_choice"
+
+    person_id: Mapped[UUID] = mapped_column(primary_key=True)
+    do_not_call: Mapped[bool]
+    version: Mapped[int] = mapped_column(BigInteger)
+
+
+def has_bounced(
+    person_id: InstrumentedAttribute[UUID], email_mark: InstrumentedAttribute[bytes | None]
+) -> ColumnElement[bool]:
+    return exists().where(
+        BouncedAddress.person_id == person_id, BouncedAddress.email_mark == email_mark
+    )
+
+
+def refuses_calls(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
+    return exists().where(CallChoice.person_id == person_id, CallChoice.do_not_call)
+
+
+def copy_bounces(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
+    """Copy bounces from people's old ids, which are the keys, to their new ids.
+
+    Mail carries the choice about calls to a new id itself, and publishes it.
+    """
+    rows = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id.in_(new_ids)))
+    copies = [{"person_id": new_ids[row.person_id], "email_mark": row.email_mark} for row in rows]
+    insert_ignore(session, BouncedAddress, copies, "person_id")
+
+
+def merge_bounces(session: Session, from_id: UUID, into_id: UUID) -> None:
+    """The duplicate keeps its rows, so they are right again if the merge is voided."""
+    copy_bounces(session, {from_id: into_id})
+
+
+def delete_marks(session: Session, person_ids: Collection[UUID]) -> None:
+    for model in (BouncedAddress, CallChoice):
+        session.execute(delete(model).where(model.person_id.in_(person_ids)))
+
+
+def erase_marks(session: Session, member_id: UUID) -> None:
+    delete_marks(session, [member_id])
+
+
+def export_marks(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:
+    """Return a row for each address that bounced, and one for the choice about calls."""
+    bounces = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id == member_id))
+    rows: list[Mapping[str, object]] = [{"kind": "bounced_address"} for _ in bounces]
+    if choice := session.get(CallChoice, member_id):
+        rows.append({"kind": "call_choice", "do_not_call": choice.do_not_call})
+    return rows

@@ -1,0 +1,30 @@
+"""Stores a member's gender, if they chose to state it."""
+
+from dataclasses import dataclass
+from typing import Annotated
+
+from infra.errors import Conflict
+from infra.validation.fields import Word
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+
+GENDERS = ("woman", "man")
+
+
+@dataclass(frozen=True, kw_only=True)
+class GenderRequest:
+    """The gender that a member chose to state. Null removes it."""
+
+    gender: Annotated[str | None, Word(*GENDERS)]
+
+
+def set_gender(member: Member, gender: str | None, vault: Vault) -> None:
+    """Store the gender in the member's encrypted data. None removes the stored gender.
+
+    The caller must hold the row lock.
+    """
+    if not member.personal:
+        raise Conflict("The member has been erased or merged.")
+    personal = vault.decrypt(member.personal)
+    if personal.get("gender") != gender:
+        member.personal = vault.encrypt(personal | {"gender": gender})

@@ -1,0 +1,184 @@
+"""Finds and lists members, also by their trade union, which is encrypted."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import Annotated, Any, TypeVar
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, Select, String, cast, exists, select, true
+from sqlalchemy.orm import InstrumentedAttribute, Session
+
+from infra import context
+from infra.database.paging import Page, page
+from infra.database.queries import agrees, get_row, is_within, matches
+from infra.errors import Forbidden, invalid
+from infra.organisation.tree import Tree
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.fields import QueryFlag, Word
+from infra.validation.query_strings import Paging, UnitPageQuery
+from services.membership.member_record.member import PERSONAL_FIELDS, STATUSES, Member
+from services.membership.member_record.permissions import CONTACTS_SCOPE, PERSONAL_SCOPE
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.vocabulary import WordsQuery, has_word
+
+MAX_ROWS_PER_READ = 500
+
+Item = TypeVar("Item")
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnionQuery(Paging):
+    """Paging parameters with optional trade union filters.
+
+    `union` and `union_official` require `X-Purpose`. A filtered page may have fewer items than the
+    limit.
+    """
+
+    union: str | None = None
+    union_official: QueryFlag | None = None
+
+    @property
+    def filters_by_union(self) -> bool:
+        return self.union is not None or self.union_official is not None
+
+    @property
+    def scope(self) -> str:
+        """The scope that the caller needs when sending the `X-Purpose` header.
+
+        Filtering by trade union reveals union membership, so it requires the personal data scope.
+        """
+        return PERSONAL_SCOPE if self.filters_by_union else CONTACTS_SCOPE
+
+
+Query = TypeVar("Query", bound=UnionQuery)
+
+
+def list_in_union(
+    vault: Vault | None,
+    query: Query,
+    read: Callable[[Query], Page[Item]],
+    encrypted: Callable[[Item], bytes | None],
+) -> Page[Item]:
+    """Return one page of items, filtered by the trade union in the query.
+
+    The `read` callback fetches an unfiltered page. The `encrypted` callback returns an item's
+    encrypted personal data. Pages are fetched until an item matches or none are left.
+
+    Filtering raises Invalid if `vault` is None, which means that the `X-Purpose` header is missing.
+    """
+    if not query.filters_by_union:
+        return read(query)
+    if vault is None:
+        field = "union_official" if query.union is None else "union"
+        raise invalid(field, "Unions are personal data. Send your reason in the header X-Purpose.")
+    limit = query.limit
+    while True:
+        page = read(query)
+        personal = (vault.decrypt(encrypted(each) or b"") for each in page.items)
+        indexes = [index for index, data in enumerate(personal) if _is_in_union(data, query)]
+        if len(indexes) > limit:
+            # Re-read with a lower limit, so that the cursor points after the last item returned.
+            query = replace(query, limit=indexes[limit - 1] + 1)
+        elif indexes or page.next is None:
+            return Page([page.items[index] for index in indexes], page.next)
+        else:
+            # Double the limit, because scanning a large register in small pages would take minutes.
+            query = replace(query, cursor=page.next, limit=min(2 * query.limit, MAX_ROWS_PER_READ))
+
+
+def _is_in_union(personal: Mapping[str, Any], query: UnionQuery) -> bool:
+    union = personal.get("union")
+    return (
+        union is not None
+        and (query.union is None or union["organisation"].casefold() == query.union.casefold())
+        and query.union_official in (None, union["official"])
+    )
+
+
+@dataclass(frozen=True, kw_only=True)
+class MembersQuery(UnitPageQuery, WordsQuery, UnionQuery):
+    status: Annotated[str | None, Word(*STATUSES)] = None
+
+
+def get_own_member(session: Session, *, lock: bool = False) -> Member:
+    """Return the member who has signed in. Raises Forbidden for other callers and leavers."""
+    person = context.current().person
+    if person is None:
+        raise Forbidden("The token is not a person's. Sign in as a member.")
+    member = session.get(Member, person.member_id, with_for_update=lock or None)
+    if member is None or member.status != "member":
+        raise Forbidden("You are no longer a member. Contact your branch to join again.")
+    return member
+
+
+def lock_eligible_member(
+    session: Session,
+    tree: Tree,
+    member_id: UUID,
+    unit: str,
+    field: str,
+    started_on: date,
+    *,
+    may_be_hidden: bool = False,
+) -> Member:
+    """Lock and return a member who is about to start a role in the unit.
+
+    Raises Invalid unless the id belongs to a current member of the unit or its descendants. The
+    message does not reveal whether the member exists, or has an identity that is hidden.
+
+    Also raises Invalid unless `started_on` is between the member's join date and today.
+    """
+    member = session.get(Member, member_id, with_for_update=True)
+    if member is not None and member.is_hidden and not may_be_hidden:
+        member = None
+    if member is None or member.status != "member" or not tree.within(member.unit, unit):
+        raise invalid(field, "There is no such member in the unit.")
+    check_not_future("started_on", started_on)
+    check_not_before("started_on", started_on, member.joined_on, "the member joined")
+    return member
+
+
+def is_hidden_role(
+    member_id: InstrumentedAttribute[UUID], unit: InstrumentedAttribute[str]
+) -> ColumnElement[bool]:
+    """Build a filter for the roles that a hidden member has in their own unit.
+
+    A role in another unit began before the protection or a transfer. It stays listed there without
+    a name, because the member's own unit cannot end it.
+    """
+    is_there = exists().where(Member.id == member_id, Member.unit == unit, ~Member.is_visible())
+    return is_there.correlate_except(Member)
+
+
+def check_role_visible(session: Session, member_id: UUID, unit: str) -> None:
+    """Raise Forbidden for a role that `is_hidden_role` selects."""
+    member = get_row(session, Member, member_id)
+    if member.unit == unit:
+        member.check_visible()
+
+
+def decrypt_member(vault: Vault, member: Member) -> Mapping[str, object]:
+    """Return a member's personal data by field. All values are None after erasure."""
+    personal = vault.decrypt(member.personal)
+    return {name: personal.get(name) for name in PERSONAL_FIELDS}
+
+
+def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Member]:
+    """Return the members of a unit and its descendants, newest members first."""
+    statement: Select[Member] = select(Member).where(
+        is_within(Member.unit, tree, query.unit),
+        *matches(Member, query, "status"),
+        *member_has_words(session, query),
+        Member.is_visible() if query.filters_by_union or query.filters_by_words else true(),
+    )
+    return page(session, statement, (Member.joined_on, Member.id), query)
+
+
+def member_has_words(session: Session, query: WordsQuery) -> tuple[ColumnElement[bool], ...]:
+    is_unmapped = cast(Member.interests, String) + cast(Member.competences, String) == "[][]"
+    return (
+        has_word(session, Member.interests, "interest", query.interest),
+        has_word(session, Member.competences, "competence", query.competence),
+        agrees(~is_unmapped, query.mapped),
+    )

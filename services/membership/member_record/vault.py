@@ -1,0 +1,162 @@
+"""Encrypts and decrypts personal data, and computes its blind indexes."""
+
+import hmac
+import secrets
+from collections.abc import Mapping
+from typing import Any, TypedDict
+
+import orjson
+from cryptography.fernet import InvalidToken
+from sqlalchemy import LargeBinary, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, Database, insert_ignore
+from infra.errors import Unavailable
+from infra.security.encryption import Cipher
+
+
+class BlindIndex:
+    """Computes keyed hashes, so encrypted personal data can be looked up by exact value."""
+
+    def __init__(self, key: bytes) -> None:
+        self._key = key
+
+    def index(self, kind: str, value: str) -> bytes:
+        """Return the 32-byte HMAC of `value`.
+
+        `kind` is a prefix, so equal values of different kinds get different hashes.
+        """
+        return hmac.digest(self._key, f"{kind}:{value}".encode(), "sha256")
+
+
+class WrongDataKey(Unavailable):
+    """No configured key decrypts the stored data."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "The data key does not decrypt the register. Set SAMTAL_DATA_KEY or "
+            "SAMTAL_DATA_KEY_FILE to the keys that encrypted it, or restore secrets.json if it had "
+            "them. Then start again."
+        )
+
+
+class BlindKey(Base):
+    """The key for blind indexes, encrypted with one of the data encryption keys.
+
+    There is one row for each data encryption key in use. The rows therefore show which keys are
+    needed to read the database.
+    """
+
+    __tablename__ = "blind_key"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    sealed: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+class UnionData(TypedDict):
+    """A member's trade union details, stored as encrypted JSON."""
+
+    organisation: str
+    official: bool
+    consent_at: str
+
+
+class PersonalData(TypedDict, total=False):
+    """A member's personal data, stored as encrypted JSON. It is empty after erasure."""
+
+    name: str
+    email: str | None
+    phone: str | None
+    street: str | None
+    postal_code: str | None
+    city: str | None
+    language: str | None
+    personal_number: str | None
+    birth_date: str | None
+    union: UnionData | None
+    affiliations: list[str]
+    member_number: str | None
+    gender: str | None
+
+
+class Vault:
+    """Encrypts, decrypts and indexes personal data on behalf of one caller.
+
+    `sender` is the subject and unit of the caller's token. It is empty for jobs and commands.
+    """
+
+    def __init__(self, cipher: Cipher, blind_index: BlindIndex, sender: str = "") -> None:
+        self._cipher = cipher
+        self._blind_index = blind_index
+        self._sender = sender
+
+    def encrypt(self, data: Mapping[str, object]) -> bytes:
+        return self._cipher.encrypt(dict(data))
+
+    def decrypt(self, encrypted: bytes) -> Any:
+        """Decrypt the data, or return an empty dict if it was erased.
+
+        Raises WrongDataKey if no configured key can decrypt it.
+        """
+        return _decrypt(self._cipher, encrypted) if encrypted else {}
+
+    def index(self, kind: str, value: str) -> bytes:
+        """Return the value's blind index, which allows lookups without decrypting."""
+        return self._blind_index.index(kind, value)
+
+    def digest(self, kind: str, request: Mapping[str, object]) -> bytes:
+        """Return a keyed hash of the request and its sender, for detecting replays.
+
+        The hash differs for each sender. Otherwise an attacker could send a guess at someone else's
+        request, and learn that the guess was right when it is accepted as a replay.
+        """
+        content = {"sender": self._sender, "request": request}
+        return self.index(
+            f"request.{kind}", orjson.dumps(content, option=orjson.OPT_SORT_KEYS).decode()
+        )
+
+
+class Vaults:
+    """Opens a database's vault, creating the blind index key on first use."""
+
+    def __init__(self, cipher: Cipher) -> None:
+        self._cipher = cipher
+        self._blind_index: BlindIndex | None = None
+
+    def open(self, database: Database, sender: str = "") -> Vault:
+        """Return a vault for `sender`.
+
+        Call this outside a transaction, because the first call may start a transaction itself.
+        """
+        if self._blind_index is None:
+            self._blind_index = BlindIndex(self._read_key(database))
+        return Vault(self._cipher, self._blind_index, sender)
+
+    def _read_key(self, database: Database) -> bytes:
+        while True:
+            with database.read_only() as session:
+                rows = session.execute(select(BlindKey.id, BlindKey.sealed)).all()
+            copies = [_decrypt(self._cipher, row.sealed) for row in rows]
+            if any(self._cipher.is_current(row.sealed) for row in rows):
+                return bytes.fromhex(copies[0]["key"])
+            sealed = self._cipher.encrypt(copies[0] if copies else {"key": secrets.token_hex(32)})
+            row_id = max((row.id for row in rows), default=0) + 1
+            # Another process may insert this id first, so the next iteration re-reads the keys.
+            with database.transaction() as session:
+                insert_ignore(session, BlindKey, [{"id": row_id, "sealed": sealed}])
+
+
+def check_key(session: Session, cipher: Cipher) -> None:
+    """Raise WrongDataKey if the configured keys cannot decrypt all stored data.
+
+    The check always passes if nothing has been encrypted yet.
+    """
+    for encrypted in session.scalars(select(BlindKey.sealed)).all():
+        _decrypt(cipher, encrypted)
+
+
+def _decrypt(cipher: Cipher, encrypted: bytes) -> dict[str, Any]:
+    try:
+        return cipher.decrypt(encrypted)
+    except InvalidToken as error:
+        raise WrongDataKey from error

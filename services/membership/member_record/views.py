@@ -1,0 +1,152 @@
+"""Shows personal data to a caller who states a purpose, and names the officers who acted."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, fields
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Tree
+from infra.validation.schema import UNSET
+from services.membership.member_record.access_log import Acted, log_access
+from services.membership.member_record.member import (
+    Member,
+    ShownMemberResponse,
+    describe_member,
+)
+from services.membership.member_record.permissions import Reaches
+from services.membership.member_record.queries import decrypt_member
+from services.membership.member_record.vault import Vault
+
+
+@dataclass(frozen=True, kw_only=True)
+class ContactResponse:
+    """A person's contact details, without any other personal data.
+
+    In a list item, they require the `X-Purpose` header and the `membership:contacts` scope.
+    """
+
+    name: str | None
+    phone: str | None
+    email: str | None
+
+
+def contact_of(personal: Mapping[str, Any]) -> ContactResponse:
+    return ContactResponse(
+        **{each.name: personal.get(each.name) for each in fields(ContactResponse)}
+    )
+
+
+@dataclass(frozen=True)
+class MemberView:
+    """Builds member responses, and logs each access to personal data.
+
+    `vault` is None unless the caller may see contact details. The `whole` flag is true if the
+    caller may see all other personal data too.
+    """
+
+    session: Session
+    who: str
+    purpose: str | None
+    vault: Vault | None
+    whole: bool
+
+    def show_members(self, members: Sequence[Member], what: str) -> list[ShownMemberResponse]:
+        """Return member responses, with personal data if the caller stated a purpose.
+
+        `what` is the kind of access to record in the access log.
+        """
+        visible_ids = {member.id for member in members if not member.is_hidden}
+        self.log(visible_ids, what)
+        responses = []
+        for member in members:
+            personal = UNSET
+            if self.vault is not None and self.whole and member.id in visible_ids:
+                details = decrypt_member(self.vault, member)
+                personal = {**details, "protected": member.protected}
+            responses.append(describe_member(ShownMemberResponse, member, personal=personal))
+        return responses
+
+    def contacts(
+        self, member_ids: Collection[UUID], reaches: Reaches
+    ) -> Mapping[UUID, ContactResponse]:
+        """Return the members' contact details by id, and log the access.
+
+        A member's value is UNSET if the caller may not see that member. All values are UNSET if the
+        caller gave no purpose for reading personal data.
+        """
+        contacts = dict.fromkeys(member_ids, UNSET)
+        if self.vault is not None:
+            query = select(Member.id, Member.unit, Member.personal).where(Member.is_visible())
+            for member in self.session.execute(query.where(Member.id.in_(member_ids))):
+                if reaches(member.unit):
+                    contacts[member.id] = contact_of(self.vault.decrypt(member.personal))
+            self.log([each for each, contact in contacts.items() if contact], "list")
+        return contacts
+
+    def names(self, member_ids: Collection[UUID], reaches: Reaches) -> Mapping[UUID, str | None]:
+        """As `contacts`, but return only the names."""
+        contacts = self.contacts(member_ids, reaches)
+        return {each: contact.name if contact else UNSET for each, contact in contacts.items()}
+
+    def log(self, ids: Collection[UUID], what: str) -> None:
+        """Log the access to these members if the caller stated a purpose."""
+        if self.purpose is not None:
+            log_access(self.session, who=self.who, members=ids, purpose=self.purpose, what=what)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OfficerResponse:
+    """A person who acted, with the posts that they used and the unit of those.
+
+    `name` is null if the person was erased, or if the caller may not see it. Somebody who acted
+    only as a member has no posts and no unit.
+    """
+
+    name: str | None
+    posts: list[str]
+    unit: str | None
+    unit_name: str | None
+
+
+class Names:
+    """The names of some members. A merged duplicate has the name of the member who remains."""
+
+    def __init__(self, session: Session, vault: Vault, ids: Iterable[UUID | None]) -> None:
+        self._vault = vault
+        self._members = _remaining_members(session, {each for each in ids if each})
+
+    def unit_of(self, member_id: UUID) -> str:
+        return self._members[member_id].unit
+
+    def of(self, member_id: UUID | None) -> str | None:
+        """Return the name, unless the member is erased or their identity is hidden."""
+        member = self._members.get(member_id) if member_id else None
+        if member is None or member.is_hidden:
+            return None
+        name: str | None = self._vault.decrypt(member.personal).get("name")
+        return name
+
+    def officer(self, tree: Tree, row: Acted) -> OfficerResponse | None:
+        """Describe the person who acted. Returns None if a system did."""
+        if row.who_posts is None:
+            return None
+        unit = tree.get(row.who_unit or "")
+        return OfficerResponse(
+            name=self.of(row.actor_id),
+            posts=row.who_posts.split(),
+            unit=row.who_unit,
+            unit_name=unit.name if unit else None,
+        )
+
+
+def _remaining_members(session: Session, ids: Collection[UUID]) -> dict[UUID, Member]:
+    if not ids:
+        return {}
+    members = session.scalars(select(Member).where(Member.id.in_(ids))).all()
+    targets = _remaining_members(
+        session, {each.merged_into for each in members if each.merged_into}
+    )
+    return {each.id: targets[each.merged_into] if each.merged_into else each for each in members}

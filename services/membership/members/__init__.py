@@ -1,1 +1,0 @@
-"""The member record: its fields, identity indexes, lists and updates."""

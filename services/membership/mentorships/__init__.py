@@ -1,1 +1,0 @@
-"""Mentors of new members."""

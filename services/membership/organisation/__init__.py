@@ -1,0 +1,1 @@
+"""The units, their commitments, and support for the weak ones."""

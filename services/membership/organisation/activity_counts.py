@@ -1,0 +1,169 @@
+"""Counts facts, such as conversations and held activities, by unit and day.
+
+The counts fulfil commitments automatically and show whether a unit is active.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+
+from sqlalchemy import ScalarSelect, String, func, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, advisory_lock, increment_all
+from infra.events.event import Event
+from infra.organisation.tree import ROOT
+from infra.organisation.units import Unit
+from infra.validation.fields import Count, Text, UnitCode
+from services.membership.commitment_queue import EVER, note_changes
+from services.membership.welcome.onboarding import CourseData
+
+Fact = tuple[str, str, date]
+"""One counted event, as (unit code, event name, date)."""
+
+
+SIGNS_OF_LIFE = ("conversation", "activity", "course")
+
+DIVIDED_GOALS = ("members_recruited", "members_total", "conversations")
+"""Goals for which the party splits its overall target into one target per district."""
+
+
+FACTS_LOCK = 20191109
+
+
+class FactCount(Base):
+    """The number of events of one kind, such as conversations, in a unit on a day.
+
+    The count can be temporarily negative, because a cancellation can arrive before the event that
+    it cancels.
+    """
+
+    __tablename__ = "fact_count"
+
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    fact: Mapped[str] = mapped_column(String(64), primary_key=True)
+    day: Mapped[date] = mapped_column(primary_key=True)
+    count: Mapped[int]
+
+
+@dataclass(frozen=True, kw_only=True)
+class HeldData:
+    unit: UnitCode
+    held_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityData(HeldData):
+    kind: Annotated[str, Text(1, 40)]
+    open: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class HeldActivityData(ActivityData):
+    corrected: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class GoalStatusData:
+    unit: UnitCode
+    goal: Annotated[str, Text(1, 60)]
+    year: Annotated[int, Count(1900, 9998)]
+    status: Annotated[str, Text(1, 20)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class BreakdownData:
+    unit: UnitCode
+    year: Annotated[int, Count(1900, 9998)]
+
+
+def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> None:
+    """Add events to the daily counts. Pass `change=-1` to subtract them."""
+    counts = Counter(facts)
+    rows = [
+        {"unit": unit, "fact": fact, "day": day, "count": count * change}
+        for (unit, fact, day), count in counts.items()
+    ]
+    # Without this lock, two batches that change the same units could deadlock.
+    advisory_lock(session, FACTS_LOCK)
+    changed = _without_repeats(session, set(counts)) if counts and change > 0 else counts
+    increment_all(session, FactCount, rows, "count")
+    note_changes(session, {(unit, year) for unit, _, day in changed for year in (day.year, EVER)})
+
+
+def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
+    """Remove the (unit, event name, date) tuples that already have a positive count.
+
+    One more such event cannot change whether a commitment is fulfilled. Only tuples with the latest
+    date in the batch are looked up. The rest are always kept.
+    """
+    query = select(FactCount.unit, FactCount.fact, FactCount.day).where(
+        FactCount.unit.in_({unit for unit, _, _ in facts}),
+        FactCount.fact.in_({fact for _, fact, _ in facts}),
+        FactCount.day == max(day for _, _, day in facts),
+        FactCount.count > 0,
+    )
+    return facts - {(unit, fact, day) for unit, fact, day in session.execute(query)}
+
+
+def held_facts(fact: str, events: Iterable[Event[HeldData]]) -> Iterator[Fact]:
+    """Yield a (unit, name, date held) tuple for each event, using `fact` as the name."""
+    for event in events:
+        yield event.data.unit, fact, event.data.held_on
+
+
+def activity_facts(events: Iterable[Event[ActivityData]]) -> Iterator[Fact]:
+    """Yield the (unit, name, date) tuples to count for activities that were held."""
+    for event in events:
+        unit, day = event.data.unit, event.data.held_on
+        yield unit, "activity", day
+        yield unit, f"activity.{event.data.kind}", day
+        if event.data.open:
+            yield unit, "open_activity", day
+
+
+def course_facts(events: Iterable[Event[CourseData]]) -> Iterator[Fact]:
+    for event in events:
+        unit, day = event.data.unit, event.data.completed_on
+        yield unit, "course", day
+        yield unit, f"course.{event.data.kind}", day
+
+
+def breakdown_facts(events: Iterable[Event[BreakdownData]]) -> Iterator[Fact]:
+    for event in events:
+        yield event.data.unit, "district_target", _within_year(event.day, event.data.year)
+
+
+def target_facts(session: Session, events: Iterable[Event[GoalStatusData]]) -> Iterator[Fact]:
+    """Yield a tuple to count for each event that shows that a district has a target.
+
+    The tuple is counted for the party, not for the district. It is evidence that the party has
+    split that year's goals into district targets.
+    """
+    districts = set(session.scalars(select(Unit.code).where(Unit.kind == "district")))
+    for event in events:
+        data = event.data
+        has_target = data.goal in DIVIDED_GOALS and data.status != "no_target"
+        if has_target and data.unit in districts:
+            yield ROOT, "district_target", _within_year(event.day, data.year)
+
+
+def last_day(fact: str, since: date) -> ScalarSelect[date]:
+    """Build a subquery for the last date on which a unit had an event named `fact`.
+
+    Only dates later than `since` are considered. The outer query must select from `Unit`.
+    """
+    query = select(func.max(FactCount.day)).where(
+        FactCount.unit == Unit.code,
+        FactCount.fact == fact,
+        FactCount.day > since,
+        FactCount.count > 0,
+    )
+    return query.scalar_subquery()
+
+
+def _within_year(day: date, year: int) -> date:
+    """Clamp `day` to `year`. A goal can be set before or after the year that it is for."""
+    return min(max(day, date(year, 1, 1)), date(year, 12, 31))

@@ -1,0 +1,366 @@
+"""Tracks which commitments in the party's reform programme each unit has fulfilled."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, Any
+
+from marshmallow import fields, validate
+from sqlalchemy import ScalarSelect, String, delete, func, or_, select, tuple_
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, advisory_lock, insert_ignore
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.organisation.commitments import (
+    CATALOGUE,
+    LEVEL_OF_KIND,
+    REFORMS,
+    CommitmentKind,
+    get_commitment_kind,
+    level_of,
+)
+from infra.organisation.tree import Tree
+from infra.organisation.units import Unit
+from infra.validation.date_checks import check_not_future
+from infra.validation.fields import QueryCount, UnitCode, Word
+from infra.validation.query_strings import UnitQuery
+from infra.validation.schema import from_attributes
+from services.membership.commitment_queue import EVER, FactChange
+from services.membership.events import MembershipFact
+from services.membership.organisation.activity_counts import FactCount
+from services.membership.posts.models import Assignment
+
+NOT_YEARLY = 0
+"""The value stored in `year` for one-time commitments."""
+
+
+CommitmentKey = Annotated[
+    str,
+    fields.String(metadata={"examples": ["planning.open_activity"]}),
+    validate.Regexp("^[a-z_]+[.][a-z_]+$"),
+]
+
+FULFILMENTS_LOCK = 20191231
+"""Keeps a fulfilment from being voided while another request records or replays it."""
+
+
+ROLES_OF_FACT = {
+    "programme_officer": ("programme_officer",),
+    "union_leader": ("union_leader",),
+    "role_outside_board": (
+        "mentor",
+        "activity_leader",
+        "volunteer_organisation",
+        "volunteer_campaign",
+        "volunteer_administration",
+        "local",
+    ),
+}
+"""For commitments that are fulfilled by filling a role, the roles that qualify.
+
+These commitments are checked against assignments instead of event counts.
+"""
+
+
+PUBLICATION_LOCK = 20191110
+MAX_CHANGES = 100
+
+
+class Commitment(Base):
+    """A manual record that a unit fulfilled a commitment.
+
+    `year` is NOT_YEARLY for one-time commitments.
+    """
+
+    __tablename__ = "commitment"
+
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    key: Mapped[str] = mapped_column(String(64), primary_key=True)
+    year: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    fulfilled_on: Mapped[date]
+
+
+class PublishedCommitment(Base):
+    """The last published state of an automatically fulfilled commitment."""
+
+    __tablename__ = "published_commitment"
+
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    year: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    key: Mapped[str] = mapped_column(String(64), primary_key=True)
+    fulfilled_on: Mapped[date]
+
+
+@dataclass(frozen=True, kw_only=True)
+class CommitmentsQuery(UnitQuery):
+    """Filters for listing commitments. `year` defaults to the current year."""
+
+    year: Annotated[int | None, QueryCount(2000, 2100)] = None
+    reform: Annotated[str | None, Word(*REFORMS)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class CommitmentResponse:
+    """A commitment, with the progress of a unit and its child units.
+
+    Fields ending in `_sv` are in Swedish, and other texts are in English.
+
+    `fulfilled_by` describes the event that fulfils the commitment automatically. If it is null, the
+    unit must record the fulfilment manually.
+
+    `own` is true if the commitment applies to the unit itself. `children` is the number of open
+    child units that have the commitment.
+    """
+
+    key: str
+    reform: Annotated[str, Word(*REFORMS)]
+    levels: list[Annotated[str, Word(*dict.fromkeys(LEVEL_OF_KIND.values()))]]
+    yearly: bool
+    undertaking: str
+    undertaking_sv: str
+    fulfilled_by: str | None
+    fulfilled_by_sv: str | None
+    own: bool
+    fulfilled_on: date | None
+    children: int
+    children_fulfilled: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class FulfilmentRequest:
+    fulfilled_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class FulfilmentResponse:
+    unit: UnitCode
+    key: str
+    fulfilled_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
+    """A unit fulfilled a commitment of the reform programme."""
+
+    unit: UnitCode
+    key: CommitmentKey
+    fulfilled_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class CommitmentReopened(MembershipFact, subject="unit/{unit}"):
+    """A commitment that was fulfilled is no longer fulfilled.
+
+    Either the event that fulfilled the commitment was undone, or the required role became vacant on
+    `reopened_on`.
+
+    Each reopening cancels one `commitment_fulfilled` event. To get the state on a given day, count
+    the fulfilments up to that day and subtract the reopenings. For a yearly commitment, count only
+    that year's events.
+    """
+
+    unit: UnitCode
+    key: CommitmentKey
+    reopened_on: date
+
+
+def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: date) -> Commitment:
+    """Record that a unit fulfilled a commitment.
+
+    A yearly commitment can be fulfilled once per year. Any other commitment can be fulfilled only
+    once.
+    """
+    kind = get_commitment_kind(key)
+    year = day.year if kind.yearly else NOT_YEARLY
+    advisory_lock(session, FULFILMENTS_LOCK, shared=True)
+    if session.get(Commitment, (unit, key, year)) is None:
+        _check_fulfilment(tree, kind, unit, day)
+        commitment = Commitment(unit=unit, key=key, year=year, fulfilled_on=day)
+        if insert_ignore(session, Commitment, [commitment], "unit"):
+            outbox.append(session, CommitmentFulfilled(unit=unit, key=key, fulfilled_on=day))
+    stored = session.get_one(Commitment, (unit, key, year))
+    if stored.fulfilled_on != day:
+        raise Conflict(
+            "The unit has already fulfilled this commitment, on another day. The first day stays."
+        )
+    return stored
+
+
+def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
+    """Undo the fulfilment that a unit recorded for `day`. Does nothing if there is no record."""
+    check_not_future("fulfilled_on", day)
+    year = day.year if get_commitment_kind(key).yearly else NOT_YEARLY
+    advisory_lock(session, FULFILMENTS_LOCK)
+    stored = session.get(Commitment, (unit, key, year))
+    if stored is None:
+        return
+    if stored.fulfilled_on != day:
+        raise Conflict("The unit recorded another day. Use the day that `GET /commitments` shows.")
+    session.delete(stored)
+    outbox.append(session, CommitmentReopened(unit=unit, key=key, reopened_on=day))
+
+
+def list_commitments(
+    session: Session, tree: Tree, query: CommitmentsQuery, year: int
+) -> list[CommitmentResponse]:
+    """Return the commitments of a unit and its child units, with their progress.
+
+    A one-time commitment stays fulfilled in later years.
+    """
+    unit = tree.check_known(query.unit)
+    below = [node for code in tree.children(unit.code) if (node := tree.get(code)) and node.open]
+    fulfilled = _fulfilled_days(session, [unit.code, *(node.code for node in below)], year)
+    commitments = []
+    for kind in CATALOGUE.values():
+        if query.reform not in (None, kind.reform):
+            continue
+        own = LEVEL_OF_KIND.get(unit.kind) in kind.levels
+        children = [node.code for node in below if LEVEL_OF_KIND.get(node.kind) in kind.levels]
+        if own or children:
+            days = fulfilled[kind.key]
+            commitment = from_attributes(
+                CommitmentResponse,
+                kind,
+                own=own,
+                fulfilled_on=days.get(unit.code),
+                children=len(children),
+                children_fulfilled=sum(code in days for code in children),
+            )
+            commitments.append(commitment)
+    return commitments
+
+
+def _fulfilled_days(
+    session: Session, units: Sequence[str], year: int
+) -> dict[str, dict[str, date]]:
+    """Return {commitment key: {unit: date first fulfilled}} as of the end of `year`."""
+    query = select(Commitment).where(
+        Commitment.unit.in_(units),
+        Commitment.year.in_((year, NOT_YEARLY)),
+        Commitment.fulfilled_on <= date(year, 12, 31),
+    )
+    days: dict[str, dict[str, date]] = defaultdict(dict)
+    for commitment in session.scalars(query):
+        days[commitment.key][commitment.unit] = commitment.fulfilled_on
+    for unit, key, day in fulfilled_by_facts(session, units, year):
+        days[key][unit] = min(day, days[key].get(unit, day))
+    return days
+
+
+def _check_fulfilment(tree: Tree, kind: CommitmentKind, unit: str, day: date) -> None:
+    check_not_future("fulfilled_on", day)
+    if LEVEL_OF_KIND.get(tree.check_known(unit).kind) not in kind.levels:
+        raise invalid("unit", f"Only these levels have this commitment: {', '.join(kind.levels)}.")
+    tree.check_active_on(unit, day)
+
+
+def fulfilled_by_facts(
+    session: Session, units: Sequence[str], year: int
+) -> Iterator[tuple[str, str, date]]:
+    """Yield (unit, commitment key, date) for each automatically fulfilled commitment.
+
+    The result describes the state at the end of `year`. The date is the first day of fulfilment.
+    """
+    first, last = date(year, 1, 1), date(year, 12, 31)
+    days = []
+    for kind in CATALOGUE.values():
+        if kind.fact in ROLES_OF_FACT:
+            days.append(_held_since(ROLES_OF_FACT[kind.fact], last).label(kind.key))
+        elif kind.fact is not None:
+            since = first if kind.yearly else date.min
+            days.append(_first_day(kind.fact, since, last).label(kind.key))
+    query = select(Unit.code, Unit.kind, *days).where(Unit.code.in_(units))
+    rows: Iterable[Any] = session.execute(query)
+    for unit, unit_kind, *first_days in rows:
+        for label, day in zip(days, first_days, strict=True):
+            if day is not None and level_of(label.name, unit_kind) is not None:
+                yield unit, label.name, day
+
+
+def last_end(session: Session, unit: str, key: str) -> date | None:
+    """Return the last end date of the unit's roles that fulfil this commitment.
+
+    Returns None if no such role has ended.
+    """
+    roles = ROLES_OF_FACT.get(CATALOGUE[key].fact or "", ())
+    query = select(func.max(Assignment.ended_on)).where(~Assignment.voided)
+    return session.scalar(query.where(Assignment.unit == unit, Assignment.role.in_(roles)))
+
+
+def _first_day(fact: str, since: date, until: date) -> ScalarSelect[date]:
+    query = select(func.min(FactCount.day)).where(
+        FactCount.unit == Unit.code,
+        FactCount.fact == fact,
+        FactCount.day.between(since, until),
+        FactCount.count > 0,
+    )
+    return query.scalar_subquery()
+
+
+def _held_since(roles: Sequence[str], day: date) -> ScalarSelect[date]:
+    query = select(func.min(Assignment.started_on)).where(
+        Assignment.unit == Unit.code,
+        Assignment.role.in_(roles),
+        Assignment.started_on <= day,
+        or_(Assignment.ended_on.is_(None), Assignment.ended_on > day),
+    )
+    return query.scalar_subquery()
+
+
+def has_changes(session: Session) -> bool:
+    return session.scalar(select(FactChange.unit).limit(1)) is not None
+
+
+def publish_commitments(session: Session) -> bool:
+    """Publish one batch of commitment changes. Returns False if there were none."""
+    advisory_lock(session, PUBLICATION_LOCK)
+    changed = (FactChange.unit, FactChange.year)
+    oldest = session.execute(select(*changed).order_by(*changed).limit(MAX_CHANGES)).all()
+    if not oldest:
+        return False
+    # This delete waits for transactions that change these units, so the reads below see their
+    # writes.
+    session.execute(delete(FactChange).where(tuple_(*changed).in_([tuple(row) for row in oldest])))
+    for year in sorted({row.year for row in oldest}):
+        _publish_year(session, [row.unit for row in oldest if row.year == year], year)
+    return True
+
+
+def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
+    rows = session.scalars(
+        select(PublishedCommitment).where(
+            PublishedCommitment.unit.in_(units), PublishedCommitment.year == year
+        )
+    )
+    published = {(row.unit, row.key): row for row in rows}
+    current = {
+        (unit, key): day
+        for unit, key, day in fulfilled_by_facts(session, units, year)
+        if CATALOGUE[key].yearly == (year != EVER)
+    }
+    for unit, key in sorted(published.keys() | current.keys()):
+        before, day = published.get((unit, key)), current.get((unit, key))
+        if before is not None and before.fulfilled_on == day:
+            continue
+        if before is not None:
+            reopened_on = _reopened_on(session, before, day)
+            outbox.append(session, CommitmentReopened(unit=unit, key=key, reopened_on=reopened_on))
+            session.delete(before)
+            session.flush()
+        if day is not None:
+            outbox.append(session, CommitmentFulfilled(unit=unit, key=key, fulfilled_on=day))
+            session.add(PublishedCommitment(unit=unit, year=year, key=key, fulfilled_on=day))
+
+
+def _reopened_on(session: Session, before: PublishedCommitment, day: date | None) -> date:
+    """Return the date to publish in a CommitmentReopened event.
+
+    If the commitment was reopened because a role ended, this is the role's end date. Otherwise it
+    is the previously published fulfilment date, so that the reopening cancels that fulfilment
+    completely.
+    """
+    if day is not None and day < before.fulfilled_on:
+        return before.fulfilled_on
+    return max(before.fulfilled_on, last_end(session, before.unit, before.key) or date.min)

@@ -1,0 +1,230 @@
+from functools import partial
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import Database
+from infra.database.paging import Page
+from infra.events import outbox
+from infra.events.event import Event
+from infra.http import MAX_BODY, Created, route
+from infra.organisation.tree import ROOT
+from infra.organisation.units import Unit
+from infra.service import subscribe
+from infra.service.job import job
+from infra.validation.query_strings import UnitPageQuery, UnitQuery
+from services.membership.dependencies import EntrypointsBase
+from services.membership.organisation import activity_counts, commitments, support, units
+from services.membership.organisation.activity_counts import (
+    ActivityData,
+    BreakdownData,
+    GoalStatusData,
+    HeldActivityData,
+    HeldData,
+)
+from services.membership.organisation.commitments import (
+    Commitment,
+    has_changes,
+    publish_commitments,
+)
+from services.membership.organisation.organisation_file import reference_units
+from services.membership.organisation.support import FollowUp, get_support_need, list_support_needs
+from services.membership.organisation.units import get_unit
+
+
+class OrganisationEntrypoints(EntrypointsBase):
+    @classmethod
+    def prepare(cls, database: Database) -> None:
+        """Load the bundled national organisation file if the database has no units."""
+        with database.transaction() as session:
+            if len(units.lock_tree(session)) == 0:
+                units.load_edition(session, reference_units(), national=True)
+                # Add the events to the feed now, because the other services must read them to
+                # become ready.
+                outbox.sequence(session)
+
+    @route("GET", "/units", "membership:read", response=units.UnitResponse)
+    def list_units(self, query: units.UnitsQuery) -> Page[Unit]:
+        """List units in code order, optionally filtered by kind or parent."""
+        with self.database.read_only() as session:
+            return units.list_units(session, query)
+
+    @route("GET", "/units/<code>", "membership:read", response=units.UnitResponse)
+    def get_unit(self, code: str) -> Unit:
+        """Read a unit."""
+        with self.database.read_only() as session:
+            return units.get_unit(session, code)
+
+    @route("POST", "/units", "membership:appoint", response=units.UnitResponse)
+    def register_unit(self, body: units.UnitRequest) -> Created[Unit]:
+        """Add a unit to the organisation."""
+        with self.database.transaction() as session:
+            tree = units.lock_tree(session)
+            self.caller.must_reach(tree, body.parent)
+            return Created(*units.register_unit(session, tree, body))
+
+    @route("PATCH", "/units/<code>", "membership:appoint", response=units.UnitResponse)
+    def change_unit(self, code: str, body: units.UnitPatch) -> Unit:
+        """Rename, move or close a unit, effective from a given day."""
+        with self.database.transaction() as session:
+            tree = units.lock_tree(session)
+            self.caller.must_reach(tree, units.get_unit(session, code).code)
+            if body.parent is not None:
+                self.caller.must_reach(tree, body.parent)
+            unit, _ = units.change_unit(session, tree, code, body)
+        return unit
+
+    @route("POST", "/units/editions", "membership:appoint", max_body=MAX_BODY)
+    def load_unit_edition(self, body: units.EditionRequest) -> units.EditionResponse:
+        """Replace the whole organisation with a new list of units.
+
+        If the list is invalid, nothing is changed.
+        """
+        with self.database.transaction() as session:
+            self.caller.must_reach(self.units.tree(session), ROOT)
+            return units.load_edition(session, body.units, body.national)
+
+    @route("GET", "/commitments", "membership:read")
+    def list_commitments(
+        self, query: commitments.CommitmentsQuery
+    ) -> Page[commitments.CommitmentResponse]:
+        """List the commitments of a unit and its child units, with their progress."""
+        year = query.year or clock.today().year
+        with self.read_only_in(query.unit) as (session, tree):
+            return Page(commitments.list_commitments(session, tree, query, year), None)
+
+    @route(
+        "POST",
+        "/units/<code>/commitments/<commitment>",
+        "membership:organise",
+        response=commitments.FulfilmentResponse,
+    )
+    def fulfil_commitment(
+        self, code: str, commitment: str, body: commitments.FulfilmentRequest
+    ) -> Commitment:
+        """Record that a unit has fulfilled a commitment."""
+        with self.database.transaction() as session:
+            tree = self.tree.get(session, lock=True)
+            unit = get_unit(session, code).code
+            self.caller.must_reach(tree, unit)
+            return commitments.fulfil_commitment(session, tree, unit, commitment, body.fulfilled_on)
+
+    @route("POST", "/units/<code>/commitments/<commitment>/void", "membership:organise")
+    def void_fulfilment(
+        self, code: str, commitment: str, body: commitments.FulfilmentRequest
+    ) -> commitments.FulfilmentResponse:
+        """Undo a fulfilment that a unit recorded by mistake, as if it had never been recorded."""
+        with self.database.transaction() as session:
+            self.authorise_unit(session, get_unit(session, code).code)
+            commitments.void_fulfilment(session, code, commitment, body.fulfilled_on)
+        return commitments.FulfilmentResponse(
+            unit=code, key=commitment, fulfilled_on=body.fulfilled_on
+        )
+
+    @route("GET", "/support-needs", "membership:read")
+    def list_support_needs(self, query: UnitQuery) -> Page[support.NeedResponse]:
+        """List child units in order of their need for support."""
+        with self.read_only_in(query.unit) as (session, tree):
+            return Page(list_support_needs(session, tree, query.unit, clock.today()), None)
+
+    @route("GET", "/units/<code>/support-need", "membership:read")
+    def get_support_need(self, code: str) -> support.NeedResponse:
+        """Show how much support one unit needs."""
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, get_unit(session, code).code)
+            return get_support_need(session, tree, code, clock.today())
+
+    @route("GET", "/follow-ups", "membership:read")
+    def list_follow_ups(self, query: UnitPageQuery) -> Page[support.ListedFollowUp]:
+        """List the open and ended follow-ups of a unit and its descendants, latest first."""
+        vault = self.open_vault()
+        with self.read_only_in(query.unit) as (session, tree):
+            return support.list_follow_ups(session, tree, query, vault)
+
+    @route("POST", "/follow-ups", "membership:appoint")
+    def start_follow_up(self, body: support.FollowUpRequest) -> Created[support.FollowUpResponse]:
+        """Record the support that was agreed for a unit."""
+        vault = self.open_vault()
+        with self.transaction_in(body.unit) as (session, tree):
+            reaches = partial(self.caller.reaches, tree)
+            follow_up, new = support.create_follow_up(session, tree, body, vault, reaches)
+        return Created(support.decrypt_follow_up(vault, follow_up), new)
+
+    @route("POST", "/follow-ups/<uuid:follow_up_id>/end", "membership:appoint")
+    def end_follow_up(
+        self, follow_up_id: UUID, body: support.FollowUpEndRequest
+    ) -> support.FollowUpResponse:
+        """End a follow-up."""
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            follow_up = self.get_reachable(session, FollowUp, follow_up_id, lock=True)
+            follow_up.end(body.ended_on)
+        return support.decrypt_follow_up(vault, follow_up)
+
+    @route("POST", "/follow-ups/<uuid:follow_up_id>/reopen", "membership:appoint")
+    def reopen_follow_up(
+        self, follow_up_id: UUID, body: support.FollowUpUndoRequest
+    ) -> support.FollowUpResponse:
+        """Undo the end of a follow-up."""
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            follow_up = self.get_reachable(session, FollowUp, follow_up_id, lock=True)
+            follow_up.reopen()
+        return support.decrypt_follow_up(vault, follow_up)
+
+    @route("POST", "/follow-ups/<uuid:follow_up_id>/void", "membership:appoint")
+    def void_follow_up(
+        self, follow_up_id: UUID, body: support.FollowUpUndoRequest
+    ) -> support.FollowUpResponse:
+        """Void a follow-up that was a mistake, and delete its text.
+
+        If it was made from above, the caller needs access to the unit `counted_for`.
+        """
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            follow_up = self.get_reachable(session, FollowUp, follow_up_id, lock=True)
+            self.authorise_unit(session, follow_up.counted_for or follow_up.unit)
+            support.void_follow_up(session, follow_up)
+        return support.decrypt_follow_up(vault, follow_up)
+
+    @subscribe("campaign.conversation_logged.v1")
+    def count_conversations(self, session: Session, events: list[Event[HeldData]]) -> None:
+        activity_counts.count_facts(session, activity_counts.held_facts("conversation", events))
+
+    @subscribe("campaign.conversation_voided.v1")
+    def take_back_conversations(self, session: Session, events: list[Event[HeldData]]) -> None:
+        activity_counts.count_facts(session, activity_counts.held_facts("conversation", events), -1)
+
+    @subscribe("campaign.activity_held.v1")
+    def count_activities(self, session: Session, events: list[Event[HeldActivityData]]) -> None:
+        # A corrected attendance is no new activity.
+        new = [event for event in events if not event.data.corrected]
+        activity_counts.count_facts(session, activity_counts.activity_facts(new))
+
+    @subscribe("campaign.activity_reopened.v1")
+    def take_back_activities(self, session: Session, events: list[Event[ActivityData]]) -> None:
+        activity_counts.count_facts(session, activity_counts.activity_facts(events), -1)
+
+    @subscribe("campaign.conference_attended.v1")
+    def count_attendance(self, session: Session, events: list[Event[HeldData]]) -> None:
+        activity_counts.count_facts(
+            session, activity_counts.held_facts("conference_attended", events)
+        )
+
+    @subscribe("metrics.goal_status_changed.v1")
+    def count_targets(self, session: Session, events: list[Event[GoalStatusData]]) -> None:
+        activity_counts.count_facts(session, activity_counts.target_facts(session, events))
+
+    @subscribe("metrics.target_broken_down.v1")
+    def count_breakdowns(self, session: Session, events: list[Event[BreakdownData]]) -> None:
+        activity_counts.count_facts(session, activity_counts.breakdown_facts(events))
+
+    @job(1)
+    def publish_commitments(self) -> bool:
+        """Publish events for commitments that were automatically fulfilled or reopened."""
+        with self.database.read_only() as session:
+            if not has_changes(session):
+                return False
+        with self.database.transaction() as session:
+            return publish_commitments(session)

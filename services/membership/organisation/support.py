@@ -1,0 +1,367 @@
+"""Finds units that need support, and records the support agreed with them."""
+
+import re
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from typing import Annotated, Any
+from uuid import UUID
+
+from marshmallow import ValidationError
+from sqlalchemy import (
+    CompoundSelect,
+    Date,
+    LargeBinary,
+    Select,
+    String,
+    cast,
+    func,
+    literal,
+    null,
+    select,
+    union_all,
+)
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
+
+from infra.database import Base
+from infra.database.idempotent_create import create_one
+from infra.database.paging import Page, page
+from infra.database.queries import is_within
+from infra.errors import Conflict
+from infra.ids import new_id
+from infra.organisation.tree import Node, Tree
+from infra.organisation.units import Unit
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.fields import NewId, Text, UnitCode, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import from_attributes
+from services.membership.member_record.member import Member, PastMembership, Transfer
+from services.membership.member_record.permissions import Reaches
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.activity_counts import SIGNS_OF_LIFE, count_facts, last_day
+from services.membership.organisation.commitments import Commitment
+from services.membership.posts.models import OFFICER_ROLES, Assignment
+from services.membership.posts.vacancies import vacancies_of_units
+
+CONTACT_DETAILS = re.compile(
+    r"@|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"
+)
+"""Matches an e-mail address, a telephone number or a Swedish personal number."""
+
+
+DATE = re.compile(r"(?<!\d)\d{4}-\d{2}-\d{2}(?![\d-])")
+
+FOLLOWED_UP_KINDS = ("district", "branch", "association")
+YEAR = timedelta(days=365)
+INACTIVE_AFTER = timedelta(days=90)
+"""A unit counts as inactive after this long without any activity.
+
+The period is long because a small branch often has months without a new member.
+"""
+
+
+NO_DAY = cast(null(), Date)
+
+
+class FollowUp(Base):
+    """An agreement to support a unit.
+
+    The `until` column is only the planned end date. The follow-up stays open as long as `ended_on`
+    is None.
+
+    `text` is encrypted. `digest` is a hash of the create request, used to detect replays.
+
+    `counted_for` is the unit above, if the agreement was made from above.
+    """
+
+    __tablename__ = "follow_up"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    agreed_on: Mapped[date]
+    until: Mapped[date]
+    text: Mapped[bytes | None] = mapped_column(LargeBinary)
+    ended_on: Mapped[date | None]
+    digest: Mapped[bytes] = mapped_column(LargeBinary)
+    counted_for: Mapped[str | None] = mapped_column(String(64))
+    voided: Mapped[bool]
+
+    def end(self, ended_on: date) -> None:
+        self._check_not_voided()
+        if self.ended_on not in (None, ended_on):
+            raise Conflict("The follow-up has already ended, on another day. The first day stays.")
+        check_not_future("ended_on", ended_on)
+        check_not_before("ended_on", ended_on, self.agreed_on, "the follow-up was agreed")
+        self.ended_on = ended_on
+
+    def reopen(self) -> None:
+        self._check_not_voided()
+        self.ended_on = None
+
+    def _check_not_voided(self) -> None:
+        if self.voided:
+            raise Conflict("The follow-up was voided. Record a new one.")
+
+
+class Note(Text):
+    """A free text without contact details."""
+
+    def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
+        text = super()._deserialize(value, attr, data, **kwargs)
+        if CONTACT_DETAILS.search(DATE.sub("", text)):
+            raise ValidationError("Leave out e-mail addresses, telephone and personal numbers.")
+        return text
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowUpRequest:
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    agreed_on: date
+    until: date
+    text: Annotated[str | None, Note(high=2000)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowUpResponse(FollowUpRequest):
+    """An agreement to support a unit.
+
+    `counted_for` is the unit above, if the agreement was made from above. For a district, it
+    counts towards a commitment. `voided` marks a mistake. Lists omit voided agreements.
+    """
+
+    ended_on: date | None
+    counted_for: UnitCode | None
+    voided: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedFollowUp(FollowUpResponse):
+    unit_name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowUpUndoRequest:
+    """An empty object."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowUpEndRequest:
+    ended_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class NeedResponse:
+    """A summary of how much support a unit needs.
+
+    `need` is 0 for a unit without members, because nobody is there to support.
+
+    `heard_on` is the last day in the past year when the unit or a descendant was active. New
+    members, conversations, activities, courses, new assignments and recorded commitments all count.
+
+    `silent` is true if the unit has been inactive for more than 90 days.
+
+    `open_follow_ups` counts the open agreements with the unit and its descendants. `follow_up_on`
+    is the earliest of their planned end dates.
+    """
+
+    unit: UnitCode
+    name: str
+    need: int
+    vacancies: list[Annotated[str, Word(*OFFICER_ROLES)]]
+    silent: bool
+    heard_on: date | None
+    members: int
+    members_a_year_ago: int
+    open_follow_ups: int
+    follow_up_on: date | None
+
+
+def create_follow_up(
+    session: Session, tree: Tree, request: FollowUpRequest, vault: Vault, reaches: Reaches
+) -> tuple[FollowUp, bool]:
+    """Record an agreement to support a unit.
+
+    If the unit is a branch, the agreement also counts towards the parent district's commitments.
+    This happens only if the caller has access to the district.
+    """
+    values = {name: value for name, value in vars(request).items() if name != "id"}
+    follow_up = FollowUp(**vars(request), voided=False, digest=vault.digest("follow_up", values))
+    follow_up.text = None if request.text is None else vault.encrypt({"text": request.text})
+    unit = tree.get(request.unit)
+    if unit and unit.parent is not None and reaches(unit.parent):
+        follow_up.counted_for = unit.parent
+
+    def check() -> None:
+        check_not_future("agreed_on", request.agreed_on)
+        check_not_before("until", request.until, request.agreed_on, "the follow-up was agreed")
+        tree.check_active_on(request.unit, request.agreed_on)
+
+    stored, is_new = create_one(
+        session, follow_up, check=check, is_replay=lambda stored: stored.digest == follow_up.digest
+    )
+    if is_new:
+        _count_follow_up(session, stored, 1)
+    return stored, is_new
+
+
+def void_follow_up(session: Session, follow_up: FollowUp) -> None:
+    """Void a locked follow-up and delete its text. It no longer counts for the district."""
+    if not follow_up.voided:
+        follow_up.voided, follow_up.text = True, None
+        _count_follow_up(session, follow_up, -1)
+
+
+def _count_follow_up(session: Session, follow_up: FollowUp, change: int) -> None:
+    if follow_up.counted_for is not None:
+        count_facts(session, [(follow_up.counted_for, "follow_up", follow_up.agreed_on)], change)
+
+
+def decrypt_follow_up(vault: Vault, follow_up: FollowUp) -> FollowUpResponse:
+    text = None if follow_up.text is None else vault.decrypt(follow_up.text)["text"]
+    return from_attributes(FollowUpResponse, follow_up, text=text)
+
+
+def list_follow_ups(
+    session: Session, tree: Tree, query: UnitPageQuery, vault: Vault
+) -> Page[ListedFollowUp]:
+    """Return the open and ended follow-ups of a unit and its descendants, latest first."""
+    statement = select(FollowUp).where(is_within(FollowUp.unit, tree, query.unit), ~FollowUp.voided)
+    stored = page(session, statement, (FollowUp.agreed_on, FollowUp.id), query)
+    items = [
+        from_attributes(
+            ListedFollowUp,
+            decrypt_follow_up(vault, follow_up),
+            unit_name=tree.check_known(follow_up.unit).name,
+        )
+        for follow_up in stored.items
+    ]
+    return Page(items, stored.next)
+
+
+@dataclass
+class UnitActivity:
+    """The activity of a unit and its descendants in the past year.
+
+    `active_on` is the last day with any activity, such as a new member or a conversation.
+    """
+
+    members: int = 0
+    change: int = 0
+    active_on: date | None = None
+    vacancies: list[str] = field(default_factory=list)
+    follow_up_days: list[date] = field(default_factory=list)
+
+    def add_active_day(self, day: date | None) -> None:
+        if day is not None and (self.active_on is None or day > self.active_on):
+            self.active_on = day
+
+
+def list_support_needs(session: Session, tree: Tree, unit: str, today: date) -> list[NeedResponse]:
+    """Return the child units of `unit`, greatest need for support first.
+
+    The need is a score for vacancies, inactivity and falling membership. In a tie, the unit that
+    lost the largest share of its members comes first. Units without members come last.
+    """
+    tree.check_known(unit)
+    children = [node for code in tree.children(unit) if (node := tree.get(code)) and node.open]
+    followed_up = [node for node in children if node.kind in FOLLOWED_UP_KINDS]
+    activities = _activities(session, tree, [node.code for node in followed_up], today - YEAR)
+    needs = [_need(node, activities[node.code], today) for node in followed_up]
+    return sorted(needs, key=_neediest_first)
+
+
+def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> NeedResponse:
+    node = tree.check_known(unit)
+    return _need(node, _activities(session, tree, [unit], today - YEAR)[unit], today)
+
+
+def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
+    inactive = activity.active_on is None or activity.active_on < today - INACTIVE_AFTER
+    need = len(activity.vacancies) + inactive + (activity.change < 0)
+    return NeedResponse(
+        unit=node.code,
+        name=node.name,
+        need=need if activity.members else 0,
+        vacancies=activity.vacancies,
+        silent=inactive,
+        heard_on=activity.active_on,
+        members=activity.members,
+        members_a_year_ago=activity.members - activity.change,
+        open_follow_ups=len(activity.follow_up_days),
+        follow_up_on=min(activity.follow_up_days, default=None),
+    )
+
+
+def _neediest_first(need: NeedResponse) -> tuple[bool, int, float, str]:
+    share = need.members / need.members_a_year_ago if need.members_a_year_ago else 1.0
+    return not need.members, -need.need, share, need.unit
+
+
+def _activities(
+    session: Session, tree: Tree, children: list[str], since: date
+) -> dict[str, UnitActivity]:
+    activities = {child: UnitActivity() for child in children}
+    by_unit = {code: activities[child] for child in children for code in tree.subtree(child)}
+    for unit, members, change, joined_on in session.execute(_member_counts(by_unit, since)):
+        by_unit[unit].members += members
+        by_unit[unit].change += change
+        by_unit[unit].add_active_day(joined_on)
+    for unit, *days in _last_signs_of_life(session, by_unit, since):
+        for day in days:
+            by_unit[unit].add_active_day(day)
+    for child, roles in vacancies_of_units(session, children).items():
+        activities[child].vacancies = roles
+    is_open = FollowUp.ended_on.is_(None) & ~FollowUp.voided
+    agreements = select(FollowUp.unit, FollowUp.until).where(FollowUp.unit.in_(by_unit), is_open)
+    for unit, until in session.execute(agreements):
+        by_unit[unit].follow_up_days.append(until)
+    return activities
+
+
+def _last_signs_of_life(session: Session, units: Collection[str], since: date) -> Iterable[Any]:
+    """Return one row per unit: the unit code, then the last date of each kind of activity.
+
+    Dates before `since` are ignored. New memberships do not count as activity here.
+    """
+    fulfilled = select(func.max(Commitment.fulfilled_on)).where(
+        Commitment.unit == Unit.code, Commitment.fulfilled_on > since
+    )
+    # An assignment can start in the future.
+    appointed = select(func.max(Assignment.started_on)).where(
+        Assignment.unit == Unit.code,
+        ~Assignment.voided,
+        Assignment.started_on.between(since, since + YEAR),
+    )
+    days = [fulfilled.scalar_subquery(), appointed.scalar_subquery()]
+    days += (last_day(fact, since) for fact in SIGNS_OF_LIFE)
+    return session.execute(select(Unit.code, *days).where(Unit.code.in_(units)))
+
+
+def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:
+    """Select the member count, net growth and latest join date of each unit.
+
+    `since` is the date from which growth is measured. Past counts are not stored, so growth is
+    computed from the members who joined, left or moved.
+    """
+
+    def changes(
+        sign: int, unit: InstrumentedAttribute[str], day: InstrumentedAttribute[Any]
+    ) -> Select[Any]:
+        last_join = func.max(day) if day.key == "joined_on" else NO_DAY
+        query = select(unit, literal(0), sign * func.count(), last_join)
+        if unit.class_ is not Member:
+            query = query.join_from(unit.class_, Member, Member.id == unit.class_.member_id)
+        # Skip merged members, because they are duplicates and would be counted twice.
+        return query.where(unit.in_(units), day > since, Member.status != "merged").group_by(unit)
+
+    now = select(Member.unit, func.count(), literal(0), NO_DAY)
+    return union_all(
+        now.where(Member.unit.in_(units), Member.status == "member").group_by(Member.unit),
+        changes(1, Member.joined_unit, Member.joined_on),
+        changes(-1, Member.unit, Member.left_on).where(Member.status.in_(("left", "erased"))),
+        changes(1, PastMembership.unit, PastMembership.joined_on),
+        changes(-1, PastMembership.left_unit, PastMembership.left_on),
+        changes(1, Transfer.to_unit, Transfer.on),
+        changes(-1, Transfer.from_unit, Transfer.on),
+    )

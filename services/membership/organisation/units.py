@@ -1,0 +1,394 @@
+"""The units and their history. Membership owns them, and the other services copy them."""
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+
+from marshmallow import ValidationError, validate
+from marshmallow.validate import Length
+from sqlalchemy import ForeignKey, Select, String, func, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock, context
+from infra.chunks import in_chunks
+from infra.database import Base, insert_ignore
+from infra.database.paging import Page, page
+from infra.database.queries import matches
+from infra.errors import Conflict, Invalid, NotFound, invalid
+from infra.events import outbox
+from infra.organisation.tree import KINDS, ROOT, Tree, check_open_unit
+from infra.organisation.unit_history import Place, resolve_places
+from infra.organisation.units import TreeVersion, Unit, changed, load_tree
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.fields import Count, Flag, Text, UnitCode, Version, Word
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
+from services.membership.events import MembershipFact
+from services.membership.member_record.member import Member
+from services.membership.organisation.organisation_file import (
+    MAX_POPULATION,
+    PARENT_KIND,
+    EditionUnit,
+    check_organisation,
+)
+from services.membership.posts.assignments import end_assignments_of_unit
+
+MAX_UNITS = 5000
+
+UnitName = Annotated[str, Text(1, 200, metadata={"examples": ["Malmö"]})]
+UnitKind = Annotated[str, Word(*KINDS)]
+Population = Annotated[int, Count(0, MAX_POPULATION)]
+
+FIRST_DAY = date(1900, 1, 1)
+"""The start date given to units in the initial load.
+
+The date is far in the past, so that these units are valid on the date of any event.
+"""
+
+
+MUNICIPALITY_CODE = re.compile(r"[0-9]{4}\Z")
+
+EDITION_FIELDS = ("name", "kind", "parent", "population")
+CLOSED_WHEN_MISSING = ("district", "branch")
+"""Units of these kinds are closed if a newly loaded organisation file omits them."""
+
+
+UNITS_PER_PART = 100
+
+
+class UnitVersion(Base):
+    """Records which parent a unit had in a given version of the unit."""
+
+    __tablename__ = "unit_version"
+
+    unit: Mapped[str] = mapped_column(ForeignKey("unit.code"), primary_key=True)
+    version: Mapped[int] = mapped_column(primary_key=True)
+    parent: Mapped[str | None] = mapped_column(String(64))
+    valid_from: Mapped[date]
+
+
+@dataclass(frozen=True, kw_only=True)
+class EditionRequest:
+    national: bool = True
+    units: Annotated[list[EditionUnit], Length(max=MAX_UNITS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class EditionResponse:
+    registered: int
+    changed: int
+    closed: int
+    unchanged: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitRequest(EditionUnit):
+    parent: UnitCode
+    on: date | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitPatch:
+    on: date
+    name: str | None = None
+    parent: UnitCode | None = None
+    open: Annotated[
+        bool | None, Flag(validate=validate.Equal(False, error="A unit can be closed, not opened."))
+    ] = None
+
+    def __post_init__(self) -> None:
+        if self.name is None and self.parent is None and self.open is None:
+            raise ValidationError("Send `name`, `parent` or `open`.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitResponse(EditionUnit):
+    open: bool
+    version: int
+    valid_from: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitsQuery(Paging):
+    kind: Annotated[str | None, Word(*KINDS)] = None
+    parent: UnitCode | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitFact(MembershipFact):
+    """The state of a unit, effective from `valid_from`."""
+
+    code: UnitCode
+    name: UnitName
+    kind: UnitKind
+    parent: UnitCode | None = None
+    population: Population | None = None
+    open: bool
+    version: Version
+    valid_from: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitRegistered(UnitFact, subject="unit/{code}"):
+    """A unit was added to the organisation. `valid_from` is its first day."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitChanged(UnitFact, subject="unit/{code}"):
+    """A unit was renamed, moved, closed or reopened, effective from `valid_from`."""
+
+
+def lock_tree(session: Session) -> Tree:
+    """Lock and return the unit tree. Call this before anything else in the transaction."""
+    session.scalars(select(TreeVersion.version).with_for_update()).one()
+    return load_tree(session)
+
+
+def load_edition(session: Session, units: Sequence[EditionUnit], national: bool) -> EditionResponse:
+    """Update the unit tree to match `units`, and return the number of changes by kind.
+
+    Raises Conflict if a unit to be closed still has members or open sub-units.
+    """
+    check_organisation(units, national=national)
+    tree = lock_tree(session)
+    known = {
+        unit.code: unit
+        for codes in in_chunks((node.code for node in tree), UNITS_PER_PART)
+        for unit in session.scalars(select(Unit).where(Unit.code.in_(codes)))
+    }
+    _check_kinds(units, known)
+    today = clock.today() if known else FIRST_DAY
+    # Parents first, since subscribers apply the events in this order.
+    ordered = sorted(units, key=lambda unit: (KINDS.index(unit.kind), unit.code))
+    new = [unit for unit in ordered if unit.code not in known]
+    for part in in_chunks(new, UNITS_PER_PART):
+        _insert(session, part, today)
+    updated = [unit for unit in ordered if unit.code in known and _differs(known[unit.code], unit)]
+    for part in in_chunks(updated, UNITS_PER_PART):
+        for request in part:
+            values = {name: getattr(request, name) for name in EDITION_FIELDS}
+            _update(known[request.code], today, open=True, **values)
+        _publish_changes(session, [known[request.code] for request in part])
+    closed = _close_missing(session, tree, known, {unit.code for unit in units}, today)
+    _publish_changes(session, closed)
+    if new or updated or closed:
+        changed(session)
+    return EditionResponse(
+        registered=len(new),
+        changed=len(updated),
+        closed=len(closed),
+        unchanged=len(units) - len(new) - len(updated),
+    )
+
+
+def _check_kinds(units: Sequence[EditionUnit], known: Mapping[str, Unit]) -> None:
+    errors = {
+        f"units.{index}.kind": ["The unit exists with another kind."]
+        for index, unit in enumerate(units)
+        if unit.code in known and known[unit.code].kind != unit.kind
+    }
+    if errors:
+        raise Invalid("The edition is wrong. Nothing was changed.", errors)
+
+
+def register_unit(session: Session, tree: Tree, request: UnitRequest) -> tuple[Unit, bool]:
+    """Add a unit. Returns the unit and whether it is new.
+
+    `tree` must come from `lock_tree`.
+    """
+    known = session.get(Unit, request.code)
+    if known is not None:
+        if _differs(known, request) or request.on not in (None, known.valid_from):
+            raise Conflict("Another unit has this code. Choose another.")
+        return known, False
+    if request.kind == "party":
+        raise invalid("kind", "Only an edition can add the party.")
+    if request.kind != "branch" and MUNICIPALITY_CODE.match(request.code):
+        raise invalid(
+            "code", "Four digits are the code of a municipality's branch. Choose another code."
+        )
+    prefix = f"{request.parent}-"
+    is_unit_scoped = context.current().unit not in (None, ROOT)
+    if request.kind != "branch" and is_unit_scoped and not request.code.startswith(prefix):
+        # Require the parent's code as a prefix, so that a branch cannot take a code that another
+        # unit needs.
+        raise invalid("code", f"Begin the code with `{prefix}`, the code of the unit above.")
+    day = request.on or clock.today()
+    check_not_future("on", day)
+    check_open_unit(tree, request.parent, [PARENT_KIND[request.kind]], "parent")
+    _insert(session, [request], day)
+    changed(session)
+    return get_unit(session, request.code), True
+
+
+def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> tuple[Unit, bool]:
+    """Rename, move or close a unit. Returns (unit, changed).
+
+    The `tree` argument must come from `lock_tree`.
+
+    The change takes effect on the date in the request. A backdated move applies until the unit's
+    next recorded move. A backdated rename takes effect no earlier than the unit's latest recorded
+    change.
+
+    Raises Conflict if the unit is already closed. Also raises Conflict on closing a unit that has
+    members or open sub-units.
+    """
+    unit, on = get_unit(session, code), request.on
+    name = unit.name if request.name is None else request.name
+    closing = request.open is False and unit.open
+    history = parent_history(session, code)
+    moves = versions_after_move(history, on, request.parent) if request.parent else []
+    if name == unit.name and not closing and not moves:
+        return unit, False
+    if not unit.open:
+        raise Conflict("The unit is closed.")
+    check_not_future("on", on)
+    check_not_before("on", on, history[0].valid_from, "the unit's first known day")
+    if request.parent and moves:
+        _check_move(tree, unit, request.parent)
+    if closing:
+        check_not_before("on", on, history[-1].valid_from, "the unit's latest move")
+        if unit.parent is None:
+            raise Conflict("The party cannot be closed.")
+        _check_empty(session, tree, {unit.code})
+    latest = on if closing else max(on, unit.valid_from)
+    for valid_from, parent in moves or [Place(latest, unit.parent)]:
+        _update(unit, valid_from, name=name, parent=parent, open=unit.open and not closing)
+        _publish_changes(session, [unit])
+    if closing:
+        end_assignments_of_unit(session, unit.code, on)
+    changed(session)
+    return unit, True
+
+
+def get_unit(session: Session, code: str) -> Unit:
+    """Return the unit with this code. Raises NotFound if there is none."""
+    # Skip the query for malformed codes, because PostgreSQL rejects NUL characters.
+    unit = session.get(Unit, code) if code.replace("-", "").isalnum() else None
+    if unit is None:
+        raise NotFound("There is no such unit.")
+    return unit
+
+
+def list_units(session: Session, query: UnitsQuery) -> Page[Unit]:
+    statement: Select[Unit] = select(Unit).where(*matches(Unit, query, "kind", "parent"))
+    return page(session, statement, (Unit.code,), query, ascending=True)
+
+
+def _check_move(tree: Tree, unit: Unit, parent: str) -> None:
+    if unit.parent is None:
+        raise invalid("parent", "The party has no parent.")
+    if tree.within(parent, unit.code):
+        raise invalid("parent", "The unit would be below itself. Use another parent.")
+    check_open_unit(tree, parent, [PARENT_KIND[unit.kind]], "parent")
+
+
+def _check_empty(
+    session: Session, tree: Tree, codes: Collection[str], listed: Collection[str] = ()
+) -> None:
+    """Raise Conflict if any of these units has members or open child units.
+
+    Child units whose codes are in the `listed` argument are ignored.
+    """
+    children = [tree.get(child) for code in codes for child in tree.children(code)]
+    units = sum(1 for node in children if node and node.open and node.code not in listed)
+    query = select(func.count()).where(Member.unit.in_(codes), Member.status == "member")
+    members = session.scalar(query) or 0
+    if members or units:
+        conflict = Conflict(
+            f"Only an empty unit can close: {members} members, {units} open units. "
+            "Transfer the members, and move or close the units below."
+        )
+        conflict.more["members"] = members
+        raise conflict
+
+
+def _close_missing(
+    session: Session, tree: Tree, known: dict[str, Unit], listed: set[str], day: date
+) -> list[Unit]:
+    """Close the open districts and branches that are missing from the given unit codes."""
+    missing = [
+        unit
+        for code, unit in sorted(known.items())
+        if unit.open and unit.kind in CLOSED_WHEN_MISSING and code not in listed
+    ]
+    codes = {unit.code for unit in missing}
+    if codes:
+        _check_empty(session, tree, codes, codes | listed)
+    for unit in missing:
+        _update(unit, day, open=False)
+        end_assignments_of_unit(session, unit.code, day)
+    return missing
+
+
+def _differs(unit: Unit, request: EditionUnit) -> bool:
+    same = all(getattr(unit, name) == getattr(request, name) for name in EDITION_FIELDS)
+    return not (same and unit.open)
+
+
+def _insert(session: Session, requests: Sequence[EditionUnit], day: date) -> None:
+    units = []
+    for request in requests:
+        values = {name: getattr(request, name) for name in EDITION_FIELDS}
+        units.append(Unit(code=request.code, **values, open=True, version=1, valid_from=day))
+    session.add_all(units)
+    session.flush()
+    store_versions(session, units)
+    outbox.append(session, *(from_attributes(UnitRegistered, unit) for unit in units))
+
+
+def _publish_changes(session: Session, units: Sequence[Unit]) -> None:
+    store_versions(session, units)
+    outbox.append(session, *(from_attributes(UnitChanged, unit) for unit in units))
+
+
+def _update(unit: Unit, day: date, **values: object) -> None:
+    for name, value in values.items():
+        setattr(unit, name, value)
+    unit.version += 1
+    unit.valid_from = day
+
+
+def store_versions(session: Session, units: Iterable[Unit]) -> None:
+    versions = [
+        UnitVersion(
+            unit=unit.code, version=unit.version, parent=unit.parent, valid_from=unit.valid_from
+        )
+        for unit in units
+    ]
+    insert_ignore(session, UnitVersion, versions, "unit")
+
+
+def parent_history(session: Session, unit: str) -> list[Place]:
+    """Return the unit's parents over time, earliest first.
+
+    A backdated version overrides all previously recorded versions with the same or a later
+    effective date.
+    """
+    query = select(UnitVersion.valid_from, UnitVersion.parent).where(UnitVersion.unit == unit)
+    rows = session.execute(query.order_by(UnitVersion.version))
+    return resolve_places(Place(*row) for row in rows)
+
+
+def versions_after_move(history: Sequence[Place], on: date, parent: str) -> list[Place]:
+    """Return the unit versions needed to record a move to a new parent on a given date.
+
+    Moves with later dates are preserved. The list is empty if the unit already had that parent on
+    that date.
+    """
+    earlier = [each for each in history if each.valid_from <= on] or [history[0]]
+    if earlier[-1].parent == parent:
+        return []
+    later = [each for each in history if each.valid_from > on]
+    if later and later[0].parent == parent:
+        # The next recorded move goes to the same parent, so this move replaces it with an earlier
+        # date.
+        later = later[1:]
+    versions = [Place(on, parent), *later]
+    if history[-1].parent == parent:
+        # A version only counts as a move if its parent differs from the previous version's, so
+        # publish the old parent first.
+        versions.insert(0, Place(on, earlier[-1].parent))
+    return versions

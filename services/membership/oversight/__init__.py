@@ -1,1 +1,0 @@
-"""Shows the audit to chairs, and tells them when somebody reads much."""

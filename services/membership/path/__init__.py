@@ -1,1 +1,0 @@
-"""Counts the path from curious to active, and how many new members stay."""

@@ -1,1 +1,0 @@
-"""Protects personal data with encryption, blind indexes, scopes and an access log."""

@@ -1,0 +1,1 @@
+"""Posts, volunteer tasks, mentors and nominations."""

@@ -1,0 +1,95 @@
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from infra.organisation.posts import POSTS
+from infra.validation.fields import UnitCode, Word
+from services.membership.events import MembershipFact
+from services.membership.member_record.events import Revision
+
+ROLES = (
+    "elected_post",
+    *POSTS,
+    "union_committee",
+    "nominating_committee",
+    "mentor",
+    "activity_leader",
+    "volunteer_organisation",
+    "volunteer_campaign",
+    "volunteer_administration",
+    "local",
+)
+
+TASK_ROLES = (
+    "mentor",
+    "activity_leader",
+    "volunteer_organisation",
+    "volunteer_campaign",
+    "volunteer_administration",
+    "local",
+)
+"""The roles that count as volunteer tasks. All other roles are formal positions."""
+
+
+SPHERES = ("party", "public")
+Role = Annotated[str, Word(*ROLES)]
+Sphere = Annotated[str, Word(*SPHERES)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
+    """A member started an assignment (a role or a task) in a unit.
+
+    `first` is true for the member's first assignment. `days_since_joined` counts from the member's
+    latest join date. `imported` is true if it came from a file, and its holder is then not invited.
+    """
+
+    assignment_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    role: Role
+    sphere: Sphere | None = None
+    started_on: date
+    first: bool
+    days_since_joined: int
+    revision: Revision | None = None
+    imported: bool | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AssignmentEnded(MembershipFact, subject="assignment/{assignment_id}"):
+    """An assignment ended.
+
+    `first` and `days_since_joined` have the same values as in the start event.
+    """
+
+    assignment_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    role: Role
+    sphere: Sphere | None = None
+    ended_on: date
+    first: bool
+    days_since_joined: int
+    revision: Revision | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AssignmentVoided(MembershipFact, subject="assignment/{assignment_id}"):
+    """The earlier events about an assignment were wrong.
+
+    Subscribers should undo its start and end events. If the assignment was corrected rather than
+    removed, new events with this `revision` follow.
+    """
+
+    assignment_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    role: Role
+    sphere: Sphere | None = None
+    started_on: date
+    first: bool
+    days_since_joined: int
+    revision: Revision
+    ended_on: date | None = None

@@ -1,0 +1,299 @@
+"""Mentors of new members."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, ForeignKey, Select, String, delete, exists, func, or_, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database.idempotent_create import Replayable, create_one, matches_request
+from infra.database.paging import Page, page
+from infra.database.queries import agrees, get_row, is_within
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.ids import new_id
+from infra.organisation.tree import Tree, check_open_unit
+from infra.validation.fields import NewId, QueryFlag, UnitCode
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, from_attributes
+from services.membership.events import MembershipFact
+from services.membership.member_record.member import Member
+from services.membership.member_record.queries import is_hidden_role, lock_eligible_member
+from services.membership.member_record.vault import Vault
+from services.membership.posts.models import Assignment, Term
+
+
+class Mentorship(Term, Replayable):
+    """Links a mentee to a mentor. A mentee can have only one open mentorship."""
+
+    __tablename__ = "mentorship"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    mentor_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"))
+    mentee_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"))
+    unit: Mapped[str] = mapped_column(String(64))
+
+
+@dataclass(frozen=True, kw_only=True)
+class MentorshipRequest:
+    id: NewId = field(default_factory=new_id)
+    mentor_id: UUID
+    mentee_id: UUID
+    unit: UnitCode
+    started_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class MentorshipResponse(MentorshipRequest):
+    ended_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedMentorship(MentorshipResponse):
+    """The names require the `X-Purpose` header and the `membership:names` scope."""
+
+    mentor_name: str | None = UNSET
+    mentee_name: str | None = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedMentor:
+    """A member's assignment as a mentor. `mentees` counts their open mentorships.
+
+    The name requires the `X-Purpose` header and the `membership:names` scope.
+    """
+
+    id: UUID
+    member_id: UUID
+    unit: UnitCode
+    started_on: date
+    mentees: int
+    name: str | None = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class MentorshipsQuery(UnitPageQuery):
+    """Filters for listing mentorships. `member_id` matches the mentor or the mentee."""
+
+    member_id: UUID | None = None
+    open: QueryFlag | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class MentorshipStarted(MembershipFact, subject="mentorship/{mentorship_id}"):
+    """A member got a mentor."""
+
+    mentorship_id: UUID
+    unit: UnitCode
+    started_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class MentorshipEnded(MembershipFact, subject="mentorship/{mentorship_id}"):
+    """A mentorship ended."""
+
+    mentorship_id: UUID
+    unit: UnitCode
+    ended_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class MentorshipVoided(MembershipFact, subject="mentorship/{mentorship_id}"):
+    """A mentorship was ended by mistake on `ended_on`, and has been reopened.
+
+    Subscribers should undo the mentorship's start and end events. New events with the mentorship's
+    current state follow.
+    """
+
+    mentorship_id: UUID
+    unit: UnitCode
+    started_on: date
+    ended_on: date
+
+
+def lock_open_mentorships(session: Session, member_id: UUID) -> Sequence[Mentorship]:
+    """Lock and return the open mentorships in which the member is mentor or mentee."""
+    query = select(Mentorship).where(involves(member_id), Mentorship.ended_on.is_(None))
+    return session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
+
+
+def list_mentorships(session: Session, tree: Tree, query: MentorshipsQuery) -> Page[Mentorship]:
+    """Return the mentorships of a unit and its descendants, latest start first."""
+    statement = select_mentorships(tree, query)
+    return page(session, statement, (Mentorship.started_on, Mentorship.id), query)
+
+
+def select_mentorships(tree: Tree, query: MentorshipsQuery) -> Select[Mentorship]:
+    statement: Select[Mentorship] = select(Mentorship).where(
+        is_within(Mentorship.unit, tree, query.unit),
+        agrees(Mentorship.ended_on.is_(None), query.open),
+        ~is_hidden_role(Mentorship.mentor_id, Mentorship.unit),
+        ~is_hidden_role(Mentorship.mentee_id, Mentorship.unit),
+    )
+    if query.member_id is not None:
+        statement = statement.where(involves(query.member_id))
+    return statement
+
+
+def count_mentees(
+    session: Session, tree: Tree, unit: str, mentor_ids: Collection[UUID]
+) -> dict[UUID, int]:
+    """Count each mentor's open mentorships in a unit and its descendants."""
+    rows = select_mentorships(tree, MentorshipsQuery(unit=unit, open=True)).subquery()
+    query = select(rows.c.mentor_id, func.count()).where(rows.c.mentor_id.in_(mentor_ids))
+    counts = session.execute(query.group_by(rows.c.mentor_id)).all()
+    return dict.fromkeys(mentor_ids, 0) | dict(counts)
+
+
+def involves(member_id: UUID) -> ColumnElement[bool]:
+    return or_(Mentorship.mentor_id == member_id, Mentorship.mentee_id == member_id)
+
+
+def start_mentorship(
+    session: Session, tree: Tree, request: MentorshipRequest
+) -> tuple[Mentorship, bool]:
+    mentorship, new = create_one(
+        session,
+        Mentorship(**vars(request)),
+        check=lambda: _check(session, tree, request),
+        is_replay=lambda stored: matches_request(stored, request),
+    )
+    if new:
+        outbox.append(session, _started(mentorship))
+    return mentorship, new
+
+
+def end_mentorship(
+    session: Session, mentorship_id: UUID, ended_on: date
+) -> tuple[Mentorship, bool]:
+    """End a mentorship. Return (mentorship, changed).
+
+    `changed` is False if the mentorship had already ended on that day.
+    """
+    mentorship = get_row(session, Mentorship, mentorship_id, lock=True)
+    new = mentorship.end(ended_on)
+    if new:
+        outbox.append(session, _ended(mentorship))
+    return mentorship, new
+
+
+def end_mentorships(session: Session, mentorships: Sequence[Mentorship], on: date) -> None:
+    """End open mentorships on the given day.
+
+    A mentorship that starts after that day is ended on its start date.
+    """
+    for mentorship in mentorships:
+        mentorship.ended_on = max(on, mentorship.started_on)
+    outbox.append(session, *map(_ended, mentorships))
+
+
+def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict[UUID, str]:
+    """Reopen the mentorships that ended because the member left on `left_on`.
+
+    Returns the reason for each mentorship that cannot be reopened.
+    """
+    refusals = {}
+    query = select(Mentorship).where(involves(member_id), Mentorship.ended_by_leave == left_on)
+    for mentorship in session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
+        both = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
+        is_member = select(func.count()).where(both, Member.status == "member")
+        if session.scalar(is_member) != 2:
+            refusals[mentorship.id] = "The other member has left."
+        elif _has_mentor(session, mentorship):
+            refusals[mentorship.id] = "The mentee has another mentor."
+        else:
+            voided = from_attributes(MentorshipVoided, mentorship, mentorship_id=mentorship.id)
+            mentorship.ended_on = mentorship.ended_by_leave = None
+            outbox.append(session, voided, _started(mentorship))
+    return refusals
+
+
+def export_mentorships(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    """The member's mentorships, without the id of the other member."""
+    query = select(Mentorship).where(involves(member_id))
+    return [
+        {
+            "id": mentorship.id,
+            "as": "mentor" if mentorship.mentor_id == member_id else "mentee",
+            "unit": mentorship.unit,
+            "started_on": mentorship.started_on,
+            "ended_on": mentorship.ended_on,
+        }
+        for mentorship in session.scalars(query.order_by(Mentorship.started_on, Mentorship.id))
+    ]
+
+
+def erase_mentorships(session: Session, member_id: UUID) -> None:
+    session.execute(delete(Mentorship).where(involves(member_id)))
+
+
+def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None:
+    """Move all mentorships from the member `from_id` to the member `into_id`.
+
+    An open mentorship between these two members is ended. If both members have a mentor, the
+    mentorship of `from_id` is also ended.
+    """
+    query = select(Mentorship).where(or_(involves(from_id), involves(into_id)))
+    mentorships = session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
+    open_ones = [mentorship for mentorship in mentorships if mentorship.ended_on is None]
+    has_mentor = any(mentorship.mentee_id == into_id for mentorship in open_ones)
+    ending = []
+    for mentorship in open_ones:
+        is_between = {mentorship.mentor_id, mentorship.mentee_id} == {from_id, into_id}
+        if is_between or (has_mentor and mentorship.mentee_id == from_id):
+            ending.append(mentorship)
+    end_mentorships(session, ending, clock.today())
+    for mentorship in mentorships:
+        if mentorship.mentor_id == from_id:
+            mentorship.mentor_id = into_id
+        if mentorship.mentee_id == from_id:
+            mentorship.mentee_id = into_id
+
+
+def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
+    if request.mentor_id == request.mentee_id:
+        raise invalid("mentor_id", "Use the id of another member than the mentee.")
+    check_open_unit(tree, request.unit)
+    # Lock in id order, so that two transactions cannot deadlock.
+    members = select(Member.id).where(Member.id.in_((request.mentor_id, request.mentee_id)))
+    session.execute(members.order_by(Member.id).with_for_update())
+    lock_eligible_member(
+        session, tree, request.mentee_id, request.unit, "mentee_id", request.started_on
+    )
+    # Former, unknown and hidden members fail this check too. All failures get the same error, so
+    # that it reveals nothing about members of other units.
+    is_mentor = exists().where(
+        Assignment.member_id == request.mentor_id,
+        Assignment.role == "mentor",
+        Assignment.unit.in_(tree.path(request.unit)),
+        Assignment.started_on <= request.started_on,
+        Assignment.ended_on.is_(None),
+    )
+    if (
+        not session.scalar(select(is_mentor))
+        or session.get_one(Member, request.mentor_id).is_hidden
+    ):
+        raise invalid("mentor_id", "There is no such mentor in the unit on that day.")
+    if _has_mentor(session, request):
+        raise Conflict("The mentee has a mentor at that time. End that mentorship first.")
+
+
+def _has_mentor(session: Session, mentorship: Mentorship | MentorshipRequest) -> bool:
+    """Return whether the mentee has another mentor on or after this mentorship's start."""
+    others = exists().where(
+        Mentorship.id != mentorship.id,
+        Mentorship.mentee_id == mentorship.mentee_id,
+        or_(Mentorship.ended_on.is_(None), Mentorship.ended_on > mentorship.started_on),
+    )
+    return bool(session.scalar(select(others)))
+
+
+def _started(mentorship: Mentorship) -> MentorshipStarted:
+    return from_attributes(MentorshipStarted, mentorship, mentorship_id=mentorship.id)
+
+
+def _ended(mentorship: Mentorship) -> MentorshipEnded:
+    return from_attributes(MentorshipEnded, mentorship, mentorship_id=mentorship.id)

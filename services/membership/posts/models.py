@@ -1,0 +1,74 @@
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import ForeignKey, String, false
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra.database.idempotent_create import Replayable
+from infra.errors import Conflict
+from infra.validation.date_checks import check_not_before, check_not_future
+
+UNIT_KINDS_OF_ROLE = {
+    "welcome_officer": ("district", "branch", "association"),
+    "programme_officer": ("branch",),
+    "union_leader": ("branch",),
+}
+"""Maps each required role to the kinds of unit that should fill it."""
+
+
+OFFICER_ROLES = tuple(UNIT_KINDS_OF_ROLE)
+"""The roles that the programme asks for. A unit that lacks one needs support."""
+
+
+class Term:
+    """Mixin for rows with a start date and an optional end date.
+
+    If the row ended because the member left the party, `ended_by_leave` is the date they left.
+    """
+
+    started_on: Mapped[date]
+    ended_on: Mapped[date | None]
+    ended_by_leave: Mapped[date | None]
+
+    def end(self, on: date) -> bool:
+        """End the term on the given day. Returns False if it already ended on that day."""
+        if self.ended_on == on:
+            return False
+        if self.ended_on is not None:
+            raise Conflict("It has already ended, on another day. The first day stays.")
+        check_not_future("ended_on", on)
+        check_not_before("ended_on", on, self.started_on, "it started")
+        self.ended_on = on
+        return True
+
+
+class Assignment(Term, Replayable):
+    """A role or a task that a member holds in a unit.
+
+    `post` names a position that only one member can hold at a time, and is None for other roles.
+    `first` marks the member's first assignment. `days_since_joined` is the number of days from the
+    member's join date to `started_on`.
+
+    `grade` and `experience` are an evaluation of the role. `voided` marks an assignment that was
+    entered by mistake. `revision` increases with each correction.
+    """
+
+    __tablename__ = "assignment"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"))
+    unit: Mapped[str] = mapped_column(String(64))
+    role: Mapped[str] = mapped_column(String(40))
+    title: Mapped[str | None] = mapped_column(String(80))
+    sphere: Mapped[str | None] = mapped_column(String(10))
+    area: Mapped[str | None] = mapped_column(String(80))
+    question: Mapped[str | None] = mapped_column(String(80))
+    task_id: Mapped[UUID | None]
+    post: Mapped[str | None] = mapped_column(String(255))
+    mandate_until: Mapped[date | None]
+    first: Mapped[bool]
+    days_since_joined: Mapped[int]
+    grade: Mapped[int | None]
+    experience: Mapped[str | None] = mapped_column(String(1000))
+    voided: Mapped[bool] = mapped_column(server_default=false())
+    revision: Mapped[int | None]

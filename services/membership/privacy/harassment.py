@@ -1,0 +1,198 @@
+"""Reports of harassment, which only two named members can read."""
+
+from collections import Counter
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow.validate import Length
+from sqlalchemy import exists, func, or_, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import upsert_all
+from infra.database.idempotent_create import create_one
+from infra.database.paging import Page, page
+from infra.errors import TooManyRequests, invalid
+from infra.events import outbox
+from infra.ids import new_id
+from infra.organisation.tree import Tree, check_open_unit
+from infra.validation.fields import NewId, Text, UnitCode, check_distinct
+from infra.validation.query_strings import Paging
+from services.membership.events import MembershipFact
+from services.membership.member_record.audit_log import record
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.posts.report_recipients import (
+    HarassmentContacts,
+    HarassmentReport,
+    RecipientChanged,
+    release_recipients,
+)
+
+CONTACT_KINDS = ("party", "district")
+"""The kinds of unit that can name contacts."""
+
+
+MAX_DAILY_REPORTS = 10
+
+
+@dataclass(frozen=True, kw_only=True)
+class ContactsRequest:
+    members: Annotated[list[UUID], Length(2, 2), check_distinct]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ContactsResponse:
+    unit: UnitCode
+    members: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnContacts:
+    """A unit to which the member can report. `names` lacks a protected identity."""
+
+    unit: UnitCode
+    unit_name: str
+    names: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnContactsResponse:
+    """`is_recipient` is true if the member receives reports themselves, or has some to read."""
+
+    is_recipient: bool
+    units: list[OwnContacts]
+
+
+@dataclass(frozen=True, kw_only=True)
+class HarassmentReportRequest:
+    """A harassment report to submit.
+
+    `unit` must be the party or the member's district, and must have harassment contacts.
+    """
+
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    text: Annotated[str, Text(high=10_000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReceiptResponse:
+    id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class HarassmentReportResponse:
+    id: UUID
+    unit: UnitCode
+    unit_name: str
+    text: str
+    reported_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecipientsAlerted(MembershipFact, subject="unit/{unit}", anonymous=True):
+    """These members have a harassment report to read. The event's time is only the day."""
+
+    unit: UnitCode
+    member_ids: list[UUID]
+
+
+def name_contacts(
+    session: Session, tree: Tree, unit: str, members: Collection[UUID]
+) -> HarassmentContacts:
+    """Replace a unit's two harassment contacts. Existing reports keep their recipients."""
+    check_open_unit(tree, unit, CONTACT_KINDS)
+    if not _are_members(session, members):
+        raise invalid("members", "Use the ids of two present members.")
+    first, second = members
+    row = {"unit": unit, "first": first, "second": second}
+    before = session.get(HarassmentContacts, unit)
+    former = before.members if before else []
+    new = [each for each in members if each not in former]
+    for member_id in new:
+        session.get_one(Member, member_id).check_visible()
+    record(session, "recipient_named", unit, new)
+    upsert_all(session, HarassmentContacts, [row], "first", "second")
+    for member_id in new:
+        outbox.append(session, RecipientChanged(member_id=member_id, is_recipient=True))
+    release_recipients(session, former)
+    return HarassmentContacts(**row)
+
+
+def contacts_above(session: Session, tree: Tree, unit: str) -> list[HarassmentContacts]:
+    """Return the contacts to whom a unit's members can report, the nearest first."""
+    named = (session.get(HarassmentContacts, code) for code in tree.path(unit))
+    return [each for each in named if each and _are_members(session, each.members)]
+
+
+def list_contacts(session: Session, query: Paging) -> Page[HarassmentContacts]:
+    """Return the harassment contacts of each unit where both are still party members."""
+    present = select(Member.id).where(Member.status == "member")
+    statement = select(HarassmentContacts).where(
+        present.where(Member.id == HarassmentContacts.first).exists(),
+        present.where(Member.id == HarassmentContacts.second).exists(),
+    )
+    return page(session, statement, (HarassmentContacts.unit,), query, ascending=True)
+
+
+def report_harassment(
+    session: Session, vault: Vault, request: HarassmentReportRequest
+) -> tuple[HarassmentReport, bool]:
+    content = {"unit": request.unit, "text": request.text}
+    report = HarassmentReport(
+        id=request.id,
+        content=vault.encrypt({**content, "reported_at": clock.rfc3339(clock.now())}),
+        digest=vault.digest("harassment_report", content),
+    )
+
+    def address() -> None:
+        # Readings are logged under the report's id, and would appear in that member's access log.
+        if session.get(Member, request.id) is not None:
+            raise invalid("id", "This id is in use. Send a new one.")
+        contacts = session.get(HarassmentContacts, request.unit)
+        if contacts is None or not _are_members(session, contacts.members):
+            message = "The unit has no two recipients. GET /me/harassment-contacts lists others."
+            raise invalid("unit", message)
+        report.first, report.second = contacts.members
+
+    stored, is_new = create_one(
+        session, report, check=address, is_replay=lambda stored: stored.digest == report.digest
+    )
+    if is_new:
+        outbox.append(session, RecipientsAlerted(unit=request.unit, member_ids=report.members))
+    return stored, is_new
+
+
+def list_reports(session: Session, reader: UUID, query: Paging) -> Page[HarassmentReport]:
+    """Return the harassment reports addressed to a current member, in descending id order."""
+    statement = select(HarassmentReport).where(
+        or_(HarassmentReport.first == reader, HarassmentReport.second == reader),
+        exists().where(Member.id == reader, Member.status == "member"),
+    )
+    return page(session, statement, (HarassmentReport.id,), query)
+
+
+def _are_members(session: Session, ids: Collection[UUID]) -> bool:
+    """Return whether all ids belong to current members."""
+    query = select(func.count()).where(Member.id.in_(ids), Member.status == "member")
+    return session.scalar(query) == len(ids)
+
+
+class DailyReports:
+    """Counts today's reports in this process's memory, since no sender may be stored."""
+
+    def __init__(self) -> None:
+        self._day = date.min
+        self._sent: Counter[UUID] = Counter()
+
+    def count(self, member_id: UUID) -> None:
+        """Count a new report. Raises TooManyRequests if the member has sent too many."""
+        if self._day != clock.today():
+            self._day, self._sent = clock.today(), Counter()
+        if self._sent[member_id] >= MAX_DAILY_REPORTS:
+            raise TooManyRequests("You have sent many reports today. Send this one tomorrow.")
+        self._sent[member_id] += 1

@@ -1,0 +1,74 @@
+"""Membership's own part of a person's history. It has no reasons for leaving."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Tree
+from infra.privacy.schemas import HistoryEntry
+from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_record.member import Member, PastMembership, Transfer
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import Names
+from services.membership.posts.mentorships import Mentorship
+from services.membership.posts.models import Assignment
+from services.membership.welcome.calls import MemberCall
+
+
+@dataclass(frozen=True, kw_only=True)
+class HistoryResponse:
+    """A person's history, the latest first. `missing` lists the services that did not answer."""
+
+    entries: list[HistoryEntry]
+    missing: list[str]
+
+
+def prospect_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
+    for each in session.scalars(select(Prospect).where(Prospect.id.in_(ids)).order_by(Prospect.id)):
+        yield HistoryEntry(on=each.registered_on, kind="registered", unit=each.unit)
+        asks = select(RecruitmentContact).filter_by(prospect_id=each.id, voided=False)
+        for ask in session.scalars(asks.order_by(*ASK_ORDER)):
+            yield HistoryEntry(on=ask.asked_on, kind="asked", word=ask.answer, unit=ask.unit)
+        if each.declined_on and each.answer != "declined":
+            yield HistoryEntry(on=each.declined_on, kind="declined", unit=each.unit)
+
+
+def membership_history(session: Session, tree: Tree, member: Member) -> Iterator[HistoryEntry]:
+    earlier = select(PastMembership).filter_by(member_id=member.id).order_by(PastMembership.number)
+    for past in session.scalars(earlier):
+        yield HistoryEntry(on=past.joined_on, kind="joined", word=past.source)
+        yield HistoryEntry(on=past.left_on, kind="left")
+    yield HistoryEntry(on=member.joined_on, kind="joined", word=member.source)
+    moves = select(Transfer).filter_by(member_id=member.id).order_by(Transfer.id)
+    for move in session.scalars(moves):
+        yield HistoryEntry(on=move.on, kind="moved", title=tree.check_known(move.to_unit).name)
+    if member.left_on:
+        yield HistoryEntry(on=member.left_on, kind="left")
+
+
+def task_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
+    posts = select(Assignment).where(Assignment.member_id.in_(ids), ~Assignment.voided)
+    for post in session.scalars(posts.order_by(Assignment.id)):
+        for kind, on in (("post_started", post.started_on), ("post_ended", post.ended_on)):
+            if on:
+                yield HistoryEntry(
+                    on=on, kind=kind, word=post.role, title=post.title, unit=post.unit
+                )
+    mentors = select(Mentorship).where(Mentorship.mentee_id.in_(ids)).order_by(Mentorship.id)
+    # A mentorship is undone by ending it on the day that it started.
+    stands = Mentorship.ended_on.is_distinct_from(Mentorship.started_on)
+    for each in session.scalars(mentors.where(stands)):
+        yield HistoryEntry(on=each.started_on, kind="got_mentor", unit=each.unit)
+
+
+def call_history(session: Session, vault: Vault, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
+    calls = select(MemberCall).where(MemberCall.member_id.in_(ids), ~MemberCall.voided)
+    rows = session.scalars(calls.order_by(MemberCall.recorded_at)).all()
+    names = Names(session, vault, (call.actor_id for call in rows))
+    for call in rows:
+        by = names.of(call.actor_id)
+        yield HistoryEntry(on=call.called_on, kind="called", word=call.answer, by=by)

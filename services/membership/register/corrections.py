@@ -1,0 +1,405 @@
+"""Voids mistaken leaves, corrects memberships, and publishes their events again."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import Annotated, TypeVar
+from uuid import UUID
+
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.events.event import Fact
+from infra.organisation.tree import Tree, check_open_unit
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.fields import UnitCode, Word
+from infra.validation.schema import UNSET, from_attributes
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_record.events import (
+    LEAVE_REASONS,
+    SOURCES,
+    MemberJoined,
+    MemberLeft,
+    MemberMerged,
+    MembershipVoided,
+    MemberTransferred,
+    UndoneTransfer,
+)
+from services.membership.member_record.member import (
+    HOME_KINDS,
+    Member,
+    MemberResponse,
+    PastMembership,
+    Revised,
+    Transfer,
+    changed_fields,
+    check_any_field,
+)
+from services.membership.member_record.permissions import CheckReach
+from services.membership.posts.assignments import (
+    Refusals,
+    corrected_assignment,
+    lock_open_assignments,
+    resume_assignments,
+)
+from services.membership.posts.holders import check_holders_address, check_may_change
+from services.membership.posts.mentorships import resume_mentorships
+from services.membership.posts.models import Assignment
+from services.membership.register.memberships import end_assignments_and_mentorships
+from services.membership.welcome.calls import publish_welcomes
+from services.membership.welcome.onboarding import erase_owed_training
+
+COLUMNS = {
+    "unit": "joined_unit",
+    "joined_on": "joined_on",
+    "source": "source",
+    "left_on": "left_on",
+    "reason": "leave_reason",
+}
+"""Maps each field of a correction request to its `Member` column."""
+
+
+Undoing = TypeVar("Undoing", MemberMerged, MembershipVoided)
+
+
+@dataclass(frozen=True, kw_only=True)
+class VoidLeaveRequest(Revised):
+    """A request to undo a member's departure from the party.
+
+    `left_on` must match the stored date on which the member left.
+    """
+
+    left_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class EndedResponse:
+    """An assignment or mentorship that could not be reopened, with the reason."""
+
+    id: UUID
+    reason: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class RestoredMemberResponse(MemberResponse):
+    not_restored: list[EndedResponse]
+
+
+@dataclass(frozen=True, kw_only=True)
+class CorrectionRequest(Revised):
+    """Corrected values for the latest membership. Omitted fields stay unchanged.
+
+    `unit` is the unit that the member joined.
+    """
+
+    unit: UnitCode = UNSET
+    joined_on: date = UNSET
+    source: Annotated[str, Word(*SOURCES)] = UNSET
+    left_on: date = UNSET
+    reason: Annotated[str, Word(*LEAVE_REASONS)] = UNSET
+
+    def __post_init__(self) -> None:
+        check_any_field(self)
+
+
+def void_leave(
+    session: Session, tree: Tree, member: Member, left_on: date, must_reach: CheckReach
+) -> Refusals:
+    """Undo the member's departure from the party on `left_on`.
+
+    The assignments and mentorships that ended with the departure are reopened. Returns an error
+    message, by id, for each one that could not be reopened.
+
+    If the member has since rejoined, the old and new memberships are combined. The caller then
+    needs access to the units of both.
+
+    The caller must hold the row lock on the member.
+    """
+    _check_status(member)
+    if member.status == "left":
+        if member.left_on != left_on:
+            raise invalid("left_on", "Use the day on which the member last left.")
+        member.check_home(tree)
+    elif member.previous_left_on != left_on:
+        # The departure has already been voided.
+        return {}
+    check_may_change(session, member, moves_posts=True, left_on=left_on)
+    joined_on = member.joined_on
+    with corrected(session, member):
+        if member.status == "left":
+            member.status = "member"
+            member.left_on = member.leave_reason = None
+        else:
+            _join_memberships(session, member, must_reach)
+        if member.unpublished_until == left_on:
+            member.unpublished_until = None
+    if member.joined_on != joined_on:
+        update_days_since_joined(session, member)
+    refusals = _resume(session, tree, member, left_on)
+    check_holders_address(session, member)
+    return refusals
+
+
+def correct_membership(
+    session: Session, tree: Tree, member: Member, changes: CorrectionRequest
+) -> None:
+    """Correct a member's latest membership. The caller must hold the row lock."""
+    _check_status(member)
+    wrong = {
+        name
+        for name, value in changed_fields(changes).items()
+        if getattr(member, COLUMNS[name]) != value
+    }
+    if wrong:
+        check_may_change(session, member)
+    if "unit" in wrong:
+        member.check_visible()
+    if wrong & {"unit", "joined_on", "source"}:
+        _correct_join(session, tree, member, changes)
+    if wrong & {"left_on", "reason"}:
+        _correct_leave(session, tree, member, changes)
+
+
+def _check_status(member: Member) -> None:
+    if member.status not in ("member", "left"):
+        raise Conflict("The member has been erased or merged.")
+
+
+def _resume(session: Session, tree: Tree, member: Member, left_on: date) -> Refusals:
+    assignments = resume_assignments(session, tree, member.id, member.unit, left_on)
+    return assignments | resume_mentorships(session, member.id, left_on)
+
+
+def _join_memberships(session: Session, member: Member, must_reach: CheckReach) -> None:
+    """Combine the member's two latest memberships into one."""
+    past = select(PastMembership).where(PastMembership.member_id == member.id)
+    earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
+    for unit in (earlier.unit, earlier.left_unit, member.joined_unit):
+        must_reach(unit)
+    if earlier.left_unit != member.joined_unit:
+        transfer = Transfer(
+            member_id=member.id,
+            from_unit=earlier.left_unit,
+            to_unit=member.joined_unit,
+            on=member.joined_on,
+        )
+        session.add(transfer)
+        member.moved_on = member.moved_on or member.joined_on
+    member.joined_unit, member.joined_on = earlier.unit, earlier.joined_on
+    member.source = earlier.source
+    member.previous_left_on = before[0].left_on if before else None
+    session.delete(earlier)
+
+
+def _correct_leave(
+    session: Session, tree: Tree, member: Member, changes: CorrectionRequest
+) -> None:
+    if member.left_on is None:
+        raise invalid(
+            "left_on" if changes.left_on else "reason",
+            "The member has not left. Leave this field out.",
+        )
+    before, left_on = member.left_on, changes.left_on or member.left_on
+    member.check_leave_day(left_on)
+    with corrected(session, member):
+        if left_on != before:
+            member.status = "member"
+            session.flush()
+            _resume(session, tree, member, before)
+            end_assignments_and_mentorships(session, member.id, left_on)
+        member.status, member.left_on = "left", left_on
+        member.leave_reason = changes.reason or member.leave_reason
+        if member.unpublished_until == before:
+            member.unpublished_until = left_on
+
+
+def _correct_join(session: Session, tree: Tree, member: Member, changes: CorrectionRequest) -> None:
+    before, joined_on = member.joined_on, changes.joined_on or member.joined_on
+    transfers = _transfers_since_join(session, member)
+    if joined_on != before:
+        _check_joined_on(session, member, joined_on, transfers)
+    with corrected(session, member):
+        if changes.unit and changes.unit != member.joined_unit:
+            _correct_unit(session, tree, member, changes.unit, transfers)
+        member.joined_on, member.source = joined_on, changes.source or member.source
+        if joined_on != before:
+            of_member = update(Prospect).where(
+                Prospect.member_id == member.id, Prospect.joined_on == before
+            )
+            session.execute(of_member.values(joined_on=joined_on))
+            erase_owed_training(session, member.id, before)
+    update_days_since_joined(session, member)
+
+
+def _transfers_since_join(session: Session, member: Member) -> Sequence[Transfer]:
+    query = select(Transfer).where(Transfer.member_id == member.id, Transfer.on >= member.joined_on)
+    if member.previous_left_on is not None:
+        query = query.where(Transfer.on > member.previous_left_on)
+    return session.scalars(query.order_by(Transfer.id)).all()
+
+
+def _check_joined_on(
+    session: Session, member: Member, joined_on: date, transfers: Sequence[Transfer]
+) -> None:
+    check_not_future("joined_on", joined_on)
+    if member.previous_left_on is not None:
+        check_not_before("joined_on", joined_on, member.previous_left_on, "the member left")
+    days = [member.left_on or clock.today(), *(each.on for each in transfers)]
+    days += [each.started_on for each in _assignments_since_join(session, member)]
+    if min(days) < joined_on:
+        message = "The day is after the member's first assignment, transfer or leave."
+        raise invalid("joined_on", message)
+
+
+def _assignments_since_join(session: Session, member: Member) -> Sequence[Assignment]:
+    query = select(Assignment).where(
+        Assignment.member_id == member.id,
+        Assignment.started_on >= member.joined_on,
+        ~Assignment.voided,
+    )
+    return session.scalars(query.order_by(Assignment.id).with_for_update()).all()
+
+
+def update_days_since_joined(session: Session, member: Member) -> None:
+    """Recompute `days_since_joined` on assignments after the member's join date changed."""
+    for assignment in _assignments_since_join(session, member):
+        days = (assignment.started_on - member.joined_on).days
+        if days != assignment.days_since_joined:
+            with corrected_assignment(session, assignment):
+                assignment.days_since_joined = days
+
+
+def _correct_unit(
+    session: Session, tree: Tree, member: Member, unit: str, transfers: Sequence[Transfer]
+) -> None:
+    check_open_unit(tree, unit, HOME_KINDS)
+    if (transfers[0].from_unit if transfers else member.unit) != member.joined_unit:
+        raise Conflict("The member left, rejoined and moved on one day. The unit must stay.")
+    member.joined_unit = unit
+    if not transfers:
+        member.unit = unit
+        assignments = lock_open_assignments(session, member.id)
+        if not all(tree.within(unit, each.unit) for each in assignments):
+            raise Conflict("The member has assignments in the wrong unit. End or void them first.")
+    elif transfers[0].to_unit != unit:
+        transfers[0].from_unit = unit
+    else:
+        session.delete(transfers[0])
+        if len(transfers) == 1:
+            member.moved_on = None
+
+
+@contextmanager
+def corrected(session: Session, member: Member) -> Iterator[None]:
+    """Publish the events for a correction made to a member's history in the `with` block.
+
+    MembershipVoided events are published before the block. The corrected membership events are
+    published after the block.
+
+    The caller must hold the row lock on the member.
+    """
+    member.revision = (member.revision or 0) + 1
+    published = _present_memberships(session, member)
+    outbox.append(session, *published)
+    with publish_welcomes(session, member):
+        yield
+        session.flush()
+        publish_memberships(session, _present_memberships(session, member))
+
+
+def publish_memberships(session: Session, memberships: list[MembershipVoided]) -> None:
+    """Publish the events for each of a member's membership periods, oldest first."""
+    for each in memberships:
+        has_rejoined = each is not memberships[-1]
+        outbox.append(session, *_membership_events(each, has_rejoined=has_rejoined))
+
+
+def published_memberships(
+    session: Session, member: Member, event_cls: type[Undoing], **values: object
+) -> list[Undoing]:
+    """Build one `event_cls` event for each of the member's memberships, oldest first.
+
+    Each event tells subscribers to undo that membership. Memberships whose events were never
+    published are skipped.
+    """
+    query = select(Transfer).where(Transfer.member_id == member.id).order_by(Transfer.id)
+    transfers = list(session.scalars(query))
+    previous_left_on = None
+    events = []
+    for membership in _memberships(session, member):
+        left_on = membership.left_on
+        undone = []
+        while transfers and (left_on is None or transfers[0].on <= left_on):
+            undone.append(from_attributes(UndoneTransfer, transfers.pop(0)))
+        if member.is_published(left_on):
+            event = from_attributes(
+                event_cls,
+                membership,
+                member_id=member.id,
+                transfers=undone,
+                previous_left_on=previous_left_on,
+                revision=member.revision,
+                **values,
+            )
+            events.append(event)
+        previous_left_on = left_on
+    return events
+
+
+def _present_memberships(session: Session, member: Member) -> list[MembershipVoided]:
+    memberships = published_memberships(session, member, MembershipVoided, was_prospect=None)
+    query = select(Prospect.joined_on).where(Prospect.id == member.prospect_id)
+    prospect_joined_on = session.scalar(query)
+    return [
+        replace(each, was_prospect=True)
+        if each.previous_left_on is None and each.joined_on == prospect_joined_on
+        else each
+        for each in memberships
+    ]
+
+
+def _memberships(session: Session, member: Member) -> list[PastMembership]:
+    """Return all of the member's memberships, oldest first. The last may still be open."""
+    query = select(PastMembership).where(PastMembership.member_id == member.id)
+    latest = PastMembership(
+        unit=member.joined_unit,
+        joined_on=member.joined_on,
+        source=member.source,
+        left_unit=None if member.left_on is None else member.unit,
+        left_on=member.left_on,
+        reason=member.leave_reason,
+    )
+    return [*session.scalars(query.order_by(PastMembership.number)), latest]
+
+
+def _membership_events(membership: MembershipVoided, *, has_rejoined: bool) -> Iterator[Fact]:
+    """Yield the MemberJoined, MemberTransferred and MemberLeft events of a membership."""
+    member_id, revision = membership.member_id, membership.revision
+    yield from_attributes(
+        MemberJoined,
+        membership,
+        rejoined=membership.previous_left_on is not None,
+        prospect_id=None,
+        imported=None,
+    )
+    for each in membership.transfers:
+        yield MemberTransferred(
+            member_id=member_id,
+            from_unit=each.from_unit,
+            to_unit=each.to_unit,
+            on=each.on,
+            revision=revision,
+        )
+    if membership.left_on and membership.left_unit and membership.reason:
+        yield MemberLeft(
+            member_id=member_id,
+            unit=membership.left_unit,
+            left_on=membership.left_on,
+            reason=membership.reason,
+            revision=revision,
+            rejoined=has_rejoined or None,
+        )

@@ -1,0 +1,73 @@
+"""Lists the members whom a message is for, without decrypting anything."""
+
+from sqlalchemy import ColumnElement, func, or_, select, true
+from sqlalchemy.orm import Session
+
+from infra.correspondence.recipients import (
+    AUDIENCE_PAGE_SIZE,
+    AudienceCounts,
+    AudiencePage,
+    AudienceRequest,
+)
+from infra.organisation.tree import ROOT, Tree
+from services.membership.member_record.contact_marks import has_bounced
+from services.membership.member_record.member import Member
+from services.membership.panel.models import Drawn
+from services.membership.register.lists.named_lists import has_words, lists_of_current_members
+
+MAX_INDEXED_UNITS = 50
+"""With more units, reading all members in order of id beats sorting theirs for each page."""
+
+
+def list_audience(session: Session, tree: Tree, request: AudienceRequest) -> AudiencePage:
+    query = select(
+        Member.id,
+        Member.email_mark.is_not(None).label("has_address"),
+        has_bounced(Member.id, Member.email_mark).label("bounced"),
+    ).where(*_conditions(session, tree, request))
+    rows = session.execute(query.order_by(Member.id).limit(AUDIENCE_PAGE_SIZE)).all()
+    return AudiencePage(
+        reachable=[each for each, has_address, bounced in rows if has_address and not bounced],
+        no_address=[each for each, has_address, _ in rows if not has_address],
+        bounced_before=[each for each, _, bounced in rows if bounced],
+        next=rows[-1].id if len(rows) == AUDIENCE_PAGE_SIZE else None,
+    )
+
+
+def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> AudienceCounts:
+    query = select(
+        func.count(),
+        func.count().filter(Member.email_mark.is_(None)),
+        func.count().filter(has_bounced(Member.id, Member.email_mark)),
+    ).where(*_conditions(session, tree, request))
+    total, no_address, bounced = session.execute(query.select_from(Member)).one()
+    return AudienceCounts(
+        reachable=total - no_address - bounced, no_address=no_address, bounced_before=bounced
+    )
+
+
+def _conditions(
+    session: Session, tree: Tree, request: AudienceRequest
+) -> list[ColumnElement[bool]]:
+    conditions = [
+        Member.is_current(),
+        _is_in_units(tree, request.units),
+        or_(~Member.protected, Member.unit == request.sender_unit),
+        lists_of_current_members()[request.member_list],
+        has_words(session, request.interest, request.competence),
+    ]
+    if request.member_ids is not None:
+        conditions.append(Member.id.in_(request.member_ids))
+    if request.draw_id is not None:
+        drawn = select(Drawn.member_id).where(Drawn.draw_id == request.draw_id)
+        conditions.append(Member.id.in_(drawn))
+    if request.after is not None:
+        conditions.append(Member.id > request.after)
+    return conditions
+
+
+def _is_in_units(tree: Tree, units: list[str]) -> ColumnElement[bool]:
+    if ROOT in units:
+        return true()
+    codes = {code for unit in units for code in tree.subtree(unit)}
+    return (Member.unit if len(codes) <= MAX_INDEXED_UNITS else Member.unit + "").in_(codes)

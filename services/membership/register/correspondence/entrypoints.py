@@ -1,0 +1,89 @@
+from sqlalchemy.orm import Session
+
+from infra.correspondence.recipients import (
+    AudienceCounts,
+    AudiencePage,
+    AudienceRequest,
+    RecipientsRequest,
+    RecipientsResponse,
+)
+from infra.correspondence.sign_in import (
+    AddressOwners,
+    AddressRequest,
+    Identities,
+    IdentitiesRequest,
+)
+from infra.correspondence.weeks import Officers, OfficersRequest, PeopleOfUnits, WeekRequest
+from infra.events.event import Event
+from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
+from infra.service import subscribe
+from services.membership.dependencies import EntrypointsBase
+from services.membership.register.correspondence.audience import count_audience, list_audience
+from services.membership.register.correspondence.recipients import (
+    BounceData,
+    CallChoiceData,
+    apply_bounces,
+    apply_call_choices,
+    find_owners,
+    get_identities,
+    get_recipients,
+)
+from services.membership.register.correspondence.weeks import count_people, list_officers
+
+
+class CorrespondenceEntrypoints(EntrypointsBase):
+    @internal("membership:mail")
+    def internal_list_audience(self, body: AudienceRequest) -> AudiencePage:
+        """List the ids of the members whom a message is for. This reads no personal data."""
+        with self.read_only_in(ROOT) as (session, tree):
+            return list_audience(session, tree, body)
+
+    @internal("membership:mail")
+    def internal_count_audience(self, body: AudienceRequest) -> AudienceCounts:
+        """Count the members whom a message is for. This reads no personal data."""
+        with self.read_only_in(ROOT) as (session, tree):
+            return count_audience(session, tree, body)
+
+    @internal("membership:mail")
+    def internal_get_recipients(self, body: RecipientsRequest) -> RecipientsResponse:
+        """Read the addresses of members and prospects, and record it in the access log."""
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            self.authorise_unit(session, ROOT)
+            return get_recipients(session, vault, body, self.caller.subject)
+
+    @internal("membership:mail")
+    def internal_get_week(self, body: WeekRequest) -> PeopleOfUnits:
+        """Count the people who wait for a call or a course, or want a task, and the vacancies."""
+        with self.read_only_in(body.unit) as (session, tree):
+            return count_people(session, tree, body)
+
+    @internal("membership:mail")
+    def internal_list_officers(self, body: OfficersRequest) -> Officers:
+        """List the ids of the branches' officers, with their posts."""
+        with self.read_only_in(body.unit) as (session, tree):
+            return list_officers(session, tree, body.unit)
+
+    @internal("membership:identify")
+    def internal_find_address_owners(self, body: AddressRequest) -> AddressOwners:
+        """Find the members who have an address. This decrypts nothing."""
+        vault = self.open_vault()
+        with self.read_only_in(ROOT) as (session, _):
+            return find_owners(session, vault, body.email)
+
+    @internal("membership:identify")
+    def internal_get_identities(self, body: IdentitiesRequest) -> Identities:
+        """Tell which ids are current members, and with a purpose their names."""
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            self.authorise_unit(session, ROOT)
+            return get_identities(session, vault, body, self.caller.subject)
+
+    @subscribe("mail.address_bounced.v1")
+    def follow_bounces(self, session: Session, events: list[Event[BounceData]]) -> None:
+        apply_bounces(session, (event.data for event in events))
+
+    @subscribe("mail.call_choice_changed.v1")
+    def follow_call_choices(self, session: Session, events: list[Event[CallChoiceData]]) -> None:
+        apply_call_choices(session, (event.data for event in events))

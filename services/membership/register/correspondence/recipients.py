@@ -1,0 +1,243 @@
+"""Finds people's addresses for mail and access, and stores what mail reports about them."""
+
+from collections.abc import Collection, Iterable
+from contextlib import suppress
+from dataclasses import dataclass
+from hashlib import sha256
+from uuid import UUID
+
+from sqlalchemy import false, select
+from sqlalchemy.orm import Session
+
+from infra.correspondence.languages import DEFAULT_LANGUAGE
+from infra.correspondence.recipients import (
+    FormerAddress,
+    Obstacle,
+    Recipient,
+    RecipientsRequest,
+    RecipientsResponse,
+    Unreachable,
+)
+from infra.correspondence.sign_in import (
+    AddressOwner,
+    AddressOwners,
+    Identities,
+    IdentitiesRequest,
+    Identity,
+)
+from infra.database import insert_ignore
+from infra.errors import NotFound
+from infra.validation.fields import Version
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_record.access_log import log_access
+from services.membership.member_record.contact_marks import BouncedAddress, CallChoice, has_bounced
+from services.membership.member_record.formats import normalise_email
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.register.addresses import AddressChange, address_of
+
+REPORTING = "Reporting a change of address"
+
+MAX_OWNERS = 8
+"""More members than a family has share only a placeholder address, which signs nobody in."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class BounceData:
+    person_id: UUID
+    address_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class CallChoiceData:
+    person_id: UUID
+    do_not_call: bool
+    version: Version
+
+
+@dataclass(frozen=True)
+class Person:
+    """The row that holds the address of a current member or of a prospect."""
+
+    is_member: bool
+    id: UUID
+    unit: str
+    protected: bool
+    personal: bytes | None
+    email_mark: bytes | None
+    bounced: bool
+
+
+def address_id(person_id: UUID, email_mark: bytes) -> UUID:
+    """Derive an id from the address's blind index. Two people never share one."""
+    return UUID(bytes=sha256(person_id.bytes + email_mark).digest()[:16], version=4)
+
+
+def get_recipients(
+    session: Session, vault: Vault, request: RecipientsRequest, who: str
+) -> RecipientsResponse:
+    """Return the addresses, and log the access to each member whose address is returned."""
+    people = find_people(session, request.person_ids)
+    recipients, unreachable = [], []
+    for person_id in dict.fromkeys(request.person_ids):
+        outcome = _reach(vault, person_id, people.get(person_id), request.despite_bounce)
+        if isinstance(outcome, Recipient):
+            recipients.append(outcome)
+        else:
+            unreachable.append(Unreachable(person_id=person_id, obstacle=outcome))
+    reached = (people[each.person_id] for each in recipients)
+    members = {person.id for person in reached if person.is_member}
+    log_access(session, who=who, members=members, purpose=request.purpose, what="mail")
+    return RecipientsResponse(recipients=recipients, unreachable=unreachable)
+
+
+def find_people(session: Session, ids: Collection[UUID]) -> dict[UUID, Person]:
+    """Return the current members and prospects. A prospect who joined maps to the member.
+
+    Callers choose ids, so a prospect can have the id of a member. The id then means the member.
+    """
+    members = select(
+        Member.id,
+        Member.unit,
+        Member.protected,
+        Member.personal,
+        Member.email_mark,
+        has_bounced(Member.id, Member.email_mark),
+    ).where(Member.is_current())
+    rows = session.execute(members.where(Member.id.in_(ids)))
+    people = {row[0]: Person(True, *row) for row in rows}
+    others = set(ids) - people.keys()
+    others -= set(session.scalars(select(Member.id).where(Member.id.in_(others))))
+    if not others:
+        return people
+    joined = members.add_columns(Prospect.id).join(Prospect, Prospect.member_id == Member.id)
+    for *row, prospect_id in session.execute(joined.where(Prospect.id.in_(others))):
+        people[prospect_id] = Person(True, *row)
+    prospects = select(
+        Prospect.id,
+        Prospect.unit,
+        false(),
+        Prospect.personal,
+        Prospect.email_mark,
+        has_bounced(Prospect.id, Prospect.email_mark),
+    ).where(Prospect.id.in_(others), Prospect.personal.is_not(None))
+    return people | {row[0]: Person(False, *row) for row in session.execute(prospects)}
+
+
+def _reach(
+    vault: Vault, person_id: UUID, person: Person | None, despite_bounce: bool
+) -> Recipient | Obstacle:
+    if person is None:
+        return "not_member"
+    if person.email_mark is None:
+        return "no_address"
+    if person.bounced and not despite_bounce:
+        return "bounced_before"
+    personal = vault.decrypt(person.personal or b"")
+    return Recipient(
+        person_id=person_id,
+        unit=person.unit,
+        protected=person.protected,
+        # Anyone can type a prospect's name into the public form, so no message repeats it.
+        first_name=first_name(personal["name"]) if person.is_member else None,
+        email=personal["email"],
+        address_id=address_id(person_id, person.email_mark),
+        language=personal.get("language") or DEFAULT_LANGUAGE,
+    )
+
+
+def first_name(name: str) -> str | None:
+    """Registers write both "Åsa Öberg" and "Öberg, Åsa"."""
+    before, _, after = name.partition(",")
+    return next(iter(after.split() or before.split()), None)
+
+
+def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str) -> FormerAddress:
+    """Raises NotFound if there was no address, or if it is no longer kept.
+
+    Ending the membership after the change does not hide the change from the member.
+    """
+    change = session.get(AddressChange, change_id)
+    if change is None or change.former is None:
+        raise NotFound("There is no such former address.")
+    former = vault.decrypt(change.former)
+    mark = vault.index("email", address_of(former))
+    member = session.get_one(Member, change.member_id)
+    log_access(session, who=who, members=[member.id], purpose=REPORTING, what="mail")
+    recipient = Recipient(
+        person_id=member.id,
+        unit=member.unit,
+        protected=member.protected,
+        first_name=first_name(former["name"]),
+        email=former["email"],
+        address_id=address_id(member.id, mark),
+        language=vault.decrypt(member.personal).get("language") or DEFAULT_LANGUAGE,
+    )
+    return FormerAddress(recipient=recipient, changed_at=change.at)
+
+
+def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
+    with suppress(ValueError):
+        email = normalise_email(email)
+    mark = vault.index("email", email.casefold())
+    query = select(Member.id).where(Member.email_mark == mark, Member.status == "member")
+    ids = session.scalars(query.order_by(Member.id).limit(MAX_OWNERS + 1)).all()
+    owners = [AddressOwner(member_id=each, address_id=address_id(each, mark)) for each in ids]
+    return AddressOwners(mark=mark.hex(), owners=owners if len(ids) <= MAX_OWNERS else [])
+
+
+def get_identities(
+    session: Session, vault: Vault, request: IdentitiesRequest, who: str
+) -> Identities:
+    query = select(Member.id, Member.email_mark, Member.personal, Member.unit)
+    query = query.where(Member.status == "member")
+    members = [
+        Identity(
+            member_id=member_id,
+            address_id=address_id(member_id, mark) if mark else None,
+            name=vault.decrypt(personal)["name"] if request.purpose else None,
+            unit=unit,
+        )
+        for member_id, mark, personal, unit in session.execute(
+            query.where(Member.id.in_(request.member_ids)).order_by(Member.id)
+        )
+    ]
+    if request.purpose:
+        ids = [member.member_id for member in members]
+        log_access(session, who=who, members=ids, purpose=request.purpose, what="read")
+    return Identities(members=members)
+
+
+def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
+    """Mark the addresses that bounced, unless they have been changed since."""
+    for bounce in sorted(bounces, key=lambda each: each.person_id):
+        person = _lock_person(session, bounce.person_id)
+        if person is None or person.email_mark is None:
+            continue
+        if address_id(bounce.person_id, person.email_mark) == bounce.address_id:
+            row = BouncedAddress(person_id=person.id, email_mark=person.email_mark)
+            insert_ignore(session, BouncedAddress, [row], "person_id")
+
+
+def apply_call_choices(session: Session, choices: Iterable[CallChoiceData]) -> None:
+    """Keep the choice with the highest version for each id."""
+    for choice in sorted(choices, key=lambda each: each.person_id):
+        if _lock_person(session, choice.person_id) is None:
+            continue
+        stored = session.get(CallChoice, choice.person_id)
+        if stored is None or stored.version < choice.version:
+            session.merge(CallChoice(**vars(choice)))
+            session.flush()
+
+
+def _lock_person(session: Session, person_id: UUID) -> Member | Prospect | None:
+    """Return the row that holds the person's details now, after any join and merges.
+
+    The lock keeps an erasure from missing the new mark.
+    """
+    person: Member | Prospect | None = session.get(Member, person_id, with_for_update=True)
+    person = person or session.get(Prospect, person_id, with_for_update=True)
+    while person is not None and not person.personal:
+        next_id = person.merged_into if isinstance(person, Member) else person.member_id
+        person = session.get(Member, next_id, with_for_update=True) if next_id else None
+    return person

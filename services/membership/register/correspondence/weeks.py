@@ -1,0 +1,123 @@
+"""Counts the people who wait for something in a unit, without decrypting anything."""
+
+from collections.abc import Iterable
+from datetime import date, datetime
+from typing import Any
+
+from sqlalchemy import Select, exists, func, or_, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence.weeks import (
+    Group,
+    Officer,
+    Officers,
+    PeopleFacts,
+    PeopleOfUnits,
+    WeekRequest,
+)
+from infra.database.queries import is_within
+from infra.organisation.posts import POSTS
+from infra.organisation.tree import Tree
+from infra.organisation.units import Unit
+from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
+from services.membership.joining.prospects.queries import is_to_contact
+from services.membership.member_record.contact_marks import refuses_calls
+from services.membership.member_record.member import Member
+from services.membership.posts.models import Assignment
+from services.membership.posts.vacancies import vacancies_of_units
+from services.membership.posts.willingness import TaskConsent
+from services.membership.welcome.call_lists import awaits_welcome, may_be_called
+from services.membership.welcome.onboarding import OwedTraining
+
+
+def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOfUnits:
+    units = request.units(tree)
+    groups = {name: _by_unit(session, each) for name, each in _statements(tree, request).items()}
+    vacancies = vacancies_of_units(session, units)
+    ends = select(Assignment.unit, Assignment.role, func.max(Assignment.ended_on)).where(
+        Assignment.unit.in_(vacancies), Assignment.role.in_(POSTS), ~Assignment.voided
+    )
+    rows = session.execute(ends.group_by(Assignment.unit, Assignment.role))
+    ended_on = {(unit, role): day for unit, role, day in rows}
+    with_members = _units_with_members(session, tree, request.unit)
+    items = []
+    for unit in units:
+        below, vacant = tree.subtree(unit), vacancies.get(unit, [])
+        sums = {name: _sum(map(by_unit.get, below)) for name, by_unit in groups.items()}
+        vacated_on = max(filter(None, (ended_on.get((unit, r)) for r in vacant)), default=None)
+        empty = [code for code in below if code not in with_members]
+        items.append(
+            PeopleFacts(
+                unit=unit, vacancies=vacant, vacated_on=vacated_on, without_members=empty, **sums
+            )
+        )
+    return PeopleOfUnits(items=items)
+
+
+def _units_with_members(session: Session, tree: Tree, unit: str) -> set[str]:
+    has_members = exists().where(Member.unit == Unit.code, Member.is_current())
+    codes = session.scalars(select(Unit.code).where(is_within(Unit.code, tree, unit), has_members))
+    return {above for code in codes for above in tree.path(code)}
+
+
+def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
+    query = (
+        select(Assignment.unit, Assignment.member_id, Assignment.role)
+        .join(Unit, Unit.code == Assignment.unit)
+        .where(is_within(Unit.code, tree, unit), Unit.kind == "branch", Unit.open)
+        .where(Assignment.role.in_(POSTS), Assignment.ended_on.is_(None), ~Assignment.voided)
+    )
+    rows = session.execute(query)
+    return Officers(
+        items=[Officer(unit=code, member_id=holder, post=role) for code, holder, role in rows]
+    )
+
+
+def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, Any]]:
+    """Select each group's unit, size and first day."""
+
+    def members(day: Any) -> Select[str, int, Any]:
+        return (
+            select(Member.unit, func.count(), func.min(day))
+            .select_from(Member)
+            .where(is_within(Member.unit, tree, request.unit))
+            .where(Member.is_current())
+            .where(or_(~Member.protected, Member.unit == request.reader_unit))
+            .group_by(Member.unit)
+        )
+
+    is_unanswered = or_(
+        Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
+    )
+    return {
+        "newcomers": members(Member.joined_on).where(awaits_welcome(), may_be_called()),
+        "prospects": select(Prospect.unit, func.count(), func.min(Prospect.heard_on))
+        .where(is_within(Prospect.unit, tree, request.unit), Prospect.status.in_(OPEN_STATUSES))
+        .where(is_to_contact(), is_unanswered, ~refuses_calls(Prospect.id))
+        .group_by(Prospect.unit),
+        "owed": members(OwedTraining.due_on)
+        .join(OwedTraining, OwedTraining.member_id == Member.id)
+        .where(OwedTraining.kind == "member_education", OwedTraining.offered_on.is_(None))
+        .where(OwedTraining.due_on.is_not(None)),
+        "willing": members(TaskConsent.consent_at)
+        .join(TaskConsent, TaskConsent.member_id == Member.id)
+        # Lets SQLite start with the few consents, instead of all members.
+        .where(Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks))),
+    }
+
+
+def _by_unit(session: Session, statement: Select[str, int, Any]) -> dict[str, Group]:
+    rows = session.execute(statement)
+    return {unit: Group(count=count, first_on=_day(first)) for unit, count, first in rows}
+
+
+def _day(when: date) -> date:
+    return clock.day_of(when) if isinstance(when, datetime) else when
+
+
+def _sum(groups: Iterable[Group | None]) -> Group | None:
+    parts = [each for each in groups if each]
+    if not parts:
+        return None
+    return Group(count=sum(p.count for p in parts), first_on=min(p.first_on for p in parts))

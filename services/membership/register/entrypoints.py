@@ -1,0 +1,541 @@
+import time
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from operator import attrgetter
+from typing import Annotated, Any
+from uuid import UUID
+
+import structlog
+from nameko.extensions import DependencyProvider
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence.recipients import FormerAddress, FormerAddressRequest
+from infra.database.idempotent_create import Outcome
+from infra.database.paging import Page
+from infra.errors import Conflict, invalid
+from infra.http import Created, route
+from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
+from infra.ids import new_id
+from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
+from infra.service.job import job
+from infra.validation.batch_results import BatchResponse
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET
+from services.membership.dependencies import EntrypointsBase
+from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.importing.rows.use_cases import RegisterImport, matched_ids
+from services.membership.member_record import queries
+from services.membership.member_record.access_log import log_access
+from services.membership.member_record.identities import Duplicate, lock_identities
+from services.membership.member_record.member import (
+    Member,
+    MemberRequest,
+    MemberResponse,
+    RevisedMemberPatch,
+    ShownMemberResponse,
+    changed_fields,
+    describe_member,
+    scope_to_update,
+)
+from services.membership.member_record.permissions import (
+    CONTACTS_SCOPE,
+    PERSONAL_SCOPE,
+    OptionalPurpose,
+    RequiredPurpose,
+)
+from services.membership.member_record.queries import MembersQuery, get_own_member, list_in_union
+from services.membership.posts.assignments import VoidRequest
+from services.membership.register import corrections, duplicates, merges, union_contacts
+from services.membership.register.addresses import (
+    AddressResponse,
+    delete_old_addresses,
+    read_address,
+)
+from services.membership.register.corrections import (
+    CorrectionRequest,
+    EndedResponse,
+    RestoredMemberResponse,
+    VoidLeaveRequest,
+)
+from services.membership.register.correspondence.recipients import get_former_address
+from services.membership.register.duplicates import (
+    REASONS,
+    DifferentRequest,
+    PairResponse,
+    PairsResponse,
+)
+from services.membership.register.joins import JOINING, check_recent_join, join, join_all
+from services.membership.register.memberships import (
+    LeaveRequest,
+    RejoinRequest,
+    TransferRequest,
+    end_membership,
+    rejoin_member,
+    transfer_member,
+)
+from services.membership.register.merges import MergeRequest, delete_old_details, void_merge
+from services.membership.register.segments.counting import (
+    Tally,
+    abandon_run,
+    begin_run,
+    finish_run,
+    holders_of_posts,
+    members_to_count,
+    next_members,
+    store_counts,
+)
+from services.membership.register.union_contacts import (
+    UnionChoice,
+    UnionConsent,
+    UnionContactsResponse,
+)
+from services.membership.register.updates import changes_personal_data, update_member
+
+COMPARING = "Looking for duplicates"
+
+log = structlog.get_logger("membership")
+
+PAGE_MEMBERS = 200
+"""The number of members read per query."""
+
+
+PAUSE_SECONDS = 0.1
+"""The pause between pages. It lets requests run, since decrypting a page blocks the process."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class MembersBatch(Batch):
+    """A batch of people to register, compare or update.
+
+    With `compare`, an item that differs from the stored member is rejected, and the error lists the
+    differing fields. With `update`, the differences are applied, including transfers, leaving and
+    rejoining. Both modes require the `X-Purpose` header. In both, an id or a number is enough to
+    identify an existing member.
+
+    With `dry_run`, nothing is stored, and the response shows what would happen.
+    """
+
+    items: Annotated[list[Any], BatchItems(MemberRequest, RegisterRow)]
+    compare: bool = False
+    update: bool = False
+    dry_run: bool = False
+
+
+class StoppingProvider(DependencyProvider):
+    """Provides `self.stopping()`, which is true while the service is shutting down."""
+
+    def get_dependency(self, worker_ctx: Any) -> Callable[[], bool]:
+        return lambda: bool(worker_ctx.entrypoint.should_stop.ready())
+
+
+class StandstillProvider(DependencyProvider):
+    """Provides `self.stands_still(members)`, which detects a stable member count.
+
+    That function returns True if it gets the same count as in the previous call.
+    """
+
+    def setup(self) -> None:
+        self._previous: int | None = None
+
+    def get_dependency(self, worker_ctx: Any) -> Callable[[int | None], bool]:
+        return self.stands_still
+
+    def stands_still(self, members: int | None) -> bool:
+        previous, self._previous = self._previous, members
+        return members is not None and members == previous
+
+
+class RegisterEntrypoints(EntrypointsBase):
+    stopping = StoppingProvider()
+
+    stands_still = StandstillProvider()
+
+    @route("POST", "/members", "membership:join")
+    def join(self, body: MemberRequest) -> Created[MemberResponse]:
+        """Register a person who joins the party."""
+        if "membership:write" not in self.caller.scopes:
+            if body.personal_number is not None:
+                # Otherwise a caller could probe personal numbers to find out who is a member.
+                self.caller.require(PERSONAL_SCOPE)
+            check_recent_join(body)
+        vault = self.open_vault()
+        with self.log_refusal(JOINING), self.transaction_in(body.unit) as (session, tree):
+            try:
+                member, new = join(session, tree, body, vault, partial(self.caller.reaches, tree))
+            except Duplicate as duplicate:
+                if PERSONAL_SCOPE in self.caller.scopes:
+                    duplicate.more["member_id"] = duplicate.member_id
+                raise
+            if not self.caller.reaches(tree, member.unit):
+                # Do not return the member for a replayed request. That would reveal their new unit
+                # and membership status.
+                raise Conflict("The member was registered, and has moved to another unit.")
+        return Created(describe_member(MemberResponse, member), new)
+
+    @route("GET", "/members", "membership:read")
+    def list_members(
+        self, query: MembersQuery, headers: OptionalPurpose
+    ) -> Page[ShownMemberResponse]:
+        """List the members of a unit and its descendants, newest members first."""
+        with self.open_view(headers.purpose) as view:
+            tree = self.authorise_unit(view.session, query.unit)
+            read = partial(queries.list_members, view.session, tree)
+            page = list_in_union(view.vault, query, read, attrgetter("personal"))
+            return Page(view.show_members(page.items, "list"), page.next)
+
+    @route("GET", "/members/<uuid:member_id>", "membership:read")
+    def get_member(self, member_id: UUID, headers: OptionalPurpose) -> ShownMemberResponse:
+        """Read a member.
+
+        Reading personal data requires an `X-Purpose` header and the scope `membership:personal`.
+        """
+        with self.open_view(headers.purpose) as view:
+            member = self.get_reachable(view.session, Member, member_id)
+            return view.show_members([member], "read")[0]
+
+    @route("POST", "/members/<uuid:member_id>/leave", "membership:write")
+    def leave(self, member_id: UUID, body: LeaveRequest) -> MemberResponse:
+        """End a membership."""
+        with self.database.transaction() as session:
+            self.lock_unchanged(session, member_id, body)
+            member, _ = end_membership(session, member_id, body)
+        return describe_member(MemberResponse, member)
+
+    @route("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
+    def void_leave(self, member_id: UUID, body: VoidLeaveRequest) -> RestoredMemberResponse:
+        """Undo a member's mistaken departure, and reopen their assignments and mentorships."""
+        with self.database.transaction() as session:
+            tree = self.unit_tree(session, lock=True)
+            member = self.lock_unchanged(session, member_id, body)
+            must_reach = partial(self.caller.must_reach, tree)
+            refusals = corrections.void_leave(session, tree, member, body.left_on, must_reach)
+            ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
+            return describe_member(RestoredMemberResponse, member, not_restored=ended)
+
+    @route("POST", "/members/<uuid:member_id>/correct", "membership:write")
+    def correct_membership(self, member_id: UUID, body: CorrectionRequest) -> MemberResponse:
+        """Correct how a membership started or ended. Membership statistics are updated too."""
+        with self.database.transaction() as session:
+            tree = self.unit_tree(session, lock=True)
+            member = self.lock_unchanged(session, member_id, body)
+            for unit in (member.joined_unit, body.unit or member.unit):
+                self.authorise_unit(session, unit)
+            corrections.correct_membership(session, tree, member, body)
+        return describe_member(MemberResponse, member)
+
+    @route("POST", "/members/<uuid:member_id>/transfer", "membership:write")
+    def transfer_member(self, member_id: UUID, body: TransferRequest) -> MemberResponse:
+        """Move a member to another unit. This does not count as joining or leaving the party."""
+        with self.transaction_in(body.unit) as (session, tree):
+            self.lock_unchanged(session, member_id, body)
+            member, _ = transfer_member(session, tree, member_id, body)
+        return describe_member(MemberResponse, member)
+
+    @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write")
+    def rejoin(self, member_id: UUID, body: RejoinRequest) -> MemberResponse:
+        """Start a new membership for a former member."""
+        with self.transaction_in(body.unit) as (session, tree):
+            self.lock_unchanged(session, member_id, body)
+            member, _ = rejoin_member(session, tree, member_id, body)
+        return describe_member(MemberResponse, member)
+
+    @route("PATCH", "/members/<uuid:member_id>", "membership:welcome")
+    def change_member(
+        self, member_id: UUID, body: RevisedMemberPatch, headers: OptionalPurpose
+    ) -> MemberResponse:
+        """Correct a member's details.
+
+        Changing personal data needs the scope `membership:personal` and an `X-Purpose` header. A
+        caller with only `membership:welcome` can change interests and competences.
+        """
+        for name in changed_fields(body):
+            self.caller.require(scope_to_update(name))
+        purpose = None
+        if changes_personal_data(body):
+            self.caller.require(PERSONAL_SCOPE)
+            purpose = headers.purpose
+            if purpose is None:
+                raise invalid("X-Purpose", "Send this header with the reason for the change.")
+        vault = self.open_vault()
+        with self.log_refusal(purpose or ""), self.database.transaction() as session:
+            lock_identities(session)
+            self.lock_unchanged(session, member_id, body)
+            member = update_member(session, member_id, body, vault)
+            if purpose is not None:
+                who = self.caller.subject
+                log_access(session, who=who, members=[member_id], purpose=purpose, what="patch")
+        return describe_member(MemberResponse, member)
+
+    @route("POST", "/members/batch", "membership:write")
+    def join_batch(self, body: MembersBatch, headers: OptionalPurpose) -> BatchResponse:
+        """Register, compare or update up to 1,000 people. Each item gets its own result."""
+        if not (body.compare or body.update):
+            return store_items(MemberRequest, body.items, partial(self._store, body, None))
+        self.caller.require(PERSONAL_SCOPE)
+        if headers.purpose is None:
+            raise invalid("X-Purpose", "Send this header with the reason for the import.")
+        return store_items(RegisterRow, body.items, partial(self._store, body, headers.purpose))
+
+    @route("GET", "/members/<uuid:member_id>/address", "membership:appoint")
+    def get_member_address(self, member_id: UUID) -> AddressResponse:
+        """Show where the invitation to a post would go, and who set that address.
+
+        The request is recorded in the member's access log.
+        """
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            member = self.get_reachable(session, Member, member_id)
+            return read_address(session, vault, member, self.caller.subject)
+
+    @route("GET", "/duplicates", PERSONAL_SCOPE)
+    def list_duplicates(self, query: UnitPageQuery, headers: OptionalPurpose) -> PairsResponse:
+        """List possible duplicate members in a unit and its descendants.
+
+        The response reveals which details each pair shares, so the request is recorded in the
+        members' access logs.
+        """
+        vault = self.open_vault()
+        # The search reads every member of the unit, so it must not hold up those who write.
+        with self.read_only_in(query.unit) as (session, tree):
+            page = duplicates.list_duplicates(session, tree, query)
+            total = None if query.cursor else len(page.items)
+            if total and page.next:
+                total = duplicates.count_duplicates(session, tree, query.unit)
+            members = {member_id for row in page.items for member_id in (row.first, row.second)}
+            names = duplicates.names_of(session, vault, members) if headers.purpose else None
+        with self.database.transaction() as session:
+            who, purpose = self.caller.subject, headers.purpose or COMPARING
+            # Names count towards the daily limit for reading, as those in any list do.
+            what = "list" if names else "duplicate"
+            log_access(session, who=who, members=members, purpose=purpose, what=what)
+        pairs = [
+            PairResponse(
+                first=row.first,
+                second=row.second,
+                reasons=[reason for reason in REASONS if getattr(row, reason)],
+                names=[names[row.first], names[row.second]] if names else UNSET,
+            )
+            for row in page.items
+        ]
+        return PairsResponse(items=pairs, next=page.next, total=total)
+
+    @route("POST", "/duplicates/dismiss", "membership:write")
+    def dismiss_duplicate(self, body: DifferentRequest) -> DifferentRequest:
+        """Record that two members are different people, so they are not listed as duplicates."""
+        with self.database.transaction() as session:
+            must_reach = partial(self.caller.must_reach, self.tree.get(session))
+            duplicates.dismiss_duplicate(session, body, must_reach)
+        return body
+
+    @route("POST", "/duplicates/dismiss/void", "membership:write")
+    def void_dismissal(self, body: DifferentRequest) -> DifferentRequest:
+        """Take back that two members are different people, so they can be listed again."""
+        with self.database.transaction() as session:
+            must_reach = partial(self.caller.must_reach, self.tree.get(session))
+            duplicates.void_dismissal(session, body, must_reach)
+        return body
+
+    @route("POST", "/members/<uuid:member_id>/merge", "membership:write")
+    def merge_member(self, member_id: UUID, body: MergeRequest) -> MemberResponse:
+        """Merge a duplicate into a target member, and return the duplicate's record.
+
+        If the caller has the scope `membership:personal`, the target's missing personal data is
+        filled in from the duplicate.
+        """
+        add_personal = PERSONAL_SCOPE in self.caller.scopes
+        vault = self.open_vault()
+        with self.log_refusal("Merging members"), self.database.transaction() as session:
+            must_reach = partial(self.caller.must_reach, self.tree.get(session))
+            member, _ = merges.merge_members(
+                session,
+                vault,
+                member_id,
+                body.into,
+                must_reach,
+                add_personal=add_personal,
+                revisions=(body.revision, body.into_revision),
+            )
+        return describe_member(MemberResponse, member)
+
+    @route("POST", "/members/<uuid:member_id>/merge/void", "membership:write")
+    def void_merge(self, member_id: UUID, body: VoidRequest) -> MemberResponse:
+        """Void a mistaken merge within 30 days, and return the restored member."""
+        vault = self.open_vault()
+        with self.log_refusal("Voiding a merge"), self.database.transaction() as session:
+            tree = self.unit_tree(session, lock=True)
+            must_reach = partial(self.caller.must_reach, tree)
+            member, _ = void_merge(session, tree, vault, member_id, must_reach)
+        return describe_member(MemberResponse, member)
+
+    @route("GET", "/union-contacts", "membership:union")
+    def list_union_contacts(
+        self, query: UnitPageQuery, headers: RequiredPurpose
+    ) -> UnionContactsResponse:
+        """List the members who agreed to be contacted about union work, latest first."""
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            tree = self.authorise_unit(session, query.unit)
+            page = union_contacts.list_union_contacts(session, vault, tree, query)
+            ids, who = [each.member_id for each in page.items], self.caller.subject
+            log_access(session, who=who, members=ids, purpose=headers.purpose, what="list")
+        return page
+
+    @route("PUT", "/members/<uuid:member_id>/union-contact", "membership:union")
+    def set_union_contact(self, member_id: UUID, body: UnionChoice) -> UnionChoice:
+        """Record that a member agreed to be contacted about union work, or no longer does.
+
+        An agreement also needs `membership:contacts`, since it shows the member's contact details.
+        """
+        if body.agreed:
+            self.caller.require(CONTACTS_SCOPE)
+        with self.database.transaction() as session:
+            member = self.get_reachable(session, Member, member_id, lock=True)
+            member.check_visible()
+            union_contacts.set_union_consent(session, member, agreed=body.agreed)
+        return body
+
+    @route("GET", "/me/union-contact", "me")
+    def get_my_union_contact(self) -> UnionChoice:
+        """Show whether the member who has signed in agreed to be contacted about union work."""
+        with self.database.read_only() as session:
+            member = get_own_member(session)
+            return UnionChoice(agreed=session.get(UnionConsent, member.id) is not None)
+
+    @route("PUT", "/me/union-contact", "me")
+    def set_my_union_contact(self, body: UnionChoice) -> UnionChoice:
+        """Agree to be contacted about union work, or withdraw that consent."""
+        with self.database.transaction() as session:
+            member = get_own_member(session, lock=True)
+            union_contacts.set_union_consent(session, member, agreed=body.agreed)
+        return body
+
+    @internal("membership:mail")
+    def internal_get_former_address(self, body: FormerAddressRequest) -> FormerAddress:
+        """Read the address that a change replaced, so that mail can report the change to it."""
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            self.authorise_unit(session, ROOT)
+            return get_former_address(session, vault, body.change_id, self.caller.subject)
+
+    @job(3600)
+    def delete_former_addresses(self) -> bool:
+        """Remove the replaced and the requested addresses that mail can no longer need."""
+        with self.database.transaction() as session:
+            delete_old_addresses(session)
+        return False
+
+    @job(3600)
+    def delete_merge_details(self) -> bool:
+        """Delete the undo snapshots of member merges that are more than 30 days old."""
+        with self.database.transaction() as session:
+            delete_old_details(session)
+        return False
+
+    @job(600, at_start=False)
+    def count_segments(self) -> bool:
+        """Count the segments, unless they have already been counted today."""
+        with self.database.transaction() as session:
+            run = begin_run(session, clock.today(), clock.now())
+        if run is not None:
+            with self.database.read_only() as session:
+                holders = holders_of_posts(session)
+            for _ in self._count(run, Tally(clock.today(), self.settings.young_age, holders)):
+                if self.stopping():
+                    with self.database.transaction() as session:
+                        abandon_run(session, run)
+                    break
+        return False
+
+    @job(20, at_start=False)
+    def count_segments_soon(self) -> bool:
+        """Count the segments without waiting for the regular job, for example after an import.
+
+        Counting starts only when the number of members has stopped changing.
+        """
+        with self.database.read_only() as session:
+            members = members_to_count(session, clock.today())
+        if self.stands_still(members):
+            self.count_segments()
+        return False
+
+    def _store(
+        self, batch: MembersBatch, purpose: str | None, part: LoadedItems[Any]
+    ) -> list[Outcome[Member]]:
+        """Store one chunk of the batch in its own transaction.
+
+        If `purpose` is None, the items are new registrations. Otherwise they are imported rows to
+        compare with or apply to existing members.
+        """
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            tree = self.tree.get(session, lock=True)
+            part.check(lambda item: self.caller.must_reach(tree, item.unit or self.caller.unit))
+            reaches = partial(self.caller.reaches, tree)
+            if purpose is None:
+                outcomes = join_all(session, tree, part.good, vault, reaches)
+            else:
+                register = RegisterImport(
+                    session, tree, vault, reaches, batch.update, batch.dry_run
+                )
+                outcomes = register.store(part.good)
+            if batch.dry_run:
+                session.rollback()
+            elif purpose is not None:
+                self._log_matches(session, outcomes, purpose, batch)
+        if batch.dry_run and purpose is not None:
+            with self.database.transaction() as session:
+                self._log_matches(session, outcomes, purpose, batch)
+        problems = [outcome.problem for outcome in outcomes]
+        self.log_duplicates([each for each in problems if isinstance(each, Duplicate)], JOINING)
+        return _with_random_ids(outcomes) if batch.dry_run else outcomes
+
+    def _log_matches(
+        self, session: Session, outcomes: Sequence[Outcome[Member]], why: str, batch: MembersBatch
+    ) -> None:
+        what = "patch" if batch.update else "duplicate"
+        log_access(
+            session, who=self.caller.subject, members=matched_ids(outcomes), purpose=why, what=what
+        )
+
+    def _count(self, run: int, tally: Tally) -> Iterator[None]:
+        """Count all segments, yielding after each step so that a shutdown can interrupt."""
+        started = time.monotonic()
+        yield from self._count_members(tally)
+        with self.database.read_only() as session:
+            tree = self.tree.get(session)
+            tally.count_prospects(session, tree)
+        for rows in tally.word_rows(tree):
+            with self.database.transaction() as session:
+                store_counts(session, run, rows)
+            yield
+        with self.database.transaction() as session:
+            finished = finish_run(session, run, tally.today, tally.numbers(tree))
+        if finished:
+            ms = round(1000 * (time.monotonic() - started))
+            log.info("segments_counted", members=tally.members, ms=ms)
+
+    def _count_members(self, tally: Tally) -> Iterator[None]:
+        vault = self.open_vault()
+        last_id = UUID(int=0)
+        while True:
+            with self.database.read_only() as session:
+                members = next_members(session, last_id, PAGE_MEMBERS)
+            tally.count(members, vault)
+            yield
+            if len(members) < PAGE_MEMBERS:
+                return
+            last_id = members[-1].id
+            time.sleep(PAUSE_SECONDS)
+
+
+def _with_random_ids(outcomes: list[Outcome[Member]]) -> list[Outcome[Member]]:
+    """Replace the ids of members created in a dry run with random ids.
+
+    A real member id can be derived from the personal number. If the person joined later, the caller
+    could recognise them by that id.
+    """
+    random_ids = {each.id: new_id() for each in outcomes if each.created}
+    return [replace(each, id=random_ids.get(each.id, each.id)) for each in outcomes]

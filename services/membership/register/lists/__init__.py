@@ -1,0 +1,1 @@
+"""Finding people: named lists, search and a person's page."""

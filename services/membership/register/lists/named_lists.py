@@ -1,0 +1,302 @@
+"""The named lists of members: who is on them, their counts, their order and their export."""
+
+import unicodedata
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, Any, Literal, get_args
+from uuid import UUID
+
+from sqlalchemy import Case, ColumnElement, case, exists, func, null, select, true
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.chunks import in_chunks
+from infra.correspondence.recipients import MemberList
+from infra.database.paging import Page, page_of_rows
+from infra.database.queries import is_within
+from infra.errors import invalid
+from infra.organisation.tree import Tree
+from infra.validation.fields import HEX_ID, UnitCode, Word
+from infra.validation.query_strings import Paging, UnitQuery
+from infra.validation.schema import from_attributes
+from services.membership.member_record.contact_marks import has_bounced, refuses_calls
+from services.membership.member_record.events import LEAVE_REASONS
+from services.membership.member_record.formats import PLAIN_LETTERS
+from services.membership.member_record.member import HOME_KINDS, Member
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.vocabulary import InterestQuery, VocabularyText, has_word
+from services.membership.posts.models import Assignment
+from services.membership.posts.willingness import TaskConsent
+from services.membership.welcome.calls import has_talked
+from services.membership.welcome.onboarding import NEW_MEMBER_MONTHS, OWED_MONTHS, Journey
+
+LISTS = (*get_args(MemberList), "no_email", "left")
+"""The lists that mail can write to, and two that it cannot."""
+
+
+STEPS = ("fee", "welcome_call", "introduction", "education", "first_activity", "first_task", "done")
+
+NAMES_PER_CHUNK = 1000
+
+# In Unicode, `{`, `|` and `}` follow `z`.
+SWEDISH_LETTERS = str.maketrans("åäæöøü-", "{||}}y ", "'\u2019")
+WITHOUT_ACCENTS = PLAIN_LETTERS | dict.fromkeys(range(0x300, 0x370))
+
+MAX_EXPORTED_MEMBERS = 20_000
+"""More would take longer than a browser waits."""
+
+
+PERSONAL_COLUMNS = {
+    "name": "Namn",
+    "member_number": "Medlemsnummer",
+    "email": "E-post",
+    "phone": "Telefon",
+    "street": "Gatuadress",
+    "postal_code": "Postnummer",
+    "city": "Postort",
+}
+OTHER_COLUMNS = {
+    "Enhet": Member.unit,
+    "Inträdesdatum": Member.joined_on,
+    "Betald till": Member.paid_until,
+    "Utträdesdatum": Member.left_on,
+    "Intressen": Member.interests,
+    "Kompetenser": Member.competences,
+    "Skyddad identitet": Member.protected,
+    "Vill inte bli uppringd": refuses_calls(Member.id),
+}
+EXPORT_HEADER = (*PERSONAL_COLUMNS.values(), "Enhetens namn", *OTHER_COLUMNS)
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberFilters(UnitQuery, InterestQuery):
+    competence: VocabularyText | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberListSelection(MemberFilters):
+    member_list: Annotated[str, Word(*LISTS)] = "all"
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberListQuery(MemberListSelection, Paging):
+    """`joined` puts the newest members first. `name` is possible only within a branch."""
+
+    order: Literal["joined", "name"] = "joined"
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberListCounts:
+    """The number of members on each list.
+
+    `new` joined in the last six months. `never_came` has no recorded attendance. `unpaid` has a fee
+    that has run out, and leaves out members without a recorded payment. `wants_task` agreed to be
+    asked about tasks. `has_task` holds any role now. Only `left` has former members.
+    """
+
+    all: int
+    new: int
+    never_came: int
+    unpaid: int
+    wants_task: int
+    has_task: int
+    no_email: int
+    left: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedDetails:
+    """What a list shows only with the scope `membership:contacts`."""
+
+    phone: str | None
+    email: str | None
+    email_bounced: bool
+    do_not_call: bool
+    reason: Annotated[str | None, Word(*LEAVE_REASONS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedMember:
+    """`next_step` is the fee if it has run out, or else a step of the member's first year."""
+
+    id: UUID
+    name: str
+    unit: UnitCode
+    unit_name: str
+    protected: bool
+    joined_on: date
+    left_on: date | None
+    next_step: Annotated[str | None, Word(*STEPS)]
+    details: ListedDetails | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class FoundListedMembers:
+    """Up to 50 members, current ones first. If `truncated` is true, narrow the search."""
+
+    items: list[ListedMember]
+    truncated: bool
+
+
+def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
+    """Return each list's condition. The caller adds that the member is a current one."""
+    today = clock.today()
+    return {
+        "all": true(),
+        "new": Member.joined_on >= clock.add_months(today, -NEW_MEMBER_MONTHS),
+        "never_came": ~exists().where(
+            Journey.member_id == Member.id, Journey.first_activity_on.is_not(None)
+        ),
+        "unpaid": Member.paid_until < today,
+        "wants_task": Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks)),
+        "has_task": Member.id.in_(
+            select(Assignment.member_id).where(Assignment.ended_on.is_(None), ~Assignment.voided)
+        ),
+        "no_email": Member.email_mark.is_(None),
+    }
+
+
+def is_on_list(name: str) -> ColumnElement[bool]:
+    if name == "left":
+        return Member.status == "left"
+    return (Member.status == "member") & lists_of_current_members()[name]
+
+
+def has_words(
+    session: Session, interest: str | None, competence: str | None
+) -> ColumnElement[bool]:
+    """Raises Invalid for a word that is not in the vocabulary."""
+    has_interest = has_word(session, Member.interests, "interest", interest)
+    return has_interest & has_word(session, Member.competences, "competence", competence)
+
+
+def passes_filters(session: Session, tree: Tree, filters: MemberFilters) -> ColumnElement[bool]:
+    """Build the condition for the members in the unit and below whom the caller may see."""
+    words = has_words(session, filters.interest, filters.competence)
+    return is_within(Member.unit, tree, filters.unit) & Member.is_visible() & words
+
+
+def count_lists(session: Session, tree: Tree, filters: MemberFilters) -> MemberListCounts:
+    counts = (func.count().filter(is_on_list(name)) for name in LISTS)
+    query = select(*counts).select_from(Member).where(passes_filters(session, tree, filters))
+    return MemberListCounts(**dict(zip(LISTS, session.execute(query).one(), strict=True)))
+
+
+def list_ids(session: Session, tree: Tree, vault: Vault, query: MemberListQuery) -> Page[UUID]:
+    """Return the ids on one page of a list, in order."""
+    is_listed = passes_filters(session, tree, query) & is_on_list(query.member_list)
+    if query.order == "name":
+        return _page_by_name(session, tree, vault, query, is_listed)
+    statement = select(Member.joined_on, Member.id).where(is_listed)
+    rows = page_of_rows(session, statement, (Member.joined_on, Member.id), query)
+    return Page([row.id for row in rows.items], rows.next)
+
+
+def _page_by_name(
+    session: Session,
+    tree: Tree,
+    vault: Vault,
+    query: MemberListQuery,
+    is_listed: ColumnElement[bool],
+) -> Page[UUID]:
+    """Decrypt every name on the list. The cursor is an id, since an address holds no name."""
+    if tree.check_known(query.unit).kind not in HOME_KINDS:
+        raise invalid("order", "Names are sorted only within a branch. Use `joined`.")
+    keys = _name_keys(session, vault, is_listed)
+    if query.cursor is not None:
+        last = _key_of_cursor(session, tree, vault, query.unit, query.cursor)
+        keys = [key for key in keys if key > last]
+    ids = [member_id for _, member_id in sorted(keys)[: query.limit]]
+    return Page(ids, str(ids[-1]) if len(keys) > len(ids) else None)
+
+
+def _name_keys(
+    session: Session, vault: Vault, *conditions: ColumnElement[bool]
+) -> list[tuple[str, UUID]]:
+    rows = session.execute(select(Member.id, Member.personal).where(*conditions)).all()
+    return [
+        (name_key(vault.decrypt(personal).get("name") or ""), member_id)
+        for chunk in in_chunks(rows, NAMES_PER_CHUNK)
+        for member_id, personal in chunk
+    ]
+
+
+def _key_of_cursor(
+    session: Session, tree: Tree, vault: Vault, unit: str, cursor: str
+) -> tuple[str, UUID]:
+    """The member may have left the list since. A hidden one would reveal their name's place."""
+    if HEX_ID.match(cursor):
+        is_seen = is_within(Member.unit, tree, unit) & Member.is_visible()
+        for key in _name_keys(session, vault, Member.id == UUID(cursor), is_seen):
+            return key
+    raise invalid("cursor", "Not a cursor of this list. Use the `next` of a page, or leave it out.")
+
+
+def name_key(name: str) -> str:
+    """Return a sort key in which å, ä and ö come last, and case and other accents do not count."""
+    swedish = unicodedata.normalize("NFC", name.casefold()).translate(SWEDISH_LETTERS)
+    return unicodedata.normalize("NFD", swedish).translate(WITHOUT_ACCENTS)
+
+
+def describe_members(
+    session: Session, tree: Tree, vault: Vault, ids: Sequence[UUID], *, with_details: bool
+) -> list[ListedMember]:
+    """Describe members whom the caller may see, in the order of `ids`. The route logs it."""
+    marks = has_bounced(Member.id, Member.email_mark), refuses_calls(Member.id)
+    query = select(Member, _next_step(), *marks).outerjoin(Journey, Journey.member_id == Member.id)
+    query = query.where(Member.id.in_(ids), Member.is_visible())
+    described = {}
+    for member, next_step, email_bounced, do_not_call in session.execute(query):
+        personal = vault.decrypt(member.personal)
+        details = ListedDetails(
+            phone=personal.get("phone"),
+            email=personal.get("email"),
+            email_bounced=email_bounced,
+            do_not_call=do_not_call,
+            reason=member.leave_reason,
+        )
+        described[member.id] = from_attributes(
+            ListedMember,
+            member,
+            name=personal.get("name") or "",
+            unit_name=tree.check_known(member.unit).name,
+            next_step=next_step,
+            details=details if with_details else None,
+        )
+    return [described[each] for each in ids if each in described]
+
+
+def _next_step() -> Case[str | None]:
+    """The first step that is not done, as on the member's page."""
+    return case(
+        (Member.status != "member", null()),
+        (is_on_list("unpaid"), "fee"),
+        (Member.joined_on < clock.add_months(clock.today(), -OWED_MONTHS), null()),
+        (~has_talked(), "welcome_call"),
+        (Journey.introduction_completed_on.is_(None), "introduction"),
+        (Journey.education_completed_on.is_(None), "education"),
+        (Journey.first_activity_on.is_(None), "first_activity"),
+        (exists().where(Assignment.member_id == Member.id, ~Assignment.voided), "done"),
+        else_="first_task",
+    )
+
+
+def export_rows(
+    session: Session, tree: Tree, vault: Vault, selection: MemberListSelection
+) -> dict[UUID, list[Any]]:
+    """Return each member's row, in order of name. Raises Invalid if there are too many."""
+    query = select(Member.id, Member.personal, *OTHER_COLUMNS.values()).where(
+        passes_filters(session, tree, selection), is_on_list(selection.member_list)
+    )
+    members = session.execute(query.limit(MAX_EXPORTED_MEMBERS + 1)).all()
+    if len(members) > MAX_EXPORTED_MEMBERS:
+        remedy = "Choose a smaller unit, or add a filter."
+        raise invalid("unit", f"An export has at most {MAX_EXPORTED_MEMBERS:,} members. {remedy}")
+    rows = []
+    for chunk in in_chunks(members, NAMES_PER_CHUNK):
+        for member in chunk:
+            personal, unit = vault.decrypt(member.personal), tree.check_known(member.unit)
+            row = [*map(personal.get, PERSONAL_COLUMNS), unit.name, *member[2:]]
+            rows.append((name_key(personal["name"]), member.id, row))
+    return {member_id: row for _, member_id, row in sorted(rows)}

@@ -1,0 +1,213 @@
+"""What a person's page shows of a member or prospect, by the scopes of the reader."""
+
+from collections.abc import Sequence, Set
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow.validate import Length
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Tree
+from infra.security.caller import Caller
+from infra.validation.fields import UnitCode, Word
+from infra.validation.schema import UNSET, from_attributes
+from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
+from services.membership.joining.prospects.queries import decrypt_prospect
+from services.membership.joining.prospects.schemas import ProspectResponse
+from services.membership.joining.prospects.use_cases import prospect_revision
+from services.membership.member_record.events import LEAVE_REASONS, Source
+from services.membership.member_record.member import STATUSES, Member, PersonalResponse, revision_of
+from services.membership.member_record.permissions import CONTACTS_SCOPE, Reaches
+from services.membership.member_record.queries import decrypt_member
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import MemberView
+from services.membership.posts.events import Role
+from services.membership.posts.mentorships import Mentorship
+from services.membership.posts.models import Assignment
+from services.membership.welcome.call_lists import PersonToCall, describe_people
+
+MAX_NAMES = 500
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamesRequest:
+    """The people are looked for in `unit` and below, by default in the caller's unit.
+
+    `session_id` is a course session of the caller's units, and needs the scope `training:read`.
+    Members with a seat there are found in any unit, until 90 days after the session.
+    """
+
+    unit: UnitCode | None = None
+    session_id: UUID | None = None
+    members: Annotated[list[UUID], Length(max=MAX_NAMES)] = field(default_factory=list)
+    prospects: Annotated[list[UUID], Length(max=MAX_NAMES)] = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamedPerson:
+    id: UUID
+    name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamesResponse:
+    """People who are unknown, erased, protected or outside the unit are left out."""
+
+    items: list[NamedPerson]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProfileAssignment:
+    id: UUID
+    unit: UnitCode
+    role: Role
+    title: str | None
+    started_on: date
+    ended_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProfileMentor:
+    id: UUID
+    name: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberProfile:
+    """A member, as far as the caller's scopes allow. The other fields are null.
+
+    `reason`, `paid_until` and `to_call` need `membership:contacts`, and `personal` needs
+    `membership:personal`. `assignments` and `mentor` are limited to the caller's units.
+    """
+
+    id: UUID
+    revision: str
+    name: str | None
+    unit: UnitCode
+    status: Annotated[str, Word(*STATUSES)]
+    protected: bool
+    merged_into: UUID | None
+    joined_on: date
+    source: Source
+    moved_on: date | None
+    left_on: date | None
+    interests: list[str]
+    competences: list[str]
+    assignments: list[ProfileAssignment]
+    mentor: ProfileMentor | None
+    reason: Annotated[str | None, Word(*LEAVE_REASONS)]
+    paid_until: date | None
+    to_call: PersonToCall | None
+    personal: PersonalResponse | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectProfile(ProspectResponse):
+    """A prospect. `to_call` is null without the scope `membership:contacts`.
+
+    `member_id` is the member whom the prospect became, if the caller may see that member.
+    """
+
+    revision: str
+    name: str | None
+    member_id: UUID | None
+    to_call: PersonToCall | None
+
+
+def describe_member_profile(
+    view: MemberView, vault: Vault, tree: Tree, caller: Caller, member: Member
+) -> MemberProfile:
+    """Describe a member whom the caller reaches, and log the reading."""
+    member.check_visible()
+    details = decrypt_member(vault, member)
+    has_contacts = CONTACTS_SCOPE in caller.scopes
+    assignments = [
+        from_attributes(ProfileAssignment, each)
+        for each in _assignments(view.session, member.id)
+        if caller.reaches(tree, each.unit)
+    ]
+    return from_attributes(
+        MemberProfile,
+        member,
+        revision=revision_of(member),
+        name=details["name"],
+        assignments=assignments,
+        mentor=_mentor(view, tree, caller, member.id),
+        reason=member.reason if has_contacts else None,
+        paid_until=member.paid_until if has_contacts else None,
+        to_call=_read_contacts(view, tree, caller, member),
+        personal={**details, "protected": member.protected} if view.whole else None,
+    )
+
+
+def describe_prospect_profile(
+    view: MemberView, vault: Vault, tree: Tree, caller: Caller, prospect: Prospect
+) -> ProspectProfile:
+    """Describe a prospect whom the caller reaches, and log the reading."""
+    member = view.session.get(Member, prospect.member_id) if prospect.member_id else None
+    is_seen = member is not None and not member.is_hidden and caller.reaches(tree, member.unit)
+    return from_attributes(
+        ProspectProfile,
+        prospect,
+        revision=prospect_revision(prospect),
+        name=decrypt_prospect(vault, prospect)["name"],
+        member_id=prospect.member_id if is_seen else None,
+        to_call=_read_contacts(view, tree, caller, prospect),
+    )
+
+
+def _read_contacts(
+    view: MemberView, tree: Tree, caller: Caller, person: Member | Prospect
+) -> PersonToCall | None:
+    """Log the reading. Return what the call list knows, if the caller may see contact details."""
+    if CONTACTS_SCOPE not in caller.scopes:
+        view.log([person.id], "read")
+        return None
+    people = describe_people(view, tree, person.unit, [person.id], "read")
+    # Callers choose ids, so a prospect and a member can have the same one.
+    is_member = isinstance(person, Member)
+    return next((each for each in people if (each.member is not None) == is_member), None)
+
+
+def _assignments(session: Session, member_id: UUID) -> Sequence[Assignment]:
+    query = select(Assignment).where(Assignment.member_id == member_id, ~Assignment.voided)
+    order = (Assignment.ended_on.is_not(None), Assignment.started_on.desc(), Assignment.id)
+    return session.scalars(query.order_by(*order)).all()
+
+
+def _mentor(view: MemberView, tree: Tree, caller: Caller, member_id: UUID) -> ProfileMentor | None:
+    query = select(Mentorship.mentor_id).filter_by(mentee_id=member_id, ended_on=None)
+    mentor_id = view.session.scalar(query)
+    if mentor_id is None:
+        return None
+    contact = view.contacts([mentor_id], lambda unit: caller.reaches(tree, unit))[mentor_id]
+    return None if contact is UNSET else ProfileMentor(id=mentor_id, name=contact.name)
+
+
+def read_names(
+    view: MemberView, vault: Vault, reaches: Reaches, request: NamesRequest, seated: Set[UUID]
+) -> NamesResponse:
+    """Return the names that the caller may see, and log each reading.
+
+    A prospect who has joined has the member's name. The `seated` members may be in any unit.
+    """
+    query = select(Prospect).where(
+        Prospect.id.in_(request.prospects), Prospect.status.not_in((DELETED, WITHDRAWN))
+    )
+    prospects = [each for each in view.session.scalars(query) if reaches(each.unit)]
+    names: dict[UUID, object] = {
+        each.id: decrypt_prospect(vault, each)["name"] for each in prospects if not each.member_id
+    }
+    view.log(list(names), "list")
+    member_ids = {each: each for each in request.members}
+    member_ids |= {each.id: each.member_id for each in prospects if each.member_id}
+    members = {
+        **view.names(set(member_ids.values()) - seated, reaches),
+        **view.names(seated, lambda _: True),
+    }
+    names |= {key: members[member_id] for key, member_id in member_ids.items()}
+    people = [NamedPerson(id=id_, name=n) for id_, n in names.items() if isinstance(n, str)]
+    return NamesResponse(items=sorted(people, key=lambda person: person.id))

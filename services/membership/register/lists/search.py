@@ -1,0 +1,161 @@
+"""Searches members and prospects by name, phone, e-mail address or number.
+
+A search returns at most MAX_FOUND + 1 results, and the extra one signals that there are more. A
+total would reveal information about people without logging the access.
+"""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from itertools import islice
+from typing import Annotated, TypeVar
+
+from marshmallow import ValidationError
+from sqlalchemy import ColumnElement, select
+from sqlalchemy.orm import Session
+
+from infra.chunks import in_chunks
+from infra.database.queries import is_within
+from infra.organisation.tree import Tree
+from infra.validation.fields import Text, UnitCode
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_record.formats import (
+    Email,
+    PersonalNumber,
+    Phone,
+    matches_name,
+    typed_words,
+)
+from services.membership.member_record.identities import (
+    LONG_PREFIX,
+    SHORT_PREFIX,
+    NameWord,
+    ProspectNameWord,
+)
+from services.membership.member_record.member import Member, ShownMemberResponse
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import ContactResponse
+
+MAX_FOUND = 50
+
+CANDIDATES_PER_PART = 1000
+
+Person = TypeVar("Person", Member, Prospect)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonSearchRequest:
+    """Search criteria. A person must match all of the given fields.
+
+    `name` accepts whole words or prefixes of at least two letters, in any order. Case and accents
+    are ignored.
+    """
+
+    unit: UnitCode | None = None
+    name: str | None = None
+    phone: Phone | None = None
+    email: Email | None = None
+
+    def __post_init__(self) -> None:
+        details = {name: value for name, value in vars(self).items() if name != "unit"}
+        if not any(details.values()):
+            raise ValidationError(f"Send one of `{'`, `'.join(details)}`.", "name")
+        if self.name and not typed_words(self.name):
+            raise ValidationError("The name has no letters. Send the start of a name.", "name")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SearchRequest(PersonSearchRequest):
+    """Search criteria. A member must match all of the given fields.
+
+    `name` matches the start of any word in the name, ignoring accents.
+    """
+
+    personal_number: PersonalNumber | None = None
+    member_number: Annotated[str | None, Text(high=40)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class FoundMember(ShownMemberResponse):
+    """A member with contact details. `personal` needs the scope `membership:personal`."""
+
+    contact: ContactResponse
+
+
+@dataclass(frozen=True, kw_only=True)
+class SearchResponse:
+    """Up to 50 matching members, current members first.
+
+    If `truncated` is true, there are more matches, so narrow the search.
+    """
+
+    members: list[FoundMember]
+    truncated: bool
+
+
+def search_members(
+    session: Session, tree: Tree, vault: Vault, unit: str, request: SearchRequest
+) -> list[Member]:
+    """Return matching members in the unit's subtree, current members first."""
+    conditions = [is_within(Member.unit, tree, unit), Member.is_visible()]
+    if request.personal_number:
+        number = vault.index("personal_number", request.personal_number)
+        conditions.append(Member.personal_number_mark == number)
+    if request.member_number:
+        number = vault.index("member_number", request.member_number)
+        conditions.append(Member.member_number_mark == number)
+    members = _search(session, vault, Member, request, Member.status == "member", *conditions)
+    if len(members) <= MAX_FOUND:
+        members += _search(session, vault, Member, request, Member.status == "left", *conditions)
+    return members[: MAX_FOUND + 1]
+
+
+def search_prospects(
+    session: Session, tree: Tree, vault: Vault, unit: str, request: PersonSearchRequest
+) -> list[Prospect]:
+    """Return matching prospects in the unit's subtree, including those who declined."""
+    return _search(session, vault, Prospect, request, is_within(Prospect.unit, tree, unit))
+
+
+def _search(
+    session: Session,
+    vault: Vault,
+    model: type[Person],
+    request: PersonSearchRequest,
+    *conditions: ColumnElement[bool],
+) -> list[Person]:
+    query = select(model.id, model.personal).where(*conditions).order_by(model.id)
+    if request.phone:
+        query = query.where(model.phone_mark == vault.index("phone", request.phone))
+    if request.email:
+        query = query.where(model.email_mark == vault.index("email", request.email.casefold()))
+    typed = typed_words(request.name or "")
+    candidates = session.execute(query.where(*may_have_name(vault, model, typed))).all()
+    # The index only holds word prefixes, so confirm each candidate against the decrypted name.
+    ids = (
+        row.id
+        for part in in_chunks(candidates, CANDIDATES_PER_PART)
+        for row in part
+        if matches_name(vault.decrypt(row.personal).get("name") or "", typed)
+    )
+    hits = select(model).where(model.id.in_(list(islice(ids, MAX_FOUND + 1))))
+    return list(session.scalars(hits.order_by(model.id)))
+
+
+def may_have_name(
+    vault: Vault, model: type[Member | Prospect], typed: Collection[str]
+) -> list[ColumnElement[bool]]:
+    """Return SQL conditions that preselect people whose name may match the typed words.
+
+    If the search consists only of single letters, each letter must match a whole word.
+    """
+    words = [word for word in typed if len(word) >= SHORT_PREFIX] or typed
+    prefixes = {word[: LONG_PREFIX if len(word) >= LONG_PREFIX else SHORT_PREFIX] for word in words}
+    owner, mark = (
+        (NameWord.member_id, NameWord.mark)
+        if model is Member
+        else (ProspectNameWord.prospect_id, ProspectNameWord.mark)
+    )
+    return [
+        model.id.in_(select(owner).where(mark == vault.index("name_word", prefix)))
+        for prefix in prefixes
+    ]

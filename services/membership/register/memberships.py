@@ -1,0 +1,205 @@
+"""Leaving, transfers and rejoining, with their effects on posts, mentors and consents."""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import exists, func, select
+from sqlalchemy.orm import Session
+
+from infra.database.queries import get_row
+from infra.events import outbox
+from infra.organisation.tree import Tree
+from infra.validation.fields import UnitCode, Word
+from infra.validation.schema import from_attributes
+from services.membership.member_record.events import (
+    LEAVE_REASONS,
+    SOURCES,
+    MemberJoined,
+    MemberLeft,
+    MemberTransferred,
+)
+from services.membership.member_record.member import Member, PastMembership, Revised, Transfer
+from services.membership.posts.assignments import end_assignments, lock_open_assignments
+from services.membership.posts.holders import check_holders_address, check_may_change
+from services.membership.posts.mentorships import end_mentorships, lock_open_mentorships
+from services.membership.posts.models import Term
+from services.membership.posts.report_recipients import remove_recipient
+from services.membership.posts.willingness import erase_consents
+from services.membership.register.union_contacts import erase_union_consent
+from services.membership.welcome.calls import publish_welcomes
+
+
+@dataclass(frozen=True, kw_only=True)
+class LeaveRequest(Revised):
+    left_on: date
+    reason: Annotated[str, Word(*LEAVE_REASONS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransferRequest(Revised):
+    unit: UnitCode
+    on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class RejoinRequest(Revised):
+    unit: UnitCode
+    joined_on: date
+    source: Annotated[str, Word(*SOURCES)]
+
+
+def end_membership(session: Session, member_id: UUID, request: LeaveRequest) -> tuple[Member, bool]:
+    """End a membership, along with the member's assignments and mentorships.
+
+    Returns (member, changed), where `changed` is False for a replayed request.
+    """
+    member = get_row(session, Member, member_id, lock=True)
+    left_on, reason = request.left_on, request.reason
+    if member.previous_left_on is not None and left_on <= member.previous_left_on:
+        # A delayed retry of the request that ended an earlier membership must not end the current
+        # one.
+        is_replay = exists().where(
+            PastMembership.member_id == member.id,
+            PastMembership.left_on == left_on,
+            PastMembership.reason == reason,
+        )
+        if session.scalar(select(is_replay)):
+            return member, False
+    if member.status == "member":
+        check_may_change(session, member)
+    new = member.leave(left_on, reason)
+    if new:
+        outbox.append(
+            session,
+            MemberLeft(
+                member_id=member.id,
+                unit=member.unit,
+                left_on=left_on,
+                reason=reason,
+                revision=member.revision,
+            ),
+        )
+        end_assignments_and_mentorships(session, member.id, left_on)
+    return member, new
+
+
+def end_assignments_and_mentorships(session: Session, member_id: UUID, left_on: date) -> None:
+    """End the open assignments and mentorships of a member who leaves the party.
+
+    The date is also stored in `ended_by_leave`, so that they can be reopened if the departure is
+    undone.
+    """
+    assignments = lock_open_assignments(session, member_id)
+    mentorships = lock_open_mentorships(session, member_id)
+    end_assignments(session, assignments, left_on)
+    end_mentorships(session, mentorships, left_on)
+    terms: list[Term] = [*assignments, *mentorships]
+    for each in terms:
+        each.ended_by_leave = left_on
+
+
+def transfer_member(
+    session: Session, tree: Tree, member_id: UUID, request: TransferRequest
+) -> tuple[Member, bool]:
+    """Move a member to another unit. Return (member, changed).
+
+    `changed` is False for a replayed request. A transfer does not count as joining or leaving the
+    party.
+
+    The member keeps only the assignments in the new unit and its ancestors.
+    """
+    member = get_row(session, Member, member_id, lock=True)
+    unit, on = request.unit, request.on
+    is_replay = exists().where(
+        Transfer.member_id == member_id, Transfer.to_unit == unit, Transfer.on == on
+    )
+    if session.scalar(select(is_replay)):
+        return member, False
+    member.check_visible()
+    check_may_change(session, member)
+    from_unit = member.unit
+    member.move(tree, unit, on)
+    session.add(Transfer(member_id=member.id, from_unit=from_unit, to_unit=unit, on=on))
+    outbox.append(
+        session,
+        MemberTransferred(
+            member_id=member.id, from_unit=from_unit, to_unit=unit, on=on, revision=member.revision
+        ),
+    )
+    assignments = lock_open_assignments(session, member.id)
+    end_assignments(session, [each for each in assignments if not tree.within(unit, each.unit)], on)
+    return member, True
+
+
+def rejoin_member(
+    session: Session,
+    tree: Tree,
+    member_id: UUID,
+    request: RejoinRequest,
+    *,
+    imported: bool = False,
+) -> tuple[Member, bool]:
+    """Readmit a former member. Return (member, changed).
+
+    `changed` is False for a replayed request.
+    """
+    member = get_row(session, Member, member_id, lock=True)
+    if _is_rejoin_replay(session, member, request):
+        return member, False
+    if request.unit != member.unit:
+        member.check_visible()
+    check_may_change(session, member)
+    past = _past_membership(session, member)
+    with publish_welcomes(session, member):
+        member.rejoin(tree, request.unit, request.joined_on, request.source)
+        session.add(past)
+    # Consents and the harassment contact role ended when the member left. They were kept only in
+    # case the departure was voided.
+    erase_consents(session, member.id)
+    erase_union_consent(session, member.id)
+    remove_recipient(session, member.id)
+    check_holders_address(session, member)
+    event = from_attributes(
+        MemberJoined,
+        member,
+        member_id=member.id,
+        rejoined=True,
+        was_prospect=None,
+        prospect_id=None,
+        imported=imported or None,
+    )
+    outbox.append(session, event)
+    return member, True
+
+
+def _past_membership(session: Session, member: Member) -> PastMembership:
+    query = select(func.max(PastMembership.number)).where(PastMembership.member_id == member.id)
+    return PastMembership(
+        member_id=member.id,
+        number=(session.scalar(query) or 0) + 1,
+        unit=member.joined_unit,
+        source=member.source,
+        joined_on=member.joined_on,
+        left_unit=member.unit,
+        left_on=member.left_on,
+        reason=member.leave_reason,
+    )
+
+
+def _is_rejoin_replay(session: Session, member: Member, request: RejoinRequest) -> bool:
+    if member.previous_left_on is None:
+        return False
+    requested = (request.unit, request.joined_on, request.source)
+    if requested == (member.joined_unit, member.joined_on, member.source):
+        return True
+    # Skip the first membership, because a rejoin request cannot have created it.
+    earlier = exists().where(
+        PastMembership.member_id == member.id,
+        PastMembership.number > 1,
+        PastMembership.unit == request.unit,
+        PastMembership.joined_on == request.joined_on,
+        PastMembership.source == request.source,
+    )
+    return bool(session.scalar(select(earlier)))

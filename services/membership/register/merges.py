@@ -1,0 +1,378 @@
+"""Merges one member into another, and keeps both records for 30 days so that it can be undone."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Annotated, Any
+from uuid import UUID
+
+from sqlalchemy import Date, LargeBinary, Uuid, delete, or_, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base
+from infra.database.queries import get_row
+from infra.errors import Conflict, NotFound, invalid
+from infra.events import outbox
+from infra.organisation.tree import Tree
+from infra.validation.fields import Text
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.use_cases import reassign_prospect
+from services.membership.member_record.audit_log import record_posts
+from services.membership.member_record.contact_marks import merge_bounces
+from services.membership.member_record.events import MemberMerged, MembershipVoided, MergeVoided
+from services.membership.member_record.identities import (
+    LIKELY_INDEXES,
+    erase_identity_indexes,
+    erase_name,
+    index_names,
+    lock_identities,
+    update_identity_indexes,
+)
+from services.membership.member_record.member import (
+    Member,
+    Revised,
+    check_revision,
+    combine,
+    erase_columns,
+    mergeable_values,
+    merged_values,
+)
+from services.membership.member_record.permissions import CheckReach
+from services.membership.member_record.vault import Vault
+from services.membership.posts.assignments import (
+    corrected_assignment,
+    mark_first,
+    reassign_assignments,
+    resume_assignments,
+)
+from services.membership.posts.holders import (
+    check_chair_remains,
+    check_holders_address,
+    check_may_change,
+)
+from services.membership.posts.mentorships import (
+    Mentorship,
+    reassign_mentorships,
+    resume_mentorships,
+)
+from services.membership.posts.models import Assignment
+from services.membership.posts.willingness import reassign_consents
+from services.membership.register.addresses import (
+    address_of,
+    delete_merged_addresses,
+    record_change,
+)
+from services.membership.register.corrections import (
+    publish_memberships,
+    published_memberships,
+    update_days_since_joined,
+)
+from services.membership.register.duplicates import (
+    mark_different,
+)
+from services.membership.register.memberships import end_assignments_and_mentorships
+from services.membership.welcome.calls import MemberCall, publish_welcomes, reassign_calls
+from services.membership.welcome.onboarding import merge_journeys
+
+RETENTION = timedelta(days=30)
+
+REFERENCES = {
+    "assignments": Assignment.member_id,
+    "mentors": Mentorship.mentor_id,
+    "mentees": Mentorship.mentee_id,
+    "calls": MemberCall.member_id,
+}
+"""The foreign keys that a merge moves from the merged member to the target."""
+
+
+MERGEABLE_STATUSES = ("member", "left")
+POSTAL_ADDRESS = ("street", "postal_code", "city")
+
+REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
+    reassign_prospect,
+    reassign_assignments,
+    reassign_mentorships,
+    reassign_consents,
+    reassign_calls,
+    merge_journeys,
+    merge_bounces,
+)
+"""Each function moves one feature's rows from the merged member to the target."""
+
+
+class MergeDetails(Base):
+    """A snapshot of two members, taken before they were merged.
+
+    `id` is the duplicate's member id. `details` holds both members' personal data, encrypted.
+    """
+
+    __tablename__ = "merge_details"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    into_id: Mapped[UUID] = mapped_column(index=True)
+    merged_on: Mapped[date]
+    details: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+@dataclass(frozen=True, kw_only=True)
+class MergeRequest(Revised):
+    """`into` is the id of the member who remains after the merge."""
+
+    into: UUID
+    into_revision: Annotated[str | None, Text(high=16)] = None
+
+
+def merge_members(
+    session: Session,
+    vault: Vault,
+    member_id: UUID,
+    into_id: UUID,
+    must_reach: CheckReach,
+    *,
+    add_personal: bool = True,
+    revisions: tuple[str | None, str | None] = (None, None),
+) -> tuple[Member, bool]:
+    """Merge a duplicate member into the target member `into_id`.
+
+    Returns (duplicate member, changed). `changed` is False if the merge was already done.
+
+    If `add_personal` is true, personal data that the target lacks is copied from the duplicate.
+    Raises Duplicate if the target would then match a third member. `revisions` are those that the
+    caller read, of the duplicate and of the target.
+    """
+    lock_identities(session)
+    members = lock_members(session, member_id, into_id)
+    member = members.get(member_id)
+    if member is None:
+        raise NotFound("There is no such member.")
+    must_reach(member.unit)
+    if member.status == "merged" and member.merged_into == into_id:
+        return member, False
+    target = _check_mergeable(session, member, members.get(into_id), must_reach)
+    for each, revision in zip((member, target), revisions, strict=True):
+        check_revision(each, revision)
+    outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
+    store_details(session, vault, member, target)
+    _move_details(session, vault, member, target, add_personal=add_personal)
+    with publish_welcomes(session, member, target):
+        for reassign in REASSIGN_FUNCTIONS:
+            reassign(session, member_id, into_id)
+    if target.left_on is not None:
+        end_assignments_and_mentorships(session, into_id, target.left_on)
+    member.status, member.merged_into = "merged", into_id
+    check_holders_address(session, target)
+    return member, True
+
+
+def lock_members(session: Session, *ids: UUID | None) -> dict[UUID, Member]:
+    """Lock and reload members. Locking in id order keeps two merges from deadlocking."""
+    query = select(Member).where(Member.id.in_(ids)).order_by(Member.id).with_for_update()
+    members = session.scalars(query.execution_options(populate_existing=True))
+    return {member.id: member for member in members}
+
+
+def _check_mergeable(
+    session: Session, member: Member, target: Member | None, must_reach: CheckReach
+) -> Member:
+    """Return the target, if the caller may merge the member into it."""
+    if member.status not in MERGEABLE_STATUSES:
+        raise Conflict("The member has been erased or merged.")
+    if target is None or target is member:
+        raise invalid("into", "Use the id of another member.")
+    must_reach(target.unit)
+    if target.status not in MERGEABLE_STATUSES:
+        raise Conflict("The target member has been erased or merged. Choose another one.")
+    for each in (member, target):
+        each.check_visible()
+        check_may_change(session, each, moves_posts=True)
+    return target
+
+
+def _move_details(
+    session: Session, vault: Vault, member: Member, target: Member, *, add_personal: bool
+) -> None:
+    """Copy the details that `target` lacks from the duplicate, then clear the duplicate."""
+    before, own = vault.decrypt(target.personal), vault.decrypt(member.personal)
+    personal = before.copy()
+    if add_personal:
+        # Parts of two postal addresses would make a third.
+        skipped = POSTAL_ADDRESS if any(before.get(name) for name in POSTAL_ADDRESS) else ()
+        for name in own.keys() - skipped:
+            personal[name] = combine(personal.get(name), own[name])
+    # The identifying blind indexes stay, so that importing an old file does not recreate the
+    # duplicate.
+    erase_identity_indexes(session, member.id, LIKELY_INDEXES)
+    erase_name(session, member.id)
+    update_identity_indexes(session, vault, target.id, personal, apart_from=member.id)
+    target.personal = vault.encrypt(personal)
+    # If the duplicate had another address, the person no longer signs in with that one.
+    replaced = own if address_of(own) not in ("", address_of(personal)) else before
+    record_change(session, vault, target.id, replaced, personal, "merge")
+    for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
+        setattr(target, name, value)
+    # Keep the digest, so that a replay of the original registration request is still recognised.
+    erase_columns(member, keep="digest")
+
+
+def void_merge(
+    session: Session, tree: Tree, vault: Vault, member_id: UUID, must_reach: CheckReach
+) -> tuple[Member, bool]:
+    """Undo a merge, restoring the member's details, memberships and assignments.
+
+    Data added after the merge stays with the member who was the merge target.
+
+    Returns (restored member, changed). `changed` is False if there was no merge to undo.
+    """
+    lock_identities(session)
+    into_id = get_row(session, Member, member_id).merged_into
+    members = lock_members(session, member_id, into_id)
+    member = members[member_id]
+    must_reach(member.unit)
+    if member.status in MERGEABLE_STATUSES:
+        return member, False
+    merge = session.get(MergeDetails, member_id)
+    if into_id is None or merge is None:
+        raise Conflict("The merge is older than 30 days. Register the person as a new member.")
+    target = members[into_id]
+    _check_voidable(session, tree, member, target, must_reach)
+    details = vault.decrypt(merge.details)
+    _restore_details(session, vault, member, target, details)
+    member.status, member.merged_into = "member" if member.left_on is None else "left", None
+    member.revision = (member.revision or 0) + 1
+    session.delete(merge)
+    session.flush()
+    outbox.append(
+        session, MergeVoided(member_id=member_id, into_id=into_id, revision=member.revision)
+    )
+    memberships = published_memberships(session, member, MembershipVoided, was_prospect=None)
+    publish_memberships(session, memberships)
+    with publish_welcomes(session, member, target):
+        _return_references(session, member, target, details)
+    _correct_assignments(session, tree, member, target)
+    check_holders_address(session, member)
+    mark_different(session, member_id, into_id)
+    return member, True
+
+
+def _correct_assignments(session: Session, tree: Tree, member: Member, target: Member) -> None:
+    """Undo the merge's changes to both members' assignments."""
+    if target.left_on is not None and member.left_on is None:
+        # The merge ended the member's assignments and mentorships, because the target member had
+        # left the party.
+        resume_assignments(session, tree, member.id, member.unit, target.left_on)
+        resume_mentorships(session, member.id, target.left_on)
+    # The target may have a different join date.
+    update_days_since_joined(session, member)
+    for each in (member, target):
+        mark_first(session, each.id)
+
+
+def _check_voidable(
+    session: Session, tree: Tree, member: Member, target: Member, must_reach: CheckReach
+) -> None:
+    must_reach(target.unit)
+    target.check_visible()  # The restored record could expose a protected person.
+    if target.status not in MERGEABLE_STATUSES:
+        raise Conflict("The other member was merged, too. Void that merge first.")
+    if member.left_on is None:
+        member.check_home(tree)
+    for each in (member, target):
+        check_may_change(session, each, moves_posts=True)
+
+
+def _restore_details(
+    session: Session, vault: Vault, member: Member, target: Member, details: Mapping[str, Any]
+) -> None:
+    """Restore both members' details, except values that changed after the merge."""
+    before, own = details["target"], details["member"]
+    stored = vault.decrypt(target.personal)
+    personal = stored.copy()
+    for name, value in own["personal"].items():
+        if personal.get(name) == combine(before["personal"].get(name), value):
+            personal[name] = before["personal"].get(name)
+    update_identity_indexes(session, vault, target.id, personal)
+    # The person may have been registered again since the merge.
+    erase_identity_indexes(session, member.id)
+    update_identity_indexes(session, vault, member.id, own["personal"], apart_from=target.id)
+    index_names(session, vault, {member.id: own["personal"]["name"]})
+    target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
+    record_change(session, vault, target.id, stored, personal, "merge")
+    delete_merged_addresses(session, target.id)
+    before, own = _with_types(before), _with_types(own)
+    for name, merged in merged_values(before, own).items():
+        if getattr(target, name) == merged:
+            setattr(target, name, before[name])
+        setattr(member, name, own[name])
+
+
+def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the non-personal details, with ids and dates parsed from their JSON strings."""
+    values = {name: value for name, value in details.items() if name != "personal"}
+    for name, value in values.items():
+        column_type = Member.__table__.columns[name].type
+        if value is not None and isinstance(column_type, Uuid):
+            values[name] = UUID(value)
+        elif value is not None and isinstance(column_type, Date):
+            values[name] = date.fromisoformat(value)
+    return values
+
+
+def _return_references(
+    session: Session, member: Member, target: Member, details: Mapping[str, Any]
+) -> None:
+    """Move assignments, mentorships, calls and the prospect record back to the restored member."""
+    for name, column in REFERENCES.items():
+        ids = [UUID(each) for each in details[name]]
+        query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)
+        for row in session.scalars(query.order_by(column.class_.id).with_for_update()).all():
+            if isinstance(row, Assignment):
+                held = [] if row.ended_on else [row]
+                record_posts(session, "post_ended", *held)
+                check_chair_remains(session, [row])
+                with corrected_assignment(session, row):
+                    row.member_id = member.id
+                record_posts(session, "post_started", *held)
+            else:
+                setattr(row, column.key, member.id)
+    of_member = update(Prospect).where(Prospect.id == member.prospect_id)
+    session.execute(of_member.values(member_id=member.id))
+
+
+def store_details(session: Session, vault: Vault, member: Member, target: Member) -> None:
+    details: dict[str, object] = {
+        "member": _details_of(vault, member),
+        "target": _details_of(vault, target),
+    }
+    for name, column in REFERENCES.items():
+        query = select(column.class_.id).where(column == member.id)
+        details[name] = session.scalars(query).all()
+    row = MergeDetails(
+        id=member.id,
+        into_id=target.id,
+        merged_on=clock.today(),
+        details=vault.encrypt(details),
+    )
+    session.add(row)
+
+
+def delete_old_details(session: Session) -> None:
+    is_old = MergeDetails.merged_on < clock.today() - RETENTION
+    session.execute(delete(MergeDetails).where(is_old))
+
+
+def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    """Export a merged member's pre-merge data. The other member's data is left out."""
+    merge = session.get(MergeDetails, member_id)
+    if merge is None:
+        return []
+    return [{"merged_on": merge.merged_on, **vault.decrypt(merge.details)["member"]}]
+
+
+def erase_details(session: Session, member_id: UUID) -> None:
+    of_member = or_(MergeDetails.id == member_id, MergeDetails.into_id == member_id)
+    session.execute(delete(MergeDetails).where(of_member))
+
+
+def _details_of(vault: Vault, member: Member) -> dict[str, Any]:
+    return {"personal": vault.decrypt(member.personal), **mergeable_values(member)}

@@ -1,0 +1,86 @@
+"""A member's own record."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra import context
+from infra.correspondence.languages import LANGUAGES
+from infra.organisation.tree import Tree
+from infra.validation.fields import Word
+from infra.validation.schema import UNSET, from_attributes
+from services.membership.member_record.formats import Phone, PostalCode, VocabularyWords
+from services.membership.member_record.member import Member, check_any_field
+from services.membership.member_record.queries import get_own_member
+from services.membership.member_record.vault import Vault
+
+OWN_FIELDS = ("name", "email", "phone", "street", "postal_code", "city", "language")
+
+
+@dataclass(frozen=True, kw_only=True)
+class MeResponse:
+    """The member who has signed in."""
+
+    id: UUID
+    name: str | None
+    email: str | None
+    phone: str | None
+    street: str | None
+    postal_code: str | None
+    city: str | None
+    language: Annotated[str | None, Word(*LANGUAGES)]
+    interests: list[str]
+    competences: list[str]
+    unit: str
+    unit_name: str
+    joined_on: date
+    paid_until: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class MePatch:
+    """Changes to a member's own details. Null removes a value, and omitted fields stay."""
+
+    phone: Phone | None = UNSET
+    street: str | None = UNSET
+    postal_code: PostalCode | None = UNSET
+    city: str | None = UNSET
+    language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
+    interests: VocabularyWords = UNSET
+    competences: VocabularyWords = UNSET
+
+    def __post_init__(self) -> None:
+        check_any_field(self)
+
+
+@dataclass(frozen=True, kw_only=True)
+class EmptyRequest:
+    """An empty object."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class LeftResponse:
+    left_on: date
+
+
+@contextmanager
+def acting_for_self(session: Session) -> Iterator[Member]:
+    """Lock the member who has signed in, and act from their own unit without any post's rights.
+
+    A protected identity is visible only from there. No error can reveal a member of another unit.
+    """
+    member = get_own_member(session, lock=True)
+    with context.working_on(replace(context.current(), unit=member.unit, scopes=("me",))):
+        yield member
+
+
+def describe_self(vault: Vault, tree: Tree, member: Member) -> MeResponse:
+    personal = vault.decrypt(member.personal)
+    details = {name: personal.get(name) for name in OWN_FIELDS}
+    unit_name = tree.check_known(member.unit).name
+    return from_attributes(MeResponse, member, unit_name=unit_name, **details)

@@ -1,0 +1,122 @@
+"""A member changes their e-mail address with a code that is mailed to the new one.
+
+Without the code, a typing error would lock the member out, and give a stranger their pages.
+"""
+
+import hmac
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow.validate import Regexp
+from sqlalchemy import Select, func, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock, context
+from infra.correspondence.languages import DEFAULT_LANGUAGE
+from infra.correspondence.recipients import AddressCode, Recipient
+from infra.errors import Invalid, NotFound, TooManyRequests, invalid
+from infra.events import outbox
+from infra.ids import new_id
+from infra.organisation.tree import ROOT
+from infra.validation.fields import Text
+from services.membership.member_record.formats import Email
+from services.membership.member_record.member import Member, MemberPatch
+from services.membership.member_record.permissions import CONTACTS_SCOPE
+from services.membership.member_record.vault import Vault
+from services.membership.posts.holders import check_holders_address, check_may_change
+from services.membership.register.addresses import (
+    REQUEST_RETENTION,
+    AddressRequest,
+    AddressRequested,
+    address_of,
+)
+from services.membership.register.updates import update_member
+
+CODE_LIFETIME = timedelta(minutes=30)
+MAX_ATTEMPTS = 5
+MAX_REQUESTS_PER_DAY = 5
+
+
+@dataclass(frozen=True, kw_only=True)
+class NewAddressRequest:
+    email: Email
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddressConfirmation:
+    code: Annotated[str, Text(), Regexp(r"[0-9]{6}\Z", error="Write the six digits of the mail.")]
+
+
+def request_address(session: Session, vault: Vault, member: Member, email: str) -> None:
+    """Have a code mailed to the address. Earlier codes stop working. The member must be locked."""
+    check_may_change(session, member)
+    if email.casefold() == address_of(vault.decrypt(member.personal)):
+        raise invalid("email", "This is your present address. Write the new one.")
+    is_recent = AddressRequest.at > clock.now() - REQUEST_RETENTION
+    recent = select(func.count()).where(AddressRequest.member_id == member.id, is_recent)
+    if session.scalars(recent).one() >= MAX_REQUESTS_PER_DAY:
+        raise TooManyRequests("You have asked for too many codes. Try again tomorrow.")
+    session.execute(update(AddressRequest).filter_by(member_id=member.id).values(wanted=None))
+    request = AddressRequest(
+        id=new_id(),
+        member_id=member.id,
+        at=clock.now(),
+        attempts_left=MAX_ATTEMPTS,
+        wanted=vault.encrypt({"email": email}),
+    )
+    session.add(request)
+    outbox.append(session, AddressRequested(request_id=request.id, member_id=member.id))
+
+
+def confirm_address(session: Session, vault: Vault, member: Member, code: str) -> Invalid | None:
+    """Change the address if the code is right. The member must be locked.
+
+    Returns the error of a wrong code, which the caller raises after committing the attempt.
+    """
+    request = session.scalar(_waiting().filter_by(member_id=member.id))
+    if request is None or not hmac.compare_digest(code, _code_of(vault, request)):
+        if request is not None:
+            request.attempts_left -= 1
+        refusal = invalid("code", "The code is wrong or too old. Check it, or ask for a new one.")
+        refusal.more["attempts_left"] = request.attempts_left if request else 0
+        return refusal
+    email, request.wanted = vault.decrypt(request.wanted or b"")["email"], None
+    update_member(session, member.id, MemberPatch(email=email), vault)
+    # The member reads this mailbox, so they may learn that it is a post holder's in any unit.
+    with context.working_on(replace(context.current(), unit=ROOT, scopes=(CONTACTS_SCOPE,))):
+        check_holders_address(session, member)
+    return None
+
+
+def get_address_code(session: Session, vault: Vault, request_id: UUID) -> AddressCode:
+    """Raises NotFound if the request no longer waits for its code."""
+    request = session.scalar(_waiting().filter_by(id=request_id))
+    if request is None:
+        raise NotFound("The request needs no code any more.")
+    member = session.get_one(Member, request.member_id)
+    recipient = Recipient(
+        person_id=member.id,
+        unit=member.unit,
+        protected=member.protected,
+        # The address may be mistyped, so the message tells nothing about the member.
+        first_name=None,
+        email=vault.decrypt(request.wanted or b"")["email"],
+        address_id=request.id,
+        language=vault.decrypt(member.personal).get("language") or DEFAULT_LANGUAGE,
+    )
+    return AddressCode(recipient=recipient, code=_code_of(vault, request))
+
+
+def _waiting() -> Select[AddressRequest]:
+    return select(AddressRequest).where(
+        AddressRequest.wanted.is_not(None),
+        AddressRequest.attempts_left > 0,
+        AddressRequest.at > clock.now() - CODE_LIFETIME,
+    )
+
+
+def _code_of(vault: Vault, request: AddressRequest) -> str:
+    """Derive the six digits from the id with a secret key, so that they are stored nowhere."""
+    return f"{int.from_bytes(vault.index('address.code', str(request.id))) % 10**6:06}"

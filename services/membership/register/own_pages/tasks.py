@@ -1,0 +1,127 @@
+"""The tasks that a member takes and hands back without an officer."""
+
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import Select, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import NotFound
+from infra.organisation.tree import ROOT, Tree
+from infra.validation.schema import from_attributes
+from services.membership.member_record.member import Member
+from services.membership.posts.assignments import (
+    AssignmentRequest,
+    end_assignment,
+    start_assignment,
+    void_assignment,
+)
+from services.membership.posts.models import Assignment
+from services.membership.posts.tasks import LocalTask, select_open_tasks
+
+ROLE = "local"
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnWillingness:
+    """Whether the member may be asked to take tasks, and to stand for elected posts."""
+
+    tasks: bool
+    posts: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class OfferedTask:
+    """An unassigned task. `is_match` says that it shares an interest with the member."""
+
+    id: UUID
+    title: str
+    unit_name: str
+    is_match: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnTask:
+    """A task that the member holds. `id` is that of the assignment."""
+
+    id: UUID
+    task_id: UUID | None
+    title: str | None
+    unit_name: str
+    started_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnTasks:
+    """The member's tasks, and the open ones of their unit and the units above, best match first."""
+
+    held: list[OwnTask]
+    open: list[OfferedTask]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TakeTaskRequest:
+    task_id: UUID
+
+
+def list_tasks(session: Session, tree: Tree, member: Member) -> OwnTasks:
+    units = _units_of(tree, member)
+    offered = [
+        from_attributes(
+            OfferedTask,
+            task,
+            unit_name=tree.check_known(task.unit).name,
+            is_match=not set(task.interests).isdisjoint(member.interests),
+        )
+        for task in sorted(
+            session.scalars(select_open_tasks(tree, ROOT).where(LocalTask.unit.in_(units))),
+            key=lambda task: (units.index(task.unit), task.title, task.id),
+        )
+    ]
+    held = [
+        from_attributes(OwnTask, each, unit_name=tree.check_known(each.unit).name)
+        for each in session.scalars(_held(member).order_by(Assignment.started_on, Assignment.id))
+    ]
+    return OwnTasks(held=held, open=sorted(offered, key=lambda task: not task.is_match))
+
+
+def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> None:
+    """Give the member the task, unless they have it. Raises Conflict if somebody else has it."""
+    task = session.get(LocalTask, task_id)
+    if task is None or task.withdrawn or task.unit not in _units_of(tree, member):
+        raise NotFound("`task_id` is no task of your units. Choose one of your open tasks.")
+    if session.scalar(_held(member).filter_by(task_id=task_id)) is None:
+        request = AssignmentRequest(
+            member_id=member.id,
+            unit=task.unit,
+            role=ROLE,
+            task_id=task_id,
+            started_on=clock.today(),
+        )
+        start_assignment(session, tree, request)
+
+
+def hand_back(session: Session, member: Member, assignment_id: UUID) -> None:
+    """End the member's task. One that began today is voided, so that it counts as no first task."""
+    query = select(Assignment).filter_by(id=assignment_id, member_id=member.id, role=ROLE)
+    assignment = session.scalar(query.with_for_update())
+    if assignment is None:
+        raise NotFound("You hold no such task.")
+    if assignment.ended_on is None and assignment.started_on == clock.today():
+        void_assignment(session, assignment_id)
+    elif assignment.ended_on is None:
+        end_assignment(session, assignment_id, clock.today())
+
+
+def _held(member: Member) -> Select[Assignment]:
+    return select(Assignment).filter_by(member_id=member.id, role=ROLE, ended_on=None)
+
+
+def _units_of(tree: Tree, member: Member) -> list[str]:
+    """Return the units whose tasks the member can take, nearest first.
+
+    A task of a unit above would show a protected identity there.
+    """
+    return [member.unit] if member.protected else list(tree.path(member.unit))

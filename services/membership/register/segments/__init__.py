@@ -1,0 +1,1 @@
+"""Daily counts of young members and union members."""

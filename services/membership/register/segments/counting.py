@@ -1,0 +1,311 @@
+"""The daily run that counts the members of each segment."""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from uuid import UUID
+
+from sqlalchemy import Row, String, delete, exists, func, insert, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, Instant, insert_all
+from infra.events import outbox
+from infra.organisation.tree import Tree
+from infra.security.cell_suppression import MIN_PEOPLE, Numbers
+from infra.validation.fields import UnitCode
+from infra.validation.schema import from_attributes
+from services.membership.joining.prospects.queries import count_not_yet_asked
+from services.membership.member_record.formats import is_younger
+from services.membership.member_record.genders import GENDERS
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import PersonalData, Vault
+from services.membership.posts.models import Assignment
+from services.membership.register.segments.published_numbers import (
+    Cell,
+    NumbersByCell,
+    Publication,
+    PublishedNumbers,
+    SegmentCounted,
+)
+
+SEGMENT_PARTS = {"": 1, "young": 2, "union_active": 2, "union_official": 3, "women": 2}
+"""The number of categories per segment. For example, `young` has two: young and not young.
+
+Category 0 holds the members in the segment. `women` applies only to elected officials who have
+stated their gender.
+"""
+
+
+POPULATIONS = ("recruited", "earlier", "holders")
+
+MemberRow = Row[UUID, str, date, date | None, list[str], list[str], bytes]
+"""The columns that `next_members` selects."""
+
+
+Words = tuple[str, str]
+"""A pair of kind (`interest` or `competence`) and vocabulary word."""
+
+
+RUN_ID = 1
+"""The id of the single SegmentRun row."""
+
+
+RUN_TIMEOUT = timedelta(minutes=15)
+"""After this long, a run is assumed dead and another replica may start a new one."""
+
+
+class SegmentCount(Base):
+    """The number of members in one segment of a unit and its sub-units.
+
+    `run` identifies the job run that produced the count. For an interest or competence segment,
+    `word` is the name of that interest or competence. For other segments, `word` is empty.
+    """
+
+    __tablename__ = "segment_count"
+
+    run: Mapped[int] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    segment: Mapped[str] = mapped_column(String(40), primary_key=True)
+    word: Mapped[str] = mapped_column(String(50), primary_key=True)
+    count: Mapped[int]
+
+
+class SegmentRun(Base):
+    """A single-row table with the state of the segment count job.
+
+    Job runs have sequence numbers. `run` identifies the most recently started run. `shown`
+    identifies the finished run whose counts the API returns.
+    """
+
+    __tablename__ = "counting"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    run: Mapped[int]
+    begun_at: Mapped[datetime | None] = mapped_column(Instant)
+    shown: Mapped[int]
+    counted_on: Mapped[date | None]
+
+
+@dataclass(frozen=True, kw_only=True)
+class CountedWord:
+    word: str
+    count: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class SegmentsResponse:
+    """A unit's segment counts as of `counted_on`.
+
+    Counts below 5 are suppressed: they are null or left out of the lists. `young`, `union_active`
+    and `union_official` are available only for districts and the party. These three are updated
+    only after enough members have joined or left.
+    """
+
+    unit: UnitCode
+    counted_on: date | None
+    young: int | None
+    union_active: int | None
+    union_official: int | None
+    not_yet_asked: int | None
+    interests: list[CountedWord]
+    competences: list[CountedWord]
+
+
+class Tally:
+    """Accumulates segment counts as of one day.
+
+    The `holders` argument contains the ids of members with an elected post. The `members` attribute
+    is the number of members counted so far.
+    """
+
+    def __init__(self, today: date, young_age: int, holders: Collection[UUID] = ()) -> None:
+        self.today = today
+        self.members = 0
+        self._young_age = young_age
+        self._holders = holders
+        self._parts: Counter[tuple[Cell, str, int]] = Counter()
+        self._words: defaultdict[Words, Counter[str]] = defaultdict(Counter)
+
+    def count(self, members: Iterable[MemberRow], vault: Vault) -> None:
+        for member in members:
+            self.members += 1
+            personal = vault.decrypt(member.personal)
+            parts = self._parts_of(personal)
+            populations = {"recruited" if self._is_recruited(member) else "earlier": parts}
+            if member.id in self._holders:
+                gender = personal.get("gender")
+                by_gender = {"women": GENDERS.index(gender)} if gender else {}
+                populations["holders"] = parts | by_gender
+            for population, parts_of_population in populations.items():
+                for segment, part in parts_of_population.items():
+                    cell = Cell(population, segment)
+                    self._parts[cell, member.unit, part] += 1
+            for kind, words in (("interest", member.interests), ("competence", member.competences)):
+                for word in words:
+                    self._words[kind, word][member.unit] += 1
+
+    def count_prospects(self, session: Session, tree: Tree) -> None:
+        self._words["not_yet_asked", ""] = Counter(count_not_yet_asked(session, tree))
+
+    def numbers(self, tree: Tree) -> NumbersByCell:
+        """Return the member counts by cell and district."""
+        counts: Counter[tuple[Cell, str, int]] = Counter()
+        for (cell, unit, part), count in self._parts.items():
+            counts[cell, tree.path(unit)[-2], part] += count
+        numbers: dict[Cell, dict[str, Numbers]] = {
+            Cell(population, segment): {} for population in POPULATIONS for segment in SEGMENT_PARTS
+        }
+        for cell, district, _ in counts:
+            parts = range(SEGMENT_PARTS[cell.segment])
+            numbers[cell][district] = tuple(counts[cell, district, part] for part in parts)
+        return numbers
+
+    def word_rows(self, tree: Tree) -> Iterator[list[dict[str, object]]]:
+        """Yield the interest, competence and prospect counts as lists of SegmentCount rows.
+
+        Counts below MIN_PEOPLE are omitted. No further privacy protection is needed, because API
+        callers can already read the underlying members and prospects.
+        """
+        for (segment, word), counts in list(self._words.items()):
+            sums: Counter[str] = Counter()
+            for unit, count in counts.items():
+                for ancestor in tree.path(unit):
+                    sums[ancestor] += count
+            yield [
+                {"unit": unit, "segment": segment, "word": word, "count": count}
+                for unit, count in sums.items()
+                if count >= MIN_PEOPLE
+            ]
+
+    def _parts_of(self, personal: PersonalData) -> dict[str, int]:
+        """Return the person's category index for each segment (see SEGMENT_PARTS).
+
+        Index 0 means that the person belongs to the segment.
+        """
+        union = personal["union"]
+        is_official = union is not None and union["official"]
+        return {
+            "": 0,
+            "young": 0 if is_younger(personal, self._young_age, self.today) else 1,
+            "union_active": 1 if union is None else 0,
+            "union_official": 2 if union is None else 0 if is_official else 1,
+        }
+
+    def _is_recruited(self, member: MemberRow) -> bool:
+        # As in the recruitment goal, members who left and rejoined in the same year do not count as
+        # recruited.
+        left_on, joined_on = member.previous_left_on, member.joined_on
+        rejoined = left_on is not None and left_on.year == joined_on.year
+        return joined_on.year == self.today.year and not rejoined
+
+
+def next_members(session: Session, last_id: UUID, limit: int) -> Sequence[MemberRow]:
+    """Return up to `limit` current members after `last_id`, in id order."""
+    query = select(
+        Member.id,
+        Member.unit,
+        Member.joined_on,
+        Member.previous_left_on,
+        Member.interests,
+        Member.competences,
+        Member.personal,
+    ).where(Member.is_current(), Member.id > last_id)
+    return session.execute(query.order_by(Member.id).limit(limit)).all()
+
+
+def holders_of_posts(session: Session) -> set[UUID]:
+    """Return the ids of members who currently hold an elected post."""
+    is_held = (Assignment.role == "elected_post", Assignment.ended_on.is_(None))
+    return set(session.scalars(select(Assignment.member_id).where(*is_held)))
+
+
+def begin_run(session: Session, today: date, now: datetime) -> int | None:
+    """Start a run and return its number.
+
+    Returns None if today's run is finished or in progress, or if there are no members.
+    """
+    state = session.get_one(SegmentRun, RUN_ID, with_for_update=True)
+    if state.counted_on is not None and state.counted_on >= today:
+        return None
+    if state.begun_at is not None and now - state.begun_at < RUN_TIMEOUT:
+        return None
+    if not session.scalar(select(exists().where(Member.status == "member"))):
+        return None
+    state.run, state.begun_at = state.run + 1, now
+    return state.run
+
+
+def members_to_count(session: Session, today: date) -> int | None:
+    """Return the number of members to count, or None if there is nothing to do.
+
+    There is nothing to do if there are no members, or if today's count is running or finished.
+    """
+    state = session.get_one(SegmentRun, RUN_ID)
+    if state.begun_at is not None or state.counted_on == today:
+        return None
+    return session.scalar(select(func.count()).where(Member.status == "member")) or None
+
+
+def store_counts(session: Session, run: int, rows: Sequence[Mapping[str, object]]) -> None:
+    """Store a run's counts. They stay invisible until the run finishes."""
+    if rows:
+        session.execute(insert(SegmentCount), [{"run": run, **row} for row in rows])
+
+
+def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) -> bool:
+    """Make the run's counts visible and publish their events.
+
+    Returns False if another run has started in the meantime.
+    """
+    state = session.get_one(SegmentRun, RUN_ID, with_for_update=True)
+    if state.run != run:
+        return False
+    publication = Publication(session.scalars(select(PublishedNumbers)))
+    if state.counted_on is not None and state.counted_on.year < today.year:
+        publication.begin_year()
+    if state.counted_on is not None and state.counted_on >= today.replace(day=1):
+        # Update the counts of elected officials only once a month. Otherwise a district could
+        # appoint different members each day and learn their segments from the counts.
+        numbers = {cell: each for cell, each in numbers.items() if cell.population != "holders"}
+    publication.update(numbers)
+    session.execute(delete(PublishedNumbers))
+    insert_all(session, PublishedNumbers, publication.rows())
+    state.shown, state.counted_on, state.begun_at = run, today, None
+    counts = publication.counts()
+    rows = [{"unit": u, "segment": s, "word": "", "count": n} for u, s, n in counts]
+    store_counts(session, run, rows)
+    outbox.append(
+        session, *(SegmentCounted(unit=u, on=today, segment=s, count=n) for u, s, n in counts)
+    )
+    session.execute(delete(SegmentCount).where(SegmentCount.run < run))
+    return True
+
+
+def abandon_run(session: Session, run: int) -> None:
+    """Release the run, so that another replica can start one immediately."""
+    state = session.get_one(SegmentRun, RUN_ID, with_for_update=True)
+    if state.run == run:
+        state.begun_at = None
+
+
+def segments_of_unit(session: Session, unit: str) -> SegmentsResponse:
+    """Return the latest counts for a unit's subtree, omitting suppressed counts."""
+    state = session.get_one(SegmentRun, RUN_ID)
+    query = select(SegmentCount).where(SegmentCount.run == state.shown, SegmentCount.unit == unit)
+    rows = session.scalars(query.order_by(SegmentCount.count.desc(), SegmentCount.word)).all()
+    counts = {row.segment: row.count for row in rows if not row.word}
+
+    def words(segment: str) -> list[CountedWord]:
+        return [from_attributes(CountedWord, row) for row in rows if row.segment == segment]
+
+    return SegmentsResponse(
+        unit=unit,
+        counted_on=state.counted_on,
+        young=counts.get("young"),
+        union_active=counts.get("union_active"),
+        union_official=counts.get("union_official"),
+        not_yet_asked=counts.get("not_yet_asked"),
+        interests=words("interest"),
+        competences=words("competence"),
+    )

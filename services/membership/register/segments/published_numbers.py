@@ -1,0 +1,260 @@
+"""Published counts of young members and union members, for the party and districts.
+
+Small changes are held back, so that comparing two days' counts reveals nothing about an individual.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, NamedTuple
+
+from sqlalchemy import JSON, String, distinct, func, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, Row
+from infra.organisation.tree import ROOT, Tree
+from infra.security.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
+from infra.validation.fields import Count, UnitCode, Word
+from services.membership.events import MembershipFact
+from services.membership.posts.models import Assignment
+from services.membership.posts.nominations import Holders, select_elected
+
+SEGMENTS = (
+    "young",
+    "union_active",
+    "union_official",
+    "young_recruited",
+    "union_active_recruited",
+    "union_official_recruited",
+)
+
+Segment = Annotated[str, Word(*SEGMENTS)]
+
+MIN_MEMBERS = 500
+"""The minimum number of members for a district's counts to be published separately."""
+
+
+MIN_MOVES = 10
+"""The minimum net change in the member count before published counts are updated."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SegmentCounted(MembershipFact, subject="unit/{unit}"):
+    """The number of members in a segment on a given day, for a district or the party.
+
+    Segments ending in `_recruited` count only members who joined that year. The event is published
+    daily. To protect individuals, the count is updated only after enough members have joined or
+    left.
+    """
+
+    unit: UnitCode
+    on: date
+    segment: Segment
+    count: Annotated[int, Count(MIN_PEOPLE)]
+
+
+class Cell(NamedTuple):
+    """The key of a count: a group of members and a segment, such as "young".
+
+    The `population` field names the group: "recruited" (joined this year), "earlier" (joined in an
+    earlier year) or "holders" (elected officials). An empty segment means the whole group.
+    """
+
+    population: str
+    segment: str
+
+
+NumbersByCell = Mapping[Cell, Mapping[str, Numbers]]
+"""Tuples of member counts, keyed by Cell and then by district.
+
+The first count is the number of members in the segment. The other counts cover the members outside
+the segment.
+"""
+
+
+class PublishedNumbers(Base):
+    """One district's contribution to the published counts.
+
+    The `alone` column is true if the district's counts are published separately. The API never
+    returns these rows directly.
+    """
+
+    __tablename__ = "segment_published"
+
+    population: Mapped[str] = mapped_column(String(10), primary_key=True)
+    segment: Mapped[str] = mapped_column(String(40), primary_key=True)
+    district: Mapped[str] = mapped_column(String(64), primary_key=True)
+    alone: Mapped[bool]
+    numbers: Mapped[list[int]] = mapped_column(JSON)
+
+
+class Publication:
+    """All published segment counts.
+
+    Large districts are published separately. The others are included only in the party total.
+    """
+
+    def __init__(self, rows: Iterable[PublishedNumbers] = ()) -> None:
+        self._numbers: dict[Cell, dict[str, Numbers]] = defaultdict(dict)
+        self._alone: set[str] = set()
+        for row in rows:
+            self._numbers[Cell(row.population, row.segment)][row.district] = tuple(row.numbers)
+            if row.alone:
+                self._alone.add(row.district)
+
+    def rows(self) -> list[Row]:
+        """Return all counts as PublishedNumbers rows."""
+        return [
+            {
+                **cell._asdict(),
+                "district": district,
+                "alone": district in self._alone,
+                "numbers": list(numbers),
+            }
+            for cell, by_district in self._numbers.items()
+            for district, numbers in by_district.items()
+        ]
+
+    def sums(self, unit: str, *cells: Cell) -> Numbers:
+        """Return the sum of these cells' counts for the party or a district.
+
+        Returns an empty tuple if the counts are not published for that unit.
+        """
+        if unit not in {ROOT, *self._alone}:
+            return ()
+        return total(
+            numbers
+            for cell in cells
+            for district, numbers in self._numbers[cell].items()
+            if unit in (ROOT, district)
+        )
+
+    def counts(self) -> list[tuple[str, str, int]]:
+        """Return each published count as (unit, segment, count)."""
+        counts = []
+        for unit in (ROOT, *sorted(self._alone)):
+            for segment in SEGMENTS:
+                recruited = Cell("recruited", segment.removesuffix("_recruited"))
+                earlier = recruited._replace(population="earlier")
+                cells = [recruited] if segment.endswith("_recruited") else [recruited, earlier]
+                if numbers := self.sums(unit, *cells):
+                    counts.append((unit, segment, numbers[0]))
+        return counts
+
+    def begin_year(self) -> None:
+        """Start a new year by moving the "recruited" counts to the "earlier" population."""
+        for cell in [cell for cell in self._numbers if cell.population == "recruited"]:
+            earlier = self._numbers[Cell("earlier", cell.segment)]
+            for district, numbers in self._numbers.pop(cell).items():
+                earlier[district] = total([numbers, earlier.get(district, (0,) * len(numbers))])
+
+    def update(self, current: NumbersByCell) -> None:
+        """Update the published counts to the current values.
+
+        A count keeps its old value if the difference could reveal facts about an individual.
+        """
+        self._separate_districts(current)
+        for group in (ROOT, *self._alone):
+            for population in {cell.population for cell in current}:
+                self._update_population(group, population, current)
+
+    def _update_population(self, group: str, population: str, current: NumbersByCell) -> None:
+        everybody = Cell(population, "")
+        before = sum(total(self._of_group(group, self._numbers[everybody]).values()))
+        now = sum(total(self._of_group(group, current[everybody]).values()))
+        # Callers can already see how many members joined or left, so the timing of an update
+        # reveals nothing new.
+        moves = abs(now - before)
+        if moves < MIN_MOVES:
+            return
+        for cell in [cell for cell in current if cell.population == population]:
+            published = self._numbers[cell]
+            old, new = self._of_group(group, published), self._of_group(group, current[cell])
+            if cell == everybody or can_replace(old.values(), total(new.values()), moves):
+                self._numbers[cell] = {d: n for d, n in published.items() if d not in old} | new
+
+    def _of_group(self, group: str, numbers: Mapping[str, Numbers]) -> dict[str, Numbers]:
+        """Return the counts of the districts in one publication group.
+
+        The `group` argument is the code of a separately published district. ROOT selects all
+        districts that are not published separately.
+        """
+        return {
+            district: each
+            for district, each in numbers.items()
+            if group == (district if district in self._alone else ROOT)
+        }
+
+    def _separate_districts(self, current: NumbersByCell) -> None:
+        """Choose the districts to publish separately, largest first.
+
+        A district must be large enough to protect its members' privacy. So must the remaining
+        districts taken together, because their total can be found by subtraction.
+        """
+        sizes: Counter[str] = Counter()
+        for population in ("earlier", "recruited"):
+            for district, (count,) in self._of_group(ROOT, current[Cell(population, "")]).items():
+                sizes[district] += count
+        pool = set(sizes)
+        for district, _ in sizes.most_common():
+            if all(self._can_stand(part, sizes) for part in ({district}, pool - {district})):
+                self._alone.add(district)
+                pool.remove(district)
+
+    def _can_stand(self, districts: set[str], sizes: Counter[str]) -> bool:
+        """Return whether these districts are large enough to be published as their own group."""
+        published = [
+            total(each for district, each in numbers.items() if district in districts)
+            for cell, numbers in self._numbers.items()
+            if cell.segment
+        ]
+        is_large = sum(sizes[district] for district in districts) >= MIN_MEMBERS
+        return is_large and all(count >= MIN_PEOPLE for each in published for count in each)
+
+
+def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> bool:
+    """Return whether the published counts can be updated without exposing an individual.
+
+    The counts must all rise, or all fall, by at least MIN_PEOPLE. A smaller difference could reveal
+    the segment of a member who joined or left.
+
+    The `moves` argument is the net change in the number of members since the last update attempt.
+    """
+    if not current or min(current) < MIN_PEOPLE:
+        return False
+    change = subtract(current, published)
+    # A count that blocked the last update had changed by at most MIN_PEOPLE - 1. If the change is
+    # now exactly that plus `moves`, a reader could infer that everyone who joined or left since
+    # then belongs to that count.
+    if moves + MIN_PEOPLE - 1 in map(abs, change):
+        return False
+    return min(change) >= MIN_PEOPLE or max(change) <= -MIN_PEOPLE
+
+
+def share_of_holders(session: Session, unit: str, segment: str) -> float | None:
+    """Return the fraction of elected officials who are in the segment, to one decimal.
+
+    Returns None if the figure is not published for the unit.
+    """
+    of_holders = select(PublishedNumbers).where(
+        PublishedNumbers.population == "holders", PublishedNumbers.segment == segment
+    )
+    numbers = Publication(session.scalars(of_holders)).sums(unit, Cell("holders", segment))
+    return round(numbers[0] / sum(numbers), 1) if numbers else None
+
+
+def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
+    """Count the members who hold elected posts in a unit and its sub-units.
+
+    The result also gives the fractions of young members, union members and women. These fractions
+    come from the latest published segment counts. They group officials by the unit of their
+    membership, not by the unit of their post.
+    """
+    query = select_elected(tree, unit).with_only_columns(func.count(distinct(Assignment.member_id)))
+    return Holders(
+        members=session.scalar(query) or 0,
+        young=share_of_holders(session, unit, "young"),
+        union=share_of_holders(session, unit, "union_active"),
+        women=share_of_holders(session, unit, "women"),
+    )

@@ -1,0 +1,104 @@
+"""Members who agreed to be contacted about union work."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import ForeignKey, delete, func, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant, insert_ignore
+from infra.database.paging import page_of_rows
+from infra.database.queries import is_within
+from infra.errors import Conflict
+from infra.organisation.tree import Tree
+from infra.validation.fields import UnitCode
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import from_attributes
+from services.membership.member_record.contact_marks import refuses_calls
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import contact_of
+
+
+class UnionConsent(Base):
+    """A member's consent to be contacted about union work. It names no union.
+
+    A merge leaves the row with the duplicate, so a mistaken merge shows nobody's contact details.
+    """
+
+    __tablename__ = "union_consent"
+
+    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"), primary_key=True)
+    consent_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnionChoice:
+    """Whether union leaders may see the member's name, phone number and e-mail address."""
+
+    agreed: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnionContact:
+    """`phone` is null also for a member who wants no calls."""
+
+    member_id: UUID
+    unit: UnitCode
+    consent_at: datetime
+    name: str | None
+    phone: str | None
+    email: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnionContactsResponse:
+    items: list[UnionContact]
+    next: str | None
+    total: int
+
+
+def set_union_consent(session: Session, member: Member, *, agreed: bool) -> None:
+    """Store or withdraw the consent. The caller must hold the member's row lock."""
+    if not agreed:
+        erase_union_consent(session, member.id)
+    elif member.status != "member":
+        raise Conflict("Only present members can agree to be contacted.")
+    else:
+        row = {"member_id": member.id, "consent_at": clock.now()}
+        insert_ignore(session, UnionConsent, [row], "member_id")
+
+
+def list_union_contacts(
+    session: Session, vault: Vault, tree: Tree, query: UnitPageQuery
+) -> UnionContactsResponse:
+    """Return the present members who agreed, latest first. The caller must log the access."""
+    agreed = (
+        select(UnionConsent.member_id, UnionConsent.consent_at, Member.unit)
+        .join(Member, Member.id == UnionConsent.member_id)
+        .where(Member.is_current(), Member.is_visible())
+        .where(is_within(Member.unit, tree, query.unit))
+    )
+    details = agreed.add_columns(Member.personal, refuses_calls(Member.id).label("refuses_calls"))
+    page = page_of_rows(session, details, (UnionConsent.consent_at, UnionConsent.member_id), query)
+    items = []
+    for row in page.items:
+        contact = contact_of(vault.decrypt(row.personal))
+        phone = None if row.refuses_calls else contact.phone
+        items.append(
+            from_attributes(UnionContact, row, name=contact.name, email=contact.email, phone=phone)
+        )
+    total = session.scalar(select(func.count()).select_from(agreed.subquery())) or 0
+    return UnionContactsResponse(items=items, next=page.next, total=total)
+
+
+def export_union_consent(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    consent = session.get(UnionConsent, member_id)
+    return [] if consent is None else [{"consent_at": consent.consent_at}]
+
+
+def erase_union_consent(session: Session, member_id: UUID) -> None:
+    session.execute(delete(UnionConsent).filter_by(member_id=member_id))

@@ -1,0 +1,89 @@
+"""Updates the details of a member, field by field."""
+
+from uuid import UUID
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from infra import context
+from infra.database.queries import get_row
+from infra.errors import Conflict, invalid
+from infra.validation.date_checks import check_not_before
+from infra.validation.schema import provided_fields
+from services.membership.member_record.formats import birth_date_of
+from services.membership.member_record.identities import replace_name, update_identity_indexes
+from services.membership.member_record.member import (
+    PERSONAL_FIELDS,
+    UPDATABLE_COLUMNS,
+    Member,
+    MemberPatch,
+    PastMembership,
+    check_personal_dates,
+    personal_part,
+)
+from services.membership.member_record.vault import PersonalData, Vault
+from services.membership.member_record.vocabulary import check_words
+from services.membership.posts.holders import check_holders_address, check_may_change
+from services.membership.register.addresses import Way, record_change
+
+GUARDED_FIELDS = ("email", "protected", "name", "personal_number", "member_number")
+"""The fields of a post holder that not every registrar may change.
+
+An import finds members by name and numbers. With somebody else's, a holder would get that person's
+address from the party's next import.
+"""
+
+
+def update_member(
+    session: Session, member_id: UUID, changes: MemberPatch, vault: Vault, way: Way = "edit"
+) -> Member:
+    """Set the fields provided in `changes`. None removes a value.
+
+    Raises Duplicate if the new details match another member.
+    """
+    member = get_row(session, Member, member_id, lock=True)
+    if member.status not in ("member", "left"):
+        raise Conflict("The member has been erased or merged.")
+    # Whoever sets a member's address can sign in as them, and read who they are.
+    if changes.protected is False or (changes_personal_data(changes) and not _is_caller(member)):
+        member.check_visible()
+    check_words(session, changes)
+    check_personal_dates(changes)
+    check_not_before(
+        "paid_until", changes.paid_until or None, member.joined_on, "the member joined"
+    )
+    _check_birth_date(session, member, changes)
+    provided = provided_fields(changes)
+    stored: PersonalData = vault.decrypt(member.personal) if changes_personal_data(changes) else {}
+    before = {**stored, "protected": member.protected}
+    if any(provided[name] != before.get(name) for name in provided.keys() & GUARDED_FIELDS):
+        check_may_change(session, member)
+    for name, value in provided.items():
+        if name in UPDATABLE_COLUMNS:
+            setattr(member, name, value)
+    if (personal := stored | personal_part(changes)) != stored:
+        update_identity_indexes(session, vault, member.id, personal)
+        replace_name(session, vault, member.id, personal["name"])
+        member.personal = vault.encrypt(personal)
+        if record_change(session, vault, member.id, stored, personal, way):
+            check_holders_address(session, member)
+    return member
+
+
+def changes_personal_data(changes: MemberPatch) -> bool:
+    return not provided_fields(changes).keys().isdisjoint(PERSONAL_FIELDS)
+
+
+def _is_caller(member: Member) -> bool:
+    person = context.current().person
+    return person is not None and person.member_id == member.id
+
+
+def _check_birth_date(session: Session, member: Member, changes: MemberPatch) -> None:
+    born = birth_date_of(changes.birth_date or None, changes.personal_number or None)
+    if born is None:
+        return
+    query = select(func.min(PastMembership.joined_on)).where(PastMembership.member_id == member.id)
+    if born > (session.scalar(query) or member.joined_on):
+        field = "birth_date" if changes.birth_date else "personal_number"
+        raise invalid(field, "The day is after the member joined.")

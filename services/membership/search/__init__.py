@@ -1,1 +1,0 @@
-"""Searches members and prospects by name, phone, e-mail address or personal number."""

@@ -1,1 +1,0 @@
-"""Counts members by segment: young, active in a union, or sharing an interest."""

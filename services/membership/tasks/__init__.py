@@ -1,1 +1,0 @@
-"""Local tasks, the members willing to take them, and nominations."""

@@ -1,1 +1,0 @@
-"""Members who agreed to be contacted about union work."""

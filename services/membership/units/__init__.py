@@ -1,1 +1,0 @@
-"""The organisation's units. Membership owns them, and the other services copy them."""

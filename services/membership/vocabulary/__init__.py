@@ -1,1 +1,0 @@
-"""The party's shared vocabulary of interests and competences."""

@@ -1,0 +1,1 @@
+"""Whom to call, the calls, and a new member's steps to a first task."""

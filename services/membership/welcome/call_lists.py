@@ -1,0 +1,494 @@
+"""The welcome officer's lists of people to call: prospects, new members and lapsing fees."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import UTC, date, datetime, timedelta
+from typing import Annotated, Any, Literal, get_args
+from uuid import UUID
+
+from sqlalchemy import (
+    BigInteger,
+    ColumnElement,
+    Row,
+    Select,
+    and_,
+    case,
+    cast,
+    exists,
+    extract,
+    func,
+    literal,
+    or_,
+    select,
+    union_all,
+)
+from sqlalchemy.orm import Session, aliased
+
+from infra import clock
+from infra.database import Instant
+from infra.database.paging import Page, page_of_rows
+from infra.database.queries import is_within
+from infra.organisation.tree import Tree
+from infra.validation.fields import UnitCode, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, from_attributes
+from services.membership.joining.interest_form import wishes_of
+from services.membership.joining.prospects.asks import latest_asks
+from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
+from services.membership.joining.prospects.queries import is_to_contact
+from services.membership.joining.prospects.schemas import Wish
+from services.membership.member_record.access_log import Acted
+from services.membership.member_record.contact_marks import has_bounced, refuses_calls
+from services.membership.member_record.events import SOURCES
+from services.membership.member_record.member import Member
+from services.membership.member_record.queries import is_hidden_role
+from services.membership.member_record.views import ContactResponse, MemberView, Names, contact_of
+from services.membership.posts.mentorships import Mentorship
+from services.membership.posts.models import Assignment
+from services.membership.welcome.calls import (
+    ANSWERS,
+    DAYS_TO_NEXT_CALL,
+    WELCOME_WITHIN,
+    MemberCall,
+    has_talked,
+    is_latest_call,
+    latest_calls,
+)
+from services.membership.welcome.onboarding import (
+    NO_DUE_DAY,
+    OWED_MONTHS,
+    Journey,
+    OwedTraining,
+    Step,
+    is_new_member,
+    journey_steps,
+)
+
+ListName = Literal["prospects", "newcomers", "fees", "leaving", "done", "requests"]
+
+FEE_NOTICE_DAYS = 30
+DONE_DAYS = 30
+WELCOME_DAYS = 30
+"""How long after joining a member is listed for the welcome call."""
+
+
+LONG_AGO = datetime(1970, 1, 1, tzinfo=UTC)
+
+Statement = Select[*tuple[Any, ...]]
+
+
+@dataclass(frozen=True, kw_only=True)
+class CallListQuery(UnitPageQuery):
+    """Selects one of the lists that `GET /call-list/counts` describes."""
+
+    list: ListName = "prospects"
+
+
+@dataclass(frozen=True, kw_only=True)
+class CallCounts:
+    """The number of people on each list.
+
+    `prospects`, `newcomers` and `fees` are due for a call. `leaving` said that they want to leave.
+    `done` were called or offered training in the last 30 days, and need no call now.
+    `requests` are the prospects from the public form whom nobody has called, so they can be spam.
+    """
+
+    prospects: int
+    newcomers: int
+    fees: int
+    leaving: int
+    done: int
+    requests: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class LatestCall:
+    """The latest call. For a prospect, `id` is that of an ask.
+
+    `caller_name` needs a purpose. It is null if a system recorded the call, or if the officer has
+    been erased or has a protected identity.
+    """
+
+    id: UUID
+    called_on: date
+    answer: Annotated[str, Word(*ANSWERS, "declined", "joined")]
+    caller_name: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class FirstTask:
+    """A member's earliest open local task. `id` is that of the assignment."""
+
+    id: UUID
+    unit: UnitCode
+    title: str | None
+    started_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenMentorship:
+    id: UUID
+    unit: UnitCode
+    mentor_id: UUID
+    started_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectToCall:
+    source: Annotated[str, Word(*SOURCES)]
+    registered_on: date
+    declined: bool
+    wishes: list[Wish]
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberToCall:
+    """`fee_due_on` is the day on which the fee expires, if that is past or within 30 days.
+
+    `welcome_due_on` is a week after joining, while a new member still waits for the welcome call.
+    """
+
+    joined_on: date
+    left: bool
+    fee_due_on: date | None
+    welcome_due_on: date | None
+    interests: list[str]
+    introduction: Step | None
+    education: Step | None
+    task: FirstTask | None
+    mentorship: OpenMentorship | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonToCall:
+    """A prospect or a member: one of the two fields is null.
+
+    `branch_name` names the branch that contains the person's unit, or else that unit.
+    `email_bounced` means that the current address does not work, so ask for a new one.
+    `do_not_call` is the person's own choice, and keeps them off the lists that are due for a call.
+    """
+
+    id: UUID
+    unit: UnitCode
+    branch_name: str
+    call: LatestCall | None
+    prospect: ProspectToCall | None
+    member: MemberToCall | None
+    email_bounced: bool
+    do_not_call: bool
+    contact: ContactResponse = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class FoundPeople:
+    """Up to 50 members and 50 prospects. If `truncated` is true, narrow the search."""
+
+    items: list[PersonToCall]
+    truncated: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class Mentor:
+    """A member who holds the role of mentor in `unit`, and has `mentees` open mentorships."""
+
+    member_id: UUID
+    unit: UnitCode
+    mentees: int
+    contact: ContactResponse = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class MentorsResponse:
+    mentors: list[Mentor]
+
+
+def list_people(session: Session, tree: Tree, query: CallListQuery) -> Page[UUID]:
+    """Return a page of the ids of members and prospects on a list, the most urgent first."""
+    statement = _statement(tree, query.unit, query.list).subquery()
+    ascending = query.list in ("newcomers", "fees", "leaving")
+    page = page_of_rows(session, select(statement), list(statement.c), query, ascending=ascending)
+    return Page([row.id for row in page.items], page.next)
+
+
+def count_people(session: Session, tree: Tree, unit: str) -> CallCounts:
+    counts = {}
+    for name in get_args(ListName):
+        rows = _statement(tree, unit, name).subquery()
+        counts[name] = session.scalar(select(func.count()).select_from(rows)) or 0
+    return CallCounts(**counts)
+
+
+def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, str, int]]:
+    """Return the mentors of these units, those with the fewest mentees first."""
+    is_mentee = Mentorship.mentor_id == Assignment.member_id, Mentorship.ended_on.is_(None)
+    is_shown = ~is_hidden_role(Mentorship.mentee_id, Mentorship.unit)
+    mentees = select(func.count()).where(*is_mentee, is_shown).scalar_subquery().label("mentees")
+    query = (
+        select(Assignment.member_id, func.min(Assignment.unit).label("unit"), mentees)
+        .join(Member, Member.id == Assignment.member_id)
+        .where(Assignment.role == "mentor", Assignment.ended_on.is_(None))
+        .where(Assignment.unit.in_(units), Member.is_visible())
+        .group_by(Assignment.member_id)
+    )
+    return session.execute(query.order_by(mentees, Assignment.member_id)).all()
+
+
+def last_fee_day() -> date:
+    return clock.today() + timedelta(days=FEE_NOTICE_DAYS)
+
+
+def awaits_welcome() -> ColumnElement[bool]:
+    """SQL condition: the member joined lately, takes calls, and no call has reached them."""
+    since = clock.today() - timedelta(days=WELCOME_DAYS)
+    return and_(
+        Member.joined_on >= since,
+        Member.status == "member",
+        ~has_talked(),
+        ~refuses_calls(Member.id),
+    )
+
+
+def may_be_called() -> ColumnElement[bool]:
+    """SQL condition: the member takes calls, and no earlier call has put off the next one."""
+    again = MemberCall.call_again_on
+    pauses = union_all(_calls(again.is_(None)), _calls(again > clock.today())).subquery()
+    return and_(Member.id.not_in(select(pauses.c.id)), ~refuses_calls(Member.id))
+
+
+def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
+    """Select a list's sort key, which ends with the person's id."""
+    members = and_(
+        is_within(Member.unit, tree, unit), Member.status == "member", Member.is_visible()
+    )
+    prospects = and_(is_within(Prospect.unit, tree, unit), is_to_contact())
+    match name:
+        case "prospects":
+            is_open = Prospect.status.in_(OPEN_STATUSES)
+            is_due = and_(~_is_paused(), ~refuses_calls(Prospect.id))
+            return select(*_urgency(), Prospect.id).where(prospects, is_open, is_due)
+        case "newcomers":
+            newcomers = select(*_newcomer_order(), Member.id).select_from(Member)
+            return newcomers.outerjoin(Journey, Journey.member_id == Member.id).where(
+                members, is_new_member(), or_(awaits_welcome(), _awaits_offer()), may_be_called()
+            )
+        case "fees":
+            lapses = Member.paid_until <= last_fee_day()
+            return select(Member.paid_until, Member.id).where(members, lapses, may_be_called())
+        case "leaving":
+            return _calls(MemberCall.call_again_on.is_(None), members)
+        case "done":
+            return _done(members, prospects)
+        case "requests":
+            is_from_form = Prospect.wish.is_not(None), Prospect.status == "registered"
+            return select(Prospect.consent_at, Prospect.id).where(prospects, *is_from_form)
+
+
+def _calls(next_call: ColumnElement[bool], *members: ColumnElement[bool]) -> Statement:
+    """Select the day and the member of the latest calls that meet both conditions."""
+    # A join would make SQLite start with all members, instead of these few calls.
+    of_member = exists().where(Member.id == MemberCall.member_id, is_latest_call(), *members)
+    calls = select(MemberCall.called_on.label("day"), MemberCall.member_id.label("id"))
+    return calls.where(next_call, of_member.correlate(MemberCall))
+
+
+def _is_paused() -> ColumnElement[bool]:
+    """SQL condition: the prospect was called lately, and has not been in touch since."""
+    today = clock.today()
+    later, no_reply = (
+        today - timedelta(days=DAYS_TO_NEXT_CALL[answer] or 0) for answer in ("later", "no_reply")
+    )
+    return and_(
+        Prospect.last_asked_on.is_not(None),
+        Prospect.last_asked_on >= Prospect.heard_on,
+        Prospect.last_asked_on > case((Prospect.answer == "later", later), else_=no_reply),
+    )
+
+
+def _urgency() -> list[ColumnElement[Any]]:
+    """Return a descending sort key for prospects.
+
+    An unanswered wish to join comes first, the newest on top. Then come other wishes to join or to
+    come, and then the rest. In those two groups, the longest wait is on top.
+    """
+    unanswered = or_(Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on)
+    wants_to_join = and_(Prospect.wish == "join", unanswered)
+    rank = case((wants_to_join, 2), (Prospect.wish.in_(("join", "come")), 1), else_=0)
+    sent_at = case((wants_to_join, Prospect.consent_at), else_=literal(LONG_AGO, Instant))
+    wait = -cast(extract("epoch", Prospect.registered_on), BigInteger)
+    return [rank.label("rank"), sent_at.label("sent_at"), wait.label("wait")]
+
+
+def _newcomer_order() -> list[ColumnElement[Any]]:
+    """Return an ascending sort key for new members.
+
+    Those who wait for the welcome call come first, the newest on top. The rest follow by the
+    deadline for offering them training.
+    """
+    newest_first = -cast(extract("epoch", Member.joined_on), BigInteger)
+    return [
+        case((awaits_welcome(), newest_first), else_=0).label("rank"),
+        func.coalesce(Journey.next_due_on, NO_DUE_DAY).label("due_on"),
+    ]
+
+
+def _awaits_offer() -> ColumnElement[bool]:
+    """SQL condition: an offer of training is still owed to the member.
+
+    Training reports what it owes a moment after the join. Until then, the member counts as waiting.
+    """
+    training = aliased(OwedTraining)
+    owed = exists().where(training.member_id == Member.id)
+    just_joined = and_(Member.joined_on == clock.today(), ~owed)
+    return or_(just_joined, owed.where(training.offered_on.is_(None)))
+
+
+def _done(members: ColumnElement[bool], prospects: ColumnElement[bool]) -> Statement:
+    since = clock.today() - timedelta(days=DONE_DAYS)
+    called = _calls(MemberCall.call_again_on > clock.today(), members)
+    since_joining = Member.joined_on >= clock.add_months(clock.today(), -OWED_MONTHS)
+    needs_no_call = ~or_(awaits_welcome(), _awaits_offer())
+    is_done = exists().where(
+        Member.id == OwedTraining.member_id, members, since_joining, needs_no_call
+    )
+    offered = select(OwedTraining.offered_on, OwedTraining.member_id).where(
+        OwedTraining.offered_on >= since, is_done
+    )
+    asked = select(Prospect.last_asked_on, Prospect.id).where(
+        prospects,
+        Prospect.last_asked_on >= since,
+        or_(Prospect.status == "declined", and_(Prospect.status == "asked", _is_paused())),
+    )
+    days = union_all(called, offered, asked).subquery()
+    return select(func.max(days.c.day).label("day"), days.c.id).group_by(days.c.id)
+
+
+def describe_people(
+    view: MemberView, tree: Tree, unit: str, ids: Sequence[UUID], what: str
+) -> list[PersonToCall]:
+    """Describe a unit's members and prospects in the order of `ids`, and log it as `what`.
+
+    Callers choose ids, so a prospect can have the id of a member whom the caller may not see.
+    """
+    view.log(ids, what)
+    entries = (
+        *_describe_prospects(view, tree, unit, ids),
+        *_describe_members(view, tree, unit, ids),
+    )
+    people = {each.id: each for each in entries}
+    return [people[each] for each in ids if each in people]
+
+
+def _describe_prospects(
+    view: MemberView, tree: Tree, unit: str, ids: Sequence[UUID]
+) -> Iterator[PersonToCall]:
+    wishes, asks = wishes_of(view.session, ids), latest_asks(view.session, ids)
+    callers = _callers(view, asks)
+    query = select(Prospect, *_marks(Prospect)).where(Prospect.id.in_(ids))
+    for prospect, email_bounced, do_not_call in view.session.execute(query).all():
+        if not tree.within(prospect.unit, unit):
+            continue
+        call = None
+        if ask := asks.get(prospect.id):
+            call = LatestCall(
+                id=ask.id,
+                called_on=ask.asked_on,
+                answer=ask.answer or "no_reply",
+                caller_name=callers.get(prospect.id),
+            )
+        details = from_attributes(
+            ProspectToCall,
+            prospect,
+            declined=prospect.status == "declined",
+            wishes=wishes[prospect.id],
+        )
+        yield PersonToCall(
+            id=prospect.id,
+            unit=prospect.unit,
+            branch_name=_branch_name(tree, prospect.unit),
+            call=call,
+            prospect=details,
+            member=None,
+            email_bounced=email_bounced,
+            do_not_call=do_not_call,
+            contact=_contact(view, prospect.personal),
+        )
+
+
+def _describe_members(
+    view: MemberView, tree: Tree, unit: str, ids: Sequence[UUID]
+) -> Iterator[PersonToCall]:
+    session = view.session
+    steps, calls = journey_steps(session, ids), latest_calls(session, ids)
+    tasks, mentorships = _first_tasks(session, ids), _mentorships(session, ids)
+    callers = _callers(view, calls)
+    query = select(Member, awaits_welcome(), *_marks(Member)).where(Member.id.in_(ids))
+    for member, is_waiting, email_bounced, do_not_call in session.execute(query).all():
+        if member.is_hidden or not tree.within(member.unit, unit):
+            continue
+        call = None
+        if latest := calls.get(member.id):
+            call = from_attributes(LatestCall, latest, caller_name=callers.get(member.id))
+        lapses = member.paid_until is not None and member.paid_until <= last_fee_day()
+        details = MemberToCall(
+            joined_on=member.joined_on,
+            left=member.status != "member",
+            fee_due_on=member.paid_until if lapses else None,
+            welcome_due_on=member.joined_on + WELCOME_WITHIN if is_waiting else None,
+            interests=member.interests,
+            introduction=steps[member.id].introduction,
+            education=steps[member.id].education,
+            task=tasks.get(member.id),
+            mentorship=mentorships.get(member.id),
+        )
+        yield PersonToCall(
+            id=member.id,
+            unit=member.unit,
+            branch_name=_branch_name(tree, member.unit),
+            call=call,
+            prospect=None,
+            member=details,
+            email_bounced=email_bounced,
+            do_not_call=do_not_call,
+            contact=_contact(view, member.personal),
+        )
+
+
+def _callers(view: MemberView, calls: Mapping[UUID, Acted]) -> dict[UUID, str | None]:
+    """Map each person who was called to the name of the officer who called."""
+    if view.vault is None:
+        return {}
+    names = Names(view.session, view.vault, (call.actor_id for call in calls.values()))
+    return {person_id: names.of(call.actor_id) for person_id, call in calls.items()}
+
+
+def _marks(model: type[Member | Prospect]) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
+    return has_bounced(model.id, model.email_mark), refuses_calls(model.id)
+
+
+def _first_tasks(session: Session, ids: Collection[UUID]) -> dict[UUID, FirstTask]:
+    query = select(Assignment).where(
+        Assignment.member_id.in_(ids), Assignment.role == "local", Assignment.ended_on.is_(None)
+    )
+    tasks = session.scalars(query.order_by(Assignment.started_on.desc(), Assignment.id))
+    return {task.member_id: from_attributes(FirstTask, task) for task in tasks}
+
+
+def _mentorships(session: Session, ids: Collection[UUID]) -> dict[UUID, OpenMentorship]:
+    query = select(Mentorship).where(Mentorship.mentee_id.in_(ids), Mentorship.ended_on.is_(None))
+    is_shown = ~is_hidden_role(Mentorship.mentor_id, Mentorship.unit)
+    return {
+        each.mentee_id: from_attributes(OpenMentorship, each)
+        for each in session.scalars(query.where(is_shown))
+    }
+
+
+def _contact(view: MemberView, personal: bytes | None) -> ContactResponse:
+    contact: ContactResponse = UNSET
+    if view.vault is not None:
+        contact = contact_of(view.vault.decrypt(personal or b""))
+    return contact
+
+
+def _branch_name(tree: Tree, unit: str) -> str:
+    nodes = map(tree.check_known, tree.path(unit))
+    return next((node for node in nodes if node.kind == "branch"), tree.check_known(unit)).name

@@ -1,0 +1,268 @@
+"""Phone calls to members, and which joins were followed by a call within a week."""
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from datetime import date, datetime, timedelta
+from functools import cache
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import (
+    ColumnElement,
+    ForeignKey,
+    String,
+    and_,
+    delete,
+    exists,
+    false,
+    select,
+    tuple_,
+    update,
+)
+from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
+
+from infra import clock
+from infra.database import Instant
+from infra.database.idempotent_create import Replayable, create_one, matches_request
+from infra.database.queries import get_row
+from infra.errors import Conflict
+from infra.events import outbox
+from infra.ids import new_id
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.fields import NewId, UnitCode, Word
+from infra.validation.schema import from_attributes
+from services.membership.events import MembershipFact
+from services.membership.member_record.access_log import Acted, acting_now
+from services.membership.member_record.member import Member, PastMembership
+from services.membership.member_record.permissions import CheckReach
+from services.membership.member_record.vault import Vault
+
+DAYS_TO_NEXT_CALL = {
+    "reached": 14,
+    "will_pay": 14,
+    "later": 7,
+    "no_reply": 2,
+    "wants_to_leave": None,
+}
+"""Maps a member's answer to the number of days until the next call.
+
+Payments take a few days to be registered. Members who want to leave the party are not called again.
+"""
+
+
+ANSWERS = tuple(DAYS_TO_NEXT_CALL)
+
+TALKED_ANSWERS = ("reached", "will_pay", "wants_to_leave")
+"""The answers that complete a welcome call. After the others, the member is called again."""
+
+
+WELCOME_WITHIN = timedelta(days=7)
+
+
+class MemberCall(Acted, Replayable):
+    """A phone call to welcome a member, or to remind them of the fee.
+
+    `paid_until` is the fee's expiry date at the time of the call. The lists ignore the row once the
+    member has paid again. `voided` marks a call that was recorded by mistake.
+    """
+
+    __tablename__ = "member_call"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"), index=True)
+    paid_until: Mapped[date | None]
+    called_on: Mapped[date]
+    answer: Mapped[str] = mapped_column(String(20))
+    call_again_on: Mapped[date | None] = mapped_column(index=True)
+    recorded_at: Mapped[datetime] = mapped_column(Instant)
+    voided: Mapped[bool] = mapped_column(server_default=false())
+
+
+def next_call(called_on: date, answer: str) -> date | None:
+    days = DAYS_TO_NEXT_CALL[answer]
+    return None if days is None else called_on + timedelta(days=days)
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberCallRequest:
+    id: NewId = field(default_factory=new_id)
+    called_on: date
+    answer: Annotated[str, Word(*ANSWERS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberCallResponse(MemberCallRequest):
+    """A phone call to a member.
+
+    `call_again_on` is null if the member wants to leave the party.
+    """
+
+    call_again_on: date | None
+    voided: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberWelcomed(MembershipFact, subject="member/{member_id}"):
+    """Somebody called a new member within a week of joining, with or without a reply.
+
+    `unit` and `joined_on` are those of the join. Each join is welcomed at most once, and joins with
+    the source `import` never are.
+    """
+
+    member_id: UUID
+    unit: UnitCode
+    joined_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class WelcomeVoided(MembershipFact, subject="member/{member_id}"):
+    """A call was voided, or a join was corrected or merged.
+
+    Subscribers should undo one `member_welcomed` with the same fields.
+    """
+
+    member_id: UUID
+    unit: UnitCode
+    joined_on: date
+
+
+def record_call(
+    session: Session, member: Member, request: MemberCallRequest
+) -> tuple[MemberCall, bool]:
+    """Store a phone call. Returns (call, created). The caller must have locked the member."""
+    member.check_visible()
+    check_not_future("called_on", request.called_on)
+
+    def check() -> None:
+        if member.status != "member":
+            raise Conflict("The person is no longer a member.")
+        check_not_before("called_on", request.called_on, member.joined_on, "the member joined")
+
+    call = MemberCall(
+        **vars(request),
+        **acting_now(),
+        member_id=member.id,
+        paid_until=member.paid_until,
+        call_again_on=next_call(request.called_on, request.answer),
+        recorded_at=clock.now(),
+        voided=False,
+    )
+
+    def is_replay(stored: MemberCall) -> bool:
+        return stored.member_id == member.id and matches_request(stored, request)
+
+    with publish_welcomes(session, member):
+        return create_one(session, call, check=check, is_replay=is_replay)
+
+
+def void_call(session: Session, call_id: UUID, must_reach: CheckReach) -> MemberCall:
+    # A merge locks the member before the calls. The same order here avoids a deadlock.
+    member = get_row(session, Member, get_row(session, MemberCall, call_id).member_id, lock=True)
+    must_reach(member.unit)
+    member.check_visible()
+    call = get_row(session, MemberCall, call_id, lock=True)
+    if call.member_id != member.id:
+        raise Conflict("A merge has just moved the call to another member. Try again.")
+    with publish_welcomes(session, member):
+        call.voided = True
+    return call
+
+
+def export_calls(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    query = select(MemberCall).where(MemberCall.member_id == member_id)
+    calls = session.scalars(query.order_by(MemberCall.recorded_at))
+    return [vars(from_attributes(MemberCallResponse, call)) for call in calls]
+
+
+def erase_calls(session: Session, member_id: UUID) -> None:
+    session.execute(delete(MemberCall).where(MemberCall.member_id == member_id))
+
+
+def reassign_calls(session: Session, from_id: UUID, into_id: UUID) -> None:
+    of_member = update(MemberCall).where(MemberCall.member_id == from_id)
+    session.execute(of_member.values(member_id=into_id))
+
+
+@contextmanager
+def publish_welcomes(session: Session, *members: Member) -> Iterator[None]:
+    """Publish the welcomes that the `with` block adds, and void those that it removes.
+
+    Use it around every change to a member's calls or joins, except erasure, which keeps the counts.
+    The caller must hold the row locks on the members.
+    """
+    before = Counter(each for member in members for each in _welcomes(session, member))
+    yield
+    session.flush()
+    after = Counter(each for member in members for each in _welcomes(session, member))
+    voided = [WelcomeVoided(**vars(each)) for each in (before - after).elements()]
+    outbox.append(session, *voided, *(after - before).elements())
+
+
+def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
+    calls = select(MemberCall.called_on).where(MemberCall.member_id == member.id)
+    days = session.scalars(calls.where(~MemberCall.voided)).all()
+    if not days:
+        return []
+    query = select(PastMembership).where(PastMembership.member_id == member.id)
+    joins = [
+        (member.joined_unit, member.joined_on, member.source, member.left_on),
+        *(
+            (each.unit, each.joined_on, each.source, each.left_on)
+            for each in session.scalars(query)
+        ),
+    ]
+    return [
+        MemberWelcomed(member_id=member.id, unit=unit, joined_on=joined_on)
+        for unit, joined_on, source, left_on in joins
+        if source != "import"
+        and member.is_published(left_on)
+        and any(joined_on <= day <= joined_on + WELCOME_WITHIN for day in days)
+    ]
+
+
+def latest_calls(session: Session, member_ids: Collection[UUID]) -> dict[UUID, MemberCall]:
+    """Return each member's latest call since they joined or last paid."""
+    query = select(MemberCall).join(Member, Member.id == MemberCall.member_id)
+    calls = session.scalars(query.where(MemberCall.member_id.in_(member_ids), is_latest_call()))
+    return {call.member_id: call for call in calls}
+
+
+def calls_since_joining(session: Session, member: Member) -> Sequence[MemberCall]:
+    """Return the calls of the member's latest membership, oldest first."""
+    query = select(MemberCall).where(
+        MemberCall.member_id == member.id,
+        MemberCall.called_on >= member.joined_on,
+        ~MemberCall.voided,
+    )
+    return session.scalars(query.order_by(MemberCall.called_on, MemberCall.recorded_at)).all()
+
+
+def has_talked() -> ColumnElement[bool]:
+    """SQL condition: a call has reached the member since they joined."""
+    call = aliased(MemberCall)
+    return exists().where(
+        call.member_id == Member.id,
+        call.called_on >= Member.joined_on,
+        call.answer.in_(TALKED_ANSWERS),
+        ~call.voided,
+    )
+
+
+@cache  # Building an alias takes milliseconds, and every officer's page counts the calls.
+def is_latest_call() -> ColumnElement[bool]:
+    """SQL condition: the call is the member's latest since they joined or last paid."""
+    other = aliased(MemberCall)
+    is_superseded = exists().where(
+        other.member_id == MemberCall.member_id,
+        ~other.voided,
+        tuple_(other.called_on, other.recorded_at, other.id)
+        > tuple_(MemberCall.called_on, MemberCall.recorded_at, MemberCall.id),
+    )
+    return and_(
+        ~MemberCall.voided,
+        ~is_superseded.correlate(MemberCall),
+        MemberCall.called_on >= Member.joined_on,
+        MemberCall.paid_until.is_not_distinct_from(Member.paid_until),
+    )

@@ -1,0 +1,160 @@
+"""Counts a year's path from curious to active. `docs/goals.md` says what each number counts."""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, Any
+
+from sqlalchemy import ColumnElement, Subquery, exists, extract, func, or_, select, union_all
+from sqlalchemy.orm import Session, aliased
+
+from infra import clock
+from infra.database.queries import is_within
+from infra.organisation.tree import Tree
+from infra.validation.fields import QueryCount, UnitCode
+from infra.validation.query_strings import UnitQuery
+from services.membership.joining.prospects.models import WITHDRAWN, Prospect
+from services.membership.member_record.member import Member, PastMembership
+from services.membership.posts.models import Assignment
+from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
+from services.membership.welcome.onboarding import CompletedTraining
+
+YEAR_IN_DIGITS = 10_000
+"""Adding this number to a date in the integer form YYYYMMDD adds one year."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PathQuery(UnitQuery):
+    year: Annotated[int | None, QueryCount(2000, 2100)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class PathSteps:
+    """Numbers of people. `interested` is the year's new members and its other prospects.
+
+    The steps after `joined` count those new members who took the step in their first twelve months.
+    """
+
+    interested: int
+    joined: int
+    welcomed: int
+    educated: int
+    attended: int
+    took_task: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class Retention:
+    """New members of the year `joined_in` whose anniversary has come, and how many stayed to it."""
+
+    after_years: int
+    joined_in: int
+    members: int
+    stayed: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class PathResponse:
+    """`imported` is the number of the year's new members who were imported, and so are left out."""
+
+    unit: UnitCode
+    year: int
+    steps: PathSteps
+    imported: int
+    retention: list[Retention]
+
+
+def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathResponse:
+    joins = _joins(tree, unit, year)
+    counts = [func.count().filter(is_taken).label(name) for name, is_taken in _steps(joins).items()]
+    query = select(func.count().label("joined"), *counts).where(~joins.c.imported)
+    steps = session.execute(query).one()._asdict()
+    interested = steps["joined"] + _count_other_prospects(session, tree, unit, year)
+    return PathResponse(
+        unit=unit,
+        year=year,
+        steps=PathSteps(interested=interested, **steps),
+        imported=session.execute(select(func.count()).where(joins.c.imported)).scalar_one(),
+        retention=[_retention(session, tree, unit, year - years, years) for years in (1, 2)],
+    )
+
+
+def _joins(tree: Tree, unit: str, year: int) -> Subquery:
+    """Select the memberships that began in the unit that year, at most one for each person.
+
+    As on the goal board, somebody who left earlier in the same year is not a new member.
+    """
+    first, last = date(year, 1, 1), date(year, 12, 31)
+    counts = (Member.status != "merged") & Member.is_visible()
+    latest = select(Member.id, Member.joined_on, Member.left_on, _is_imported(Member)).where(
+        counts,
+        is_within(Member.joined_unit, tree, unit),
+        Member.joined_on.between(first, last),
+        or_(Member.previous_left_on.is_(None), Member.previous_left_on < first),
+    )
+    past, earlier = PastMembership, aliased(PastMembership)
+    has_left = exists().where(
+        earlier.member_id == past.member_id, earlier.number < past.number, earlier.left_on >= first
+    )
+    ended = (
+        select(past.member_id, past.joined_on, past.left_on, _is_imported(past))
+        .join(Member, Member.id == past.member_id)
+        .where(counts, is_within(past.unit, tree, unit))
+        .where(past.joined_on.between(first, last), ~has_left)
+    )
+    return union_all(latest, ended).subquery()
+
+
+def _is_imported(membership: type[Member | PastMembership]) -> ColumnElement[bool]:
+    """Another register lacks those who had left, and does not say who was called or who came."""
+    is_from_file = Member.imported_on.is_not(None) & (membership.joined_on <= Member.imported_on)
+    return or_(membership.source == "import", is_from_file).label("imported")
+
+
+def _steps(joins: Subquery) -> dict[str, ColumnElement[bool]]:
+    def in_first_year(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnElement[bool]:
+        is_in_time = _digits(day) < _anniversary(joins, 1)
+        return exists().where(member_id == joins.c.id, day >= joins.c.joined_on, is_in_time, *rules)
+
+    call, done, task = MemberCall, CompletedTraining, Assignment
+    completion = (done.member_id, done.completed_on, done.count > 0)
+    return {
+        "welcomed": in_first_year(
+            call.member_id, call.called_on, ~call.voided, call.answer.in_(TALKED_ANSWERS)
+        ),
+        "educated": in_first_year(*completion, done.kind == "member_education"),
+        "attended": in_first_year(*completion, done.kind == "activity"),
+        "took_task": in_first_year(task.member_id, task.started_on, ~task.voided),
+    }
+
+
+def _count_other_prospects(session: Session, tree: Tree, unit: str, year: int) -> int:
+    """Count the year's prospects who did not join in that year."""
+    first, last = date(year, 1, 1), date(year, 12, 31)
+    query = select(func.count()).where(
+        is_within(Prospect.unit, tree, unit),
+        Prospect.status != WITHDRAWN,
+        Prospect.registered_on.between(first, last),
+        or_(Prospect.joined_on.is_(None), Prospect.joined_on > last),
+    )
+    return session.execute(query).scalar_one()
+
+
+def _retention(session: Session, tree: Tree, unit: str, joined_in: int, years: int) -> Retention:
+    """Members count only from their anniversary, also those who have already left."""
+    joins = _joins(tree, unit, joined_in)
+    anniversary = _anniversary(joins, years)
+    has_stayed = or_(joins.c.left_on.is_(None), _digits(joins.c.left_on) > anniversary)
+    query = select(func.count(), func.count().filter(has_stayed)).where(
+        ~joins.c.imported, anniversary <= int(f"{clock.today():%Y%m%d}")
+    )
+    members, stayed = session.execute(query).one()
+    return Retention(after_years=years, joined_in=joined_in, members=members, stayed=stayed)
+
+
+def _anniversary(joins: Subquery, years: int) -> ColumnElement[int]:
+    return _digits(joins.c.joined_on) + years * YEAR_IN_DIGITS
+
+
+def _digits(day: Any) -> ColumnElement[int]:
+    """SQLite and PostgreSQL have no common way to add a year to a date."""
+    return extract("year", day) * YEAR_IN_DIGITS + extract("month", day) * 100 + extract("day", day)

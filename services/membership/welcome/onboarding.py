@@ -1,0 +1,407 @@
+"""Tracks a new member's progress from joining to their first task."""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import asdict, dataclass
+from datetime import date
+from typing import Annotated, Any, NamedTuple
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, String, and_, delete, func, or_, select
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, increment_all, upsert_all
+from infra.events.event import Event
+from infra.validation.fields import Text, UnitCode, Version
+from infra.validation.schema import from_attributes
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.posts.assignments import first_assignment_day
+from services.membership.welcome.calls import TALKED_ANSWERS, WELCOME_WITHIN, calls_since_joining
+
+STEPS = {"digital_introduction": "introduction", "member_education": "education"}
+"""Maps each kind of training to its step in a new member's onboarding."""
+
+
+NEW_MEMBER_MONTHS = 6
+OWED_MONTHS = 12
+"""How many months a new member stays listed while a training offer is still due."""
+
+
+NO_DUE_DAY = date(9999, 12, 31)
+
+
+class Obligation(NamedTuple):
+    """Training that the party must offer a member, as reported by the training service."""
+
+    member_id: UUID
+    kind: str
+    obligation_id: UUID
+    opened_on: date
+    version: int
+    due_on: date | None
+    offered_on: date | None
+
+    def order(self) -> tuple[date, str, int]:
+        """Return a sort key that is greater for newer obligations of the same kind."""
+        return self.opened_on, str(self.obligation_id), self.version
+
+
+class Journey(Base):
+    """A new member's progress since joining.
+
+    `next_due_on` is the next deadline for offering the member training.
+    """
+
+    __tablename__ = "journey"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    next_due_on: Mapped[date | None]
+    introduction_completed_on: Mapped[date | None]
+    education_completed_on: Mapped[date | None]
+    first_activity_on: Mapped[date | None]
+
+
+class OwedTraining(Base):
+    """The latest record, per member and kind, of training that the party must offer."""
+
+    __tablename__ = "journey_owed"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    kind: Mapped[str] = mapped_column(String(40), primary_key=True)
+    obligation_id: Mapped[UUID]
+    opened_on: Mapped[date]
+    version: Mapped[int]
+    due_on: Mapped[date | None]
+    offered_on: Mapped[date | None]
+
+
+class CompletedTraining(Base):
+    """The number of course completions per member, course kind and day.
+
+    Attendance at activities has the kind "activity". Voided completions are subtracted.
+    """
+
+    __tablename__ = "journey_completion"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    kind: Mapped[str] = mapped_column(String(40), primary_key=True)
+    completed_on: Mapped[date] = mapped_column(primary_key=True)
+    count: Mapped[int]
+
+
+COMPLETION_COLUMNS = {
+    "digital_introduction": Journey.introduction_completed_on,
+    "member_education": Journey.education_completed_on,
+    "activity": Journey.first_activity_on,
+}
+
+
+def is_new_member() -> ColumnElement[bool]:
+    """SQL condition for a member who is outer-joined with their `Journey`."""
+    since = clock.add_months(clock.today(), -NEW_MEMBER_MONTHS)
+    owed_since = clock.add_months(clock.today(), -OWED_MONTHS)
+    return and_(
+        Member.joined_on >= owed_since,
+        or_(Member.joined_on >= since, Journey.next_due_on.is_not(None)),
+    )
+
+
+@dataclass(frozen=True, kw_only=True)
+class CourseData:
+    unit: UnitCode
+    kind: Annotated[str, Text(1, 40)]
+    completed_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class ObligationData:
+    obligation_id: UUID
+    member_id: UUID
+    kind: Annotated[str, Text(1, 40)]
+    opened_on: date
+    version: Version
+    due_on: date | None = None
+    offered_on: date | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletedData(CourseData):
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class AttendedData:
+    member_id: UUID
+    held_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class Step:
+    """One training step. `due_on` is the deadline for offering the training."""
+
+    due_on: date | None
+    offered_on: date | None
+    completed_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Steps:
+    introduction: Step | None
+    education: Step | None
+    first_activity_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class WelcomeCall:
+    """The step of calling a new member. `due_on` is a week after joining.
+
+    `called_on` is the day of the first call, and `completed_on` that of the first conversation.
+    """
+
+    due_on: date
+    called_on: date | None
+    completed_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class JourneyResponse(Steps):
+    member_id: UUID
+    unit: UnitCode
+    asked_on: date | None
+    joined_on: date
+    welcome_call: WelcomeCall
+    first_task_on: date | None
+
+
+def describe_journey(session: Session, member: Member) -> JourneyResponse:
+    asked_on = session.scalar(select(Prospect.asked_on).where(Prospect.id == member.prospect_id))
+    return from_attributes(
+        JourneyResponse,
+        journey_steps(session, [member.id])[member.id],
+        member_id=member.id,
+        unit=member.unit,
+        asked_on=asked_on,
+        joined_on=member.joined_on,
+        welcome_call=_welcome_call(session, member),
+        first_task_on=first_assignment_day(session, member.id),
+    )
+
+
+def journey_steps(session: Session, members: Collection[UUID]) -> dict[UUID, Steps]:
+    """Return each member's onboarding steps. A step without any data is None."""
+    owed = owed_training(session, members)
+    query = select(Journey).where(Journey.member_id.in_(members))
+    journeys = {journey.member_id: journey for journey in session.scalars(query)}
+    steps = {}
+    for member in members:
+        journey = journeys.get(member, Journey())
+        training = {
+            step: _step(journey, kind, owed.get((member, kind))) for kind, step in STEPS.items()
+        }
+        steps[member] = Steps(first_activity_on=journey.first_activity_on, **training)
+    return steps
+
+
+def owed_training(
+    session: Session, members: Collection[UUID]
+) -> dict[tuple[UUID, str], Obligation]:
+    """Return the latest training obligations, keyed by (member id, kind of training)."""
+    columns = [getattr(OwedTraining, name) for name in Obligation._fields]
+    rows = session.execute(select(*columns).where(OwedTraining.member_id.in_(members)))
+    return {(row.member_id, row.kind): Obligation(*row) for row in rows}
+
+
+def first_completions(session: Session, members: Collection[UUID], kind: str) -> dict[UUID, date]:
+    """Return the day on which each member first completed a course of this kind."""
+    query = (
+        select(CompletedTraining.member_id, func.min(CompletedTraining.completed_on))
+        .where(CompletedTraining.member_id.in_(members), CompletedTraining.kind == kind)
+        .where(CompletedTraining.count > 0)
+        .group_by(CompletedTraining.member_id)
+    )
+    return dict(session.execute(query).all())
+
+
+def _welcome_call(session: Session, member: Member) -> WelcomeCall:
+    calls = calls_since_joining(session, member)
+    talks = [call for call in calls if call.answer in TALKED_ANSWERS]
+    return WelcomeCall(
+        due_on=member.joined_on + WELCOME_WITHIN,
+        called_on=calls[0].called_on if calls else None,
+        completed_on=talks[0].called_on if talks else None,
+    )
+
+
+def _step(journey: Journey, kind: str, obligation: Obligation | None) -> Step | None:
+    step = Step(
+        due_on=obligation.due_on if obligation else None,
+        offered_on=obligation.offered_on if obligation else None,
+        completed_on=getattr(journey, COMPLETION_COLUMNS[kind].key),
+    )
+    return step if any(vars(step).values()) else None
+
+
+def apply_obligations(session: Session, events: Iterable[Event[ObligationData]]) -> None:
+    obligations = [Obligation(**vars(event.data)) for event in events if event.data.kind in STEPS]
+    removed = _removed_members(session, {each.member_id for each in obligations})
+    store_owed_training(session, [each for each in obligations if each.member_id not in removed])
+
+
+def apply_completions(
+    session: Session, events: Iterable[Event[CompletedData]], change: int = 1
+) -> None:
+    """Count course completions by day, and store each member's first completion.
+
+    Pass `change=-1` to undo completions. Events may arrive in any order.
+    """
+    counts = Counter(
+        (event.data.member_id, event.data.kind, event.data.completed_on)
+        for event in events
+        if event.data.kind in STEPS
+    )
+    _count_completions(session, counts, change)
+
+
+def _count_completions(
+    session: Session, counts: Mapping[tuple[UUID, str, date], int], change: int
+) -> None:
+    removed = _removed_members(session, {member_id for member_id, _, _ in counts})
+    rows: list[dict[str, Any]] = [
+        {"member_id": member_id, "kind": kind, "completed_on": day, "count": count * change}
+        for (member_id, kind, day), count in counts.items()
+        if member_id not in removed
+    ]
+    _lock_journeys(session, {row["member_id"] for row in rows})
+    increment_all(session, CompletedTraining, rows, "count")
+    for kind, column in COMPLETION_COLUMNS.items():
+        members = {row["member_id"] for row in rows if row["kind"] == kind}
+        days = first_completions(session, members, kind)
+        first_days = [{"member_id": each, column.key: days.get(each)} for each in members]
+        upsert_all(session, Journey, first_days, column.key)
+
+
+def apply_attendance(
+    session: Session, events: Sequence[Event[AttendedData]], change: int = 1
+) -> None:
+    """Count attendance by day, and store the day of each member's first activity.
+
+    Pass `change=-1` to undo attendance. Unknown member ids are skipped. Events about a merged
+    member count for the surviving member.
+    """
+    current_ids = _current_ids(session, {event.data.member_id for event in events})
+    counts = Counter(
+        (current_ids[event.data.member_id], "activity", event.data.held_on)
+        for event in events
+        if event.data.member_id in current_ids
+    )
+    _count_completions(session, counts, change)
+
+
+def _current_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
+    """Map the known members to their ids after merges. Merging them waits for the commit."""
+    query = select(Member.id, Member.merged_into).where(Member.id.in_(members)).order_by(Member.id)
+    rows = session.execute(query.with_for_update(read=True, key_share=True)).all()
+    targets = {row.merged_into for row in rows if row.merged_into}
+    survivors = _current_ids(session, targets) if targets else {}
+    return {row.id: survivors.get(row.merged_into, row.id) for row in rows}
+
+
+def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> None:
+    """Store each member's latest training obligation of each kind.
+
+    This also updates the member's next deadline for a training offer.
+    """
+    members = {each.member_id for each in obligations}
+    _lock_journeys(session, members)
+    owed = owed_training(session, members)
+    changed = {}
+    for obligation in obligations:
+        key = (obligation.member_id, obligation.kind)
+        if key not in owed or obligation.order() > owed[key].order():
+            owed[key] = changed[key] = obligation
+    rows = [obligation._asdict() for obligation in changed.values()]
+    upsert_all(session, OwedTraining, rows, *Obligation._fields[2:])
+    due_days: dict[UUID, list[date]] = defaultdict(list)
+    for obligation in owed.values():
+        days = due_days[obligation.member_id]
+        if obligation.offered_on is None and obligation.due_on is not None:
+            days.append(obligation.due_on)
+    next_days = [
+        {"member_id": member, "next_due_on": min(days, default=None)}
+        for member, days in due_days.items()
+    ]
+    upsert_all(session, Journey, next_days, "next_due_on")
+
+
+def store_first_days(
+    session: Session, column: InstrumentedAttribute[date | None], days: Iterable[tuple[UUID, date]]
+) -> None:
+    """Store each member's earliest date in the given `Journey` column.
+
+    A date that is already stored is replaced only by an earlier date.
+    """
+    first_days: dict[UUID, date] = {}
+    for member, day in days:
+        first_days[member] = min(day, first_days.get(member, day))
+    for member in _removed_members(session, first_days):
+        del first_days[member]
+    _lock_journeys(session, first_days)
+    query = select(Journey.member_id, column).where(Journey.member_id.in_(first_days))
+    for member, stored_day in session.execute(query):
+        if stored_day is not None and stored_day <= first_days[member]:
+            del first_days[member]
+    rows = [{"member_id": member, column.key: day} for member, day in first_days.items()]
+    upsert_all(session, Journey, rows, column.key)
+
+
+def export_journey(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    steps = asdict(journey_steps(session, [member_id])[member_id])
+    return [steps] if any(steps.values()) else []
+
+
+def erase_journey(session: Session, member_id: UUID) -> None:
+    for model in (Journey, OwedTraining, CompletedTraining):
+        session.execute(delete(model).where(model.member_id == member_id))
+
+
+def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> None:
+    """Delete the training obligations created when the member joined on `opened_on`."""
+    of_join = (OwedTraining.member_id == member_id) & (OwedTraining.opened_on == opened_on)
+    session.execute(delete(OwedTraining).where(of_join))
+
+
+def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
+    """Merge one member's onboarding progress into another's.
+
+    The earliest completion dates and the newest training obligations are kept.
+    """
+    owed = owed_training(session, [from_id]).values()
+    store_owed_training(session, [each._replace(member_id=into_id) for each in owed])
+    names = ("kind", "completed_on", "count")
+    query = select(CompletedTraining).where(CompletedTraining.member_id == from_id)
+    completed = [
+        {"member_id": into_id, **{name: getattr(row, name) for name in names}}
+        for row in session.scalars(query)
+    ]
+    increment_all(session, CompletedTraining, completed, "count")
+    for column in COMPLETION_COLUMNS.values():
+        day = session.scalar(select(column).where(Journey.member_id == from_id))
+        if day is not None:
+            store_first_days(session, column, [(into_id, day)])
+    erase_journey(session, from_id)
+
+
+def _lock_journeys(session: Session, members: Collection[UUID]) -> None:
+    """Lock the members' `Journey` rows until the commit, creating any that are missing."""
+    upsert_all(session, Journey, [{"member_id": member} for member in members], "member_id")
+
+
+def _removed_members(session: Session, members: Collection[UUID]) -> set[UUID]:
+    """Return the ids of the erased or merged members, so their events can be skipped."""
+    if not members:
+        return set()
+    removed = Member.status.in_(("erased", "merged"))
+    return set(session.scalars(select(Member.id).where(Member.id.in_(members), removed)))

@@ -1,0 +1,51 @@
+"""Tests how an import recognises the member whom `samtal setup` registered."""
+
+import pytest
+
+from infra.database import Database
+from services.membership.importing.rows.first_chair import SETUP, is_same_name
+from services.membership.member_record.vault import Vault
+from tests.membership.importing.rows.test_use_cases import LEAVE, Register
+
+CHAIR = {"name": "Kristina Öberg", "email": "oberg@example.org", "unit": "1266"}
+ROW = {**CHAIR, "joined_on": "1998-05-04", "member_number": "7003"}
+
+
+@pytest.fixture
+def register(database: Database, vault: Vault) -> Register:
+    register = Register(database, vault)
+    register.add({**CHAIR, "joined_on": "2024-01-01", "recruited_by": SETUP})
+    return register
+
+
+@pytest.mark.parametrize(
+    ("name", "is_same"),
+    [
+        ("OEBERG, Christina", True),
+        ("Anna Kristina Öberg-Lind", True),
+        ("Kristian Öberg", False),
+        ("Kristina Lind", False),
+        ("Öberg", False),
+    ],
+)
+def test_names_may_differ_in_spelling_and_further_parts(name: str, is_same: bool) -> None:
+    assert is_same_name(name, "Kristina Öberg") == is_same
+
+
+def test_only_the_first_row_corrects_without_update(register: Register) -> None:
+    (chair,) = register.store({**ROW, "name": "Christina Oberg", "unit": "0180"}, update=False)
+    assert chair.status == "changed"
+    stored = register.read(chair.id, "joined_unit", "unit", "moved_on", "recruited_by")
+    assert stored == ("0180", "0180", None, None)
+    earlier = {**ROW, "name": "Christina Oberg"}
+    assert set(register.errors(earlier, update=False)) == {"unit"}
+
+
+def test_relative_with_same_address_is_not_the_chair(register: Register) -> None:
+    relative = {**ROW, "name": "Kristian Öberg", "member_number": "7002"}
+    outcomes = register.store(relative, {**ROW, "name": "Christina Öberg"}, update=False)
+    assert [each.status for each in outcomes] == ["created", "changed"]
+
+
+def test_row_of_a_former_member_still_needs_update(register: Register) -> None:
+    assert "left_on" in register.errors({**ROW, **LEAVE}, update=False)

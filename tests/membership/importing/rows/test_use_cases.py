@@ -1,0 +1,366 @@
+"""Tests how the register import creates members, updates them and rejects rows."""
+
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+
+from infra import clock
+from infra.database import Database
+from infra.database.idempotent_create import Outcome
+from infra.database.queries import get_row
+from infra.validation.batch_results import DIFFERS
+from infra.validation.schema import load
+from services.membership.importing.rows.schemas import POST_FIELDS, RegisterRow
+from services.membership.importing.rows.use_cases import RegisterImport
+from services.membership.member_record.member import Member, MemberPatch
+from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree, register_unit
+from services.membership.privacy.erasure import erase_member
+from services.membership.register.merges import merge_members
+from services.membership.register.updates import update_member
+from tests.membership.factories.members import (
+    Row,
+    clear_published,
+    personal_number_of,
+    published_events,
+    unit_request,
+)
+
+TODAY = clock.today().isoformat()
+LEAVE = {"left_on": "2024-12-01", "reason": "unpaid"}
+
+
+@dataclass
+class Register:
+    database: Database
+    vault: Vault
+
+    def store(self, *rows: Row, update: bool = True) -> list[Outcome[Member]]:
+        """Import the rows. Afterwards, `events` holds only the events from this import."""
+        loaded = [load(RegisterRow, row) for row in rows]
+        with self.database.transaction() as session:
+            clear_published(session)
+            register = RegisterImport(session, lock_tree(session), self.vault, reaches_all, update)
+            return register.store(loaded)
+
+    def status(self, row: Row) -> str:
+        return self.store(row)[0].status
+
+    def errors(self, row: Row, *, update: bool = True) -> dict[str, list[str]]:
+        (outcome,) = self.store(row, update=update)
+        assert outcome.problem is not None, outcome.status
+        assert self.events == []
+        return outcome.problem.errors
+
+    def add(self, row: Row) -> UUID:
+        (outcome,) = self.store(row)
+        assert outcome.created, outcome.problem
+        return outcome.id
+
+    def erase(self, member_id: UUID) -> None:
+        with self.database.transaction() as session:
+            erase_member(session, member_id, reaches_all)
+
+    def merge(self, member_id: UUID, into_id: UUID) -> None:
+        with self.database.transaction() as session:
+            merge_members(session, self.vault, member_id, into_id, lambda unit: None)
+
+    def read(self, member_id: UUID, *names: str) -> tuple[Any, ...]:
+        with self.database.read_only() as session:
+            member = get_row(session, Member, member_id)
+            return tuple(getattr(member, name) for name in names)
+
+    @property
+    def events(self) -> list[str]:
+        return [name for name, _ in published_events(self.database)]
+
+
+@pytest.fixture
+def register(database: Database, vault: Vault) -> Register:
+    return Register(database, vault)
+
+
+def person(**changes: Any) -> Row:
+    row = {"member_number": "7003", "name": "Ulf Provsson", "unit": "1266"}
+    return {**row, "joined_on": "2020-01-01", **changes}
+
+
+DIFFERENCES: list[Row] = [
+    {"name": "Ulf Provberg"},
+    {"email": "ulf@example.org"},
+    {"phone": "070-174 06 20"},
+    {"street": "Provgatan 1", "postal_code": "21119", "city": "Malmö"},
+    {"language": "en"},
+    {"personal_number": personal_number_of("19600101")},
+    {"birth_date": "1960-01-01"},
+    {"union": {"organisation": "Kommunal", "consent_at": "2024-05-06T12:00:00Z"}},
+    {"affiliations": ["ssu"]},
+    {"interests": ["skola"]},
+    {"competences": ["ekonomi"]},
+    {"recruited_by": "m-7"},
+    {"paid_until": "2030-12-31"},
+    {"protected": True},
+    {"unit": "0180"},
+    {"joined_on": "2021-02-02"},
+    {"source": "union"},
+    LEAVE,
+]
+
+
+def test_every_updatable_field_has_test_case() -> None:
+    covered = {name for changes in DIFFERENCES for name in changes}
+    assert covered | {"id", "member_number", "prospect_id", *POST_FIELDS} == set(
+        RegisterRow.__dataclass_fields__
+    )
+
+
+@pytest.mark.parametrize("changes", DIFFERENCES, ids="-".join)
+def test_changed_field_is_applied_only_in_update_mode(register: Register, changes: Row) -> None:
+    register.add(person())
+
+    assert register.errors(person(**changes), update=False) == {name: [DIFFERS] for name in changes}
+    assert [register.status(person(**changes)) for _ in range(2)] == ["changed", "exists"]
+
+
+@pytest.mark.parametrize("field", ["id", "prospect_id"])
+def test_change_to_immutable_field_rejects_whole_row(register: Register, field: str) -> None:
+    member = register.add(person())
+
+    assert list(register.errors(person(unit="0180", **{field: str(uuid4())}))) == [field]
+    assert register.read(member, "unit") == ("1266",)
+
+
+def test_replayed_row_is_compared_with_current_member_data(register: Register) -> None:
+    row = person(member_number=None, phone="070-174 06 20")
+    member = register.add(row)
+    with register.database.transaction() as session:
+        update_member(session, member, MemberPatch(phone="+46701740621"), register.vault)
+
+    assert register.errors(row, update=False) == {"phone": [DIFFERS]}
+
+
+def test_row_without_source_keeps_existing_source(register: Register) -> None:
+    register.add(person(source="digital", interests=["skola", "klimat"]))
+    assert register.status(person(interests=["klimat", "skola"])) == "exists"
+
+
+def test_member_number_alone_identifies_member_for_update(register: Register) -> None:
+    member = register.add(person())
+
+    assert register.status({"member_number": "7003", "paid_until": "2030-12-31"}) == "changed"
+    assert register.read(member, "paid_until") == (date(2030, 12, 31),)
+    unknown = register.errors({"member_number": "1", "paid_until": "2030-12-31"})
+    assert list(unknown) == ["name", "unit", "joined_on"]
+
+
+@pytest.mark.parametrize(
+    ("before", "row", "events", "state"),
+    [
+        ({}, LEAVE, ["member_left"], ("left", "1266", "2020-01-01")),
+        (
+            {},
+            {**LEAVE, "unit": "0180"},
+            ["member_transferred", "member_left"],
+            ("left", "0180", "2020-01-01"),
+        ),
+        (
+            {},
+            {"joined_on": "2021-02-02"},
+            ["membership_voided", "member_joined"],
+            ("member", "1266", "2021-02-02"),
+        ),
+        (
+            LEAVE,
+            {"joined_on": "2025-03-03", "unit": "0180", "paid_until": "2030-12-31"},
+            ["member_joined"],
+            ("member", "0180", "2025-03-03"),
+        ),
+        (
+            LEAVE,
+            {"joined_on": "2025-03-03", "left_on": "2025-06-06", "reason": "death"},
+            ["member_joined", "member_left"],
+            ("left", "1266", "2025-03-03"),
+        ),
+        (
+            LEAVE,
+            {"left_on": "2024-11-01", "reason": "death"},
+            ["membership_voided", "member_joined", "member_left"],
+            ("left", "1266", "2020-01-01"),
+        ),
+    ],
+    ids=["leave", "move_and_leave", "joining_day", "return", "return_and_leave", "other_leave"],
+)
+def test_each_kind_of_update_publishes_expected_events(
+    any_database: Database,
+    vault: Vault,
+    before: Row,
+    row: Row,
+    events: list[str],
+    state: tuple[str, ...],
+) -> None:
+    register = Register(any_database, vault)
+    number = {"member_number": uuid4().hex}
+    member = register.add(person(**number))
+    register.store(person(**number, **before))
+
+    assert register.status(person(**number, **row)) == "changed"
+
+    assert register.events == events
+    assert tuple(map(str, register.read(member, "status", "unit", "joined_on"))) == state
+    assert register.status(person(**number, **row)) == "exists"
+
+
+def test_member_stays_in_association_when_row_specifies_parent_branch(register: Register) -> None:
+    with register.database.transaction() as session:
+        register_unit(session, lock_tree(session), unit_request("1266-by", "association", "1266"))
+    member = register.add(person(unit="1266-by"))
+
+    assert register.status(person(unit="1266", paid_until="2030-12-31")) == "changed"
+    assert register.read(member, "unit") == ("1266-by",)
+
+
+def test_same_move_twice_on_one_day_is_rejected(register: Register) -> None:
+    register.add(person())
+    statuses = [register.status(person(unit=unit)) for unit in ("0180", "1266", "0180")]
+    assert statuses == ["changed", "changed", "rejected"]
+
+
+@pytest.mark.parametrize("update", [False, True])
+@pytest.mark.parametrize("row", [person(), {"member_number": "7003", "paid_until": "2030-12-31"}])
+def test_outdated_row_does_not_reactivate_former_member(
+    register: Register, row: Row, update: bool
+) -> None:
+    member = register.add(person())
+    register.store(person(**LEAVE))
+
+    assert "left on 2024-12-01" in register.errors(row, update=update)["left_on"][0]
+    assert register.read(member, "status") == ("left",)
+
+
+@pytest.mark.parametrize("row", [person(), person(**LEAVE), {"member_number": "7003", **LEAVE}])
+def test_outdated_row_is_rejected_after_member_rejoins(register: Register, row: Row) -> None:
+    register.add(person(**LEAVE))
+    assert register.status(person(joined_on="2025-03-03")) == "changed"
+
+    assert "earlier membership" in str(register.errors(row))
+
+
+@pytest.mark.parametrize(
+    ("stored", "row", "field"),
+    [
+        ({}, {"left_on": "2024-12-01"}, "reason"),
+        ({}, {"reason": "death"}, "left_on"),
+        ({}, {**LEAVE, "left_on": "2999-01-01"}, "left_on"),
+        ({}, {**LEAVE, "joined_on": "2025-01-01"}, "left_on"),
+        ({**LEAVE, "reason": "death"}, {"joined_on": TODAY}, "joined_on"),
+        ({"birth_date": "1990-01-01"}, {"joined_on": "1980-01-01"}, "joined_on"),
+        ({}, {"name": "Eva Annan"}, "name"),
+        ({"protected": True}, {"protected": False}, "protected"),
+        (
+            {"personal_number": personal_number_of("19600101")},
+            {"personal_number": personal_number_of("19700101"), "name": "Eva Annan"},
+            "personal_number",
+        ),
+    ],
+)
+def test_invalid_row_is_rejected_and_names_the_field(
+    register: Register, stored: Row, row: Row, field: str
+) -> None:
+    register.add(person(**stored))
+    assert list(register.errors(person(**row))) == [field]
+
+
+def test_row_matching_two_different_members_is_rejected(register: Register) -> None:
+    number = personal_number_of("19600101")
+    register.store(person(), person(member_number="8", personal_number=number))
+
+    errors = register.errors(person(personal_number=number))
+
+    assert set(errors) == {"member_number", "personal_number"}
+
+
+def test_later_row_finds_member_created_in_same_batch(register: Register) -> None:
+    rows = [person(), person(), {"member_number": "7003", **LEAVE}]
+    assert [each.status for each in register.store(*rows)] == ["created", "exists", "changed"]
+
+
+@pytest.mark.parametrize(
+    "key",
+    [
+        {"member_number": "7002"},
+        {"personal_number": personal_number_of("19610102")},
+        {"email": "glomd@example.org"},
+    ],
+    ids="".join,
+)
+def test_erased_person_can_return_only_with_new_join_date(
+    any_database: Database, vault: Vault, key: Row
+) -> None:
+    register, row = Register(any_database, vault), person(member_number=None) | key
+    member = register.add(row)
+    register.store({**row, "left_on": TODAY, "reason": "own_request"})
+    register.erase(member)
+    yesterday = (clock.today() - timedelta(days=1)).isoformat()
+
+    for old in (row, {**row, **LEAVE}, {**row, "unit": "0180", "joined_on": yesterday}):
+        assert "was erased" in register.errors(old)["joined_on"][0]
+    assert register.add({**row, "joined_on": TODAY}) != member
+    assert "was erased" in register.errors(row)["joined_on"][0]
+
+
+def test_erased_member_cannot_be_reimported_on_day_of_leaving(register: Register) -> None:
+    row = person(joined_on=TODAY)
+    register.erase(register.add({**row, "left_on": TODAY, "reason": "own_request"}))
+    assert list(register.errors(row)) == ["joined_on"]
+
+
+def test_row_with_id_of_erased_member_is_rejected(register: Register) -> None:
+    row = person(id=str(uuid4()), **LEAVE)
+    register.erase(register.add(row))
+    assert "was erased" in register.errors(row)["id"][0]
+
+
+def test_merged_duplicate_is_rejected_before_and_after_erasure(register: Register) -> None:
+    duplicate = person(member_number="8", joined_on="2021-01-01")
+    member = register.add(person(**LEAVE))
+    register.merge(register.add(duplicate), member)
+
+    assert "was merged" in str(register.errors({**duplicate, "paid_until": "2030-12-31"}))
+    register.erase(member)
+    assert "was erased" in str(register.errors(duplicate))
+
+
+@pytest.mark.parametrize("contact", [{"email": "ulf@example.org"}, {"phone": "070-174 06 20"}])
+def test_erased_person_cannot_be_reimported_without_member_number(
+    register: Register, contact: Row
+) -> None:
+    register.erase(register.add(person(**contact, **LEAVE)))
+    assert "was erased" in str(register.errors(person(member_number=None, **contact)))
+
+
+def test_merged_duplicate_cannot_be_reimported_with_different_join_date(register: Register) -> None:
+    register.merge(register.add(person(member_number="8")), register.add(person()))
+    assert "was merged" in str(register.errors(person(member_number="8", joined_on="2021-01-01")))
+
+
+@pytest.mark.parametrize(
+    ("stored", "other"),
+    [
+        ({}, {"name": "Eva Provsson"}),
+        (LEAVE, {"name": "Eva Provsson"}),
+        (
+            {"personal_number": personal_number_of("19600101")},
+            {"personal_number": personal_number_of("19700101")},
+        ),
+    ],
+    ids=["same_surname", "number_of_former_member", "same_name"],
+)
+def test_reused_member_number_does_not_overwrite_existing_member(
+    register: Register, stored: Row, other: Row
+) -> None:
+    register.add(person(**stored))
+    assert "another person" in str(register.errors(person(joined_on="2025-03-03", **other)))

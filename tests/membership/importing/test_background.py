@@ -1,0 +1,453 @@
+"""Tests previews and imports step by step. The reader runs in this process."""
+
+from base64 import b64encode
+from collections import Counter
+from contextlib import contextmanager
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+from itertools import zip_longest
+from unittest.mock import Mock
+from uuid import UUID, uuid4
+
+import orjson
+import pytest
+from sqlalchemy import func, select
+
+from infra import clock, context
+from infra.database import Database
+from infra.errors import Conflict, Invalid
+from infra.organisation.units import VersionCache, load_tree
+from infra.security.caller import Caller, Person
+from infra.security.scopes import SCOPES
+from infra.validation.query_strings import Paging
+from infra.validation.schema import load
+from services.membership.importing import background, chunks, queries, schemas, use_cases
+from services.membership.importing.files import reader
+from services.membership.importing.files.member_rows import restore_row
+from services.membership.importing.models import Import, ImportPiece, ImportRow
+from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.member_record.access_log import Access
+from services.membership.member_record.member import Member, MemberPatch
+from services.membership.member_record.vault import Vault
+from services.membership.posts.assignments import (
+    AssignmentRequest,
+    end_assignment,
+    start_assignment,
+)
+from services.membership.register.updates import update_member
+from tests.infra.tables.spreadsheets import SAVED
+from tests.membership.factories.members import (
+    JOINED,
+    count_members,
+    published_events,
+    seed_member,
+)
+
+HEADER = "Medlemsnr;Namn;Kommun;Medlem sedan;Betald till;Utträdesdatum;Orsak;Uppdrag"
+OPERATOR = Caller("operator", frozenset(SCOPES), "SE", expires=0)
+
+
+def line(number: str, name: str = "Åsa Ek", paid="", left="", post="", unit="1280") -> str:
+    return f"{number};{name};{unit};{JOINED};{paid};{left};{'obetald' if left else ''};{post}"
+
+
+@pytest.fixture(autouse=True)
+def small_chunks_without_process(monkeypatch: pytest.MonkeyPatch) -> None:
+    def run_reader(task, pieces):
+        for answer in reader.answer(orjson.loads(orjson.dumps(task)), b"".join(pieces)):
+            yield orjson.loads(orjson.dumps(answer))
+
+    monkeypatch.setattr(background, "run_reader", run_reader)
+    monkeypatch.setattr(reader, "CHUNK_ROWS", 2)
+    monkeypatch.setattr(chunks, "CHUNK_WEIGHT", 4)
+
+
+class Upload:
+    """An uploaded file that has been read."""
+
+    def __init__(self, database: Database, vault: Vault, *lines, caller=OPERATOR, content=b""):
+        self.database, self.vault, self.caller = database, vault, caller
+        vaults = Mock(open=lambda *_: vault)
+        self.jobs = background.Background(database, vaults, VersionCache(load_tree), ())
+        content = content or "\n".join([HEADER, *lines]).encode()
+        request = schemas.ImportRequest(unit=caller.unit, name="Åsa Ek.csv", size=len(content))
+        self.id = request.id
+        with self.open() as (session, _):
+            use_cases.create_import(session, vault, caller, request)
+        for offset in reversed(range(0, len(content), schemas.PART_BYTES)):
+            encoded = b64encode(content[offset : offset + schemas.PART_BYTES]).decode()
+            with self.open() as (session, upload):
+                part = schemas.FilePartRequest(offset=offset, content=encoded)
+                use_cases.store_part(session, vault, upload, part)
+        list(self.jobs.read_steps())
+
+    @contextmanager
+    def open(self):
+        who = self.caller
+        about = context.NOTHING.of(who.subject, who.unit, who.person, who.scopes)
+        with context.working_on(about), self.database.transaction() as session:
+            yield session, session.get(Import, self.id)
+
+    @property
+    def state(self) -> schemas.ImportResponse:
+        with self.open() as (_, upload):
+            return queries.describe_import(self.vault, self.caller, upload)
+
+    @property
+    def table(self) -> schemas.ImportTableResponse:
+        with self.open() as (_, upload):
+            return queries.describe_table(self.vault, upload)
+
+    @property
+    def rows(self) -> list[schemas.ImportRowResponse]:
+        """The listed rows, which the figures must always equal."""
+        with self.open() as (session, upload):
+            query = schemas.ImportRowsQuery()
+            items = queries.list_rows(session, self.vault, self.caller, upload, query, "Test").items
+        assert Counter(row.status for row in items) == Counter(vars(self.state.counts))
+        return list(items)
+
+    @property
+    def statuses(self) -> list[str]:
+        return [row.status for row in self.rows]
+
+    def start_preview(self, fields=None) -> None:
+        request = schemas.PreviewRequest(fields=fields or [c.field for c in self.table.columns])
+        with self.open() as (session, upload):
+            use_cases.start_preview(session, load_tree(session), self.vault, upload, request)
+
+    def preview(self) -> "Upload":
+        self.start_preview()
+        list(self.jobs.read_steps())
+        return self
+
+    def start_applying(self, ended: int | None = None) -> None:
+        with self.open() as (_, upload):
+            use_cases.start_applying(upload, schemas.ApplyRequest(ended=ended))
+
+    def apply(self, ended: int | None = None) -> "Upload":
+        self.start_applying(ended)
+        while self.jobs.apply_step():
+            pass
+        return self
+
+    def stored(self) -> list[int]:
+        """Delete the leftovers, and count the pieces and rows that remain."""
+        while self.jobs.delete_step():
+            pass
+        with self.database.read_only() as session:
+            counts = (
+                select(func.count()).where(m.import_id == self.id) for m in (ImportPiece, ImportRow)
+            )
+            return [session.scalar(count) for count in counts]
+
+
+def appoint(database: Database, vault: Vault, role: str) -> tuple[Caller, object]:
+    member_id = seed_member(database, vault)
+    request = AssignmentRequest(member_id=member_id, unit="1280", role=role, started_on=JOINED)
+    with database.transaction() as session:
+        start_assignment(session, load_tree(session), request)
+    scopes = frozenset(SCOPES) - (set() if role == "chair" else {"membership:appoint"})
+    person = Person(member_id, uuid4(), (role,), "1280", clock.now() - timedelta(hours=1))
+    return Caller(str(member_id), scopes, "1280", expires=0, person=person), request.id
+
+
+def test_preview_changes_nothing_and_equals_the_result(
+    any_database: Database, vault: Vault
+) -> None:
+    database = any_database
+    for number in "123":
+        seed_member(database, vault, member_number=number, name="Åsa Ek")
+    before = count_members(database)
+    lines = [line("1"), line("2", paid="2030-12-31"), line("3", left="2025-01-01"), line("4")]
+    upload = Upload(
+        database, vault, *lines, line("5", unit="Atlantis"), line("4"), line("6", post="ordf")
+    )
+    expected = ["unchanged", "changed", "ended", "created", "rejected", "rejected", "created"]
+
+    assert upload.preview().statuses == expected
+    assert [row.fields for row in upload.rows[1:5]] == [
+        ["paid_until"],
+        ["left_on", "reason"],
+        [],
+        ["unit"],
+    ]
+    assert (count_members(database), published_events(database)) == (before, [])
+
+    assert upload.apply(ended=1).statuses == expected
+    assert (upload.state.status, count_members(database)) == ("applied", before + 2)
+    assert upload.stored() == [0, 7]
+    again = Upload(database, vault, *lines, line("6", post="ordf")).preview()
+    assert set(again.statuses) == {"unchanged"}
+
+
+def test_restarted_and_parallel_jobs_count_each_row_once(database: Database, vault: Vault) -> None:
+    upload = Upload(database, vault, *(line(str(number)) for number in range(9)))
+    upload.start_preview()
+    killed, first, second = (upload.jobs.read_steps() for _ in range(3))
+    next(killed)
+    killed.close()
+    assert upload.state.rows_done == 2
+    list(zip_longest(first, second))
+    assert [row.number for row in upload.rows] == list(range(2, 11))
+
+    upload.start_applying()
+    upload.jobs.apply_step()
+    assert (upload.state.rows_done, count_members(database)) == (4, 4)
+    upload.jobs = replace(upload.jobs, tree=VersionCache(load_tree))
+    assert (upload.apply().statuses, count_members(database)) == (["created"] * 9, 9)
+
+
+def test_row_is_compared_again_when_it_is_applied(database: Database, vault: Vault) -> None:
+    upload = Upload(database, vault, line("1")).preview()
+    seed_member(database, vault, member_number="1", name="Åsa Ek")
+    assert (upload.apply().statuses, count_members(database)) == (["unchanged"], 1)
+
+
+def test_row_does_no_more_than_its_preview_said(any_database: Database, vault: Vault) -> None:
+    database = any_database
+    member_id = seed_member(database, vault, member_number="71", name="Åsa Ek")
+    lines = line("71", paid="2030-12-31"), line("72", left="2025-01-01"), line("73")
+    upload = Upload(database, vault, *lines).preview()
+    assert upload.statuses == ["changed", "created", "created"]
+    with database.transaction() as session:
+        update_member(session, member_id, MemberPatch(name="Åsa Ek Öberg"), vault)
+    other_id = seed_member(database, vault, member_number="72", name="Åsa Ek")
+    before = count_members(database)
+
+    assert upload.apply().statuses == ["rejected", "rejected", "created"]
+
+    assert [(row.member_id, row.problem) for row in upload.rows[:2]] == [
+        (member_id, chunks.OUTDATED),
+        (other_id, chunks.OUTDATED),
+    ]
+    with database.read_only() as session:
+        assert vault.decrypt(session.get_one(Member, member_id).personal)["name"] == "Åsa Ek Öberg"
+        assert session.get_one(Member, other_id).status == "member"
+    assert count_members(database) == before + 1
+
+
+def test_second_row_for_a_member_is_rejected(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault, member_number="1")
+    content = f"id;Medlemsnr;Betald till\n;1;2030-01-01\n;8;\n{member_id};;2031-01-01".encode()
+    last = Upload(database, vault, content=content).preview().rows[-1]
+    assert last.problem == "Row 2 is the same member. Keep one of them."
+
+
+def test_ending_half_the_memberships_asks_first(database: Database, vault: Vault) -> None:
+    for number in "12":
+        seed_member(database, vault, member_number=number, name="Åsa Ek")
+    upload = Upload(database, vault, line("1", left="2025-01-01")).preview()
+    assert upload.state.ends_many
+    for ended in (None, 2):
+        with pytest.raises(Conflict, match="ends 1 of 2 memberships"):
+            upload.apply(ended)
+    assert published_events(database) == []
+    assert upload.apply(1).statuses == ["ended"]
+
+
+@pytest.mark.parametrize("cause", ["post", "token", "cancel"])
+def test_stopped_import_lists_only_applied_rows(
+    database: Database, vault: Vault, cause: str
+) -> None:
+    caller, assignment_id = appoint(database, vault, "registrar")
+    upload = Upload(database, vault, *(line(str(n)) for n in range(6)), caller=caller).preview()
+    upload.start_applying()
+    upload.jobs.apply_step()
+    with upload.open() as (session, stored):
+        if cause == "post":
+            end_assignment(session, assignment_id, clock.today())
+        elif cause == "cancel":
+            use_cases.cancel_import(session, stored)
+        else:
+            upload.jobs = replace(upload.jobs, revoked_subjects={caller.subject})
+    while upload.jobs.apply_step():
+        pass
+
+    state = upload.state
+    ending = ("cancelled", None) if cause == "cancel" else ("failed", "rights_ended")
+    assert (state.status, state.problem and state.problem.kind) == ending
+    assert (upload.statuses, count_members(database)) == (["created"] * 4, 5)
+    assert upload.stored() == [0, 4]
+
+
+@pytest.mark.parametrize(("role", "status"), [("registrar", "rejected"), ("chair", "created")])
+def test_import_has_the_uploaders_rights(
+    database: Database, vault: Vault, role: str, status: str
+) -> None:
+    caller, _ = appoint(database, vault, role)
+    lines = line("1", post="Ordförande"), line("2", unit="Lund"), line("3", unit="")
+    upload = Upload(database, vault, *lines, caller=caller)
+    assert upload.preview().statuses == upload.apply().statuses == [status, "rejected", "created"]
+    assert count_members(database) == 2 + (status == "created")
+    with database.read_only() as session:
+        assert set(session.execute(select(Access.who, Access.who_posts))) == {
+            (caller.subject, role)
+        }
+
+
+def test_imported_joins_and_posts_are_marked_for_mail(database: Database, vault: Vault) -> None:
+    Upload(database, vault, line("1", post="medlemsansvarig")).preview().apply()
+    marks = [(name, data["imported"]) for name, data in published_events(database)]
+    assert marks == [("member_joined", True), ("assignment_started", True)]
+
+
+def test_old_file_does_not_restore_an_ended_post(database: Database, vault: Vault) -> None:
+    Upload(database, vault, line("1", post="registrar")).preview().apply()
+    assignment_id = published_events(database)[-1][1]["assignment_id"]
+    with database.transaction() as session:
+        end_assignment(session, UUID(assignment_id), clock.today())
+    (row,) = Upload(database, vault, line("1", post="registrar")).preview().rows
+    assert (row.status, row.fields) == ("rejected", ["posts"])
+
+
+def test_preview_shows_protected_identity_as_unknown_person(
+    database: Database, vault: Vault
+) -> None:
+    seed_member(database, vault, member_number="1", name="Åsa Ek", protected=True)
+    for columns in ({}, {"post": "ordf"}, {"name": ""}, {"left": "2025-01-01"}):
+        protected, unknown = (Upload(database, vault, line(n, **columns)).preview() for n in "12")
+        assert replace(protected.rows[0], values={}) == replace(unknown.rows[0], values={})
+
+    (row,) = Upload(database, vault, line("1", paid="2030-01-01")).preview().apply().rows
+    assert (row.status, row.member_id, row.fields, count_members(database)) == (
+        "rejected",
+        None,
+        [],
+        1,
+    )
+    assert "protected" not in row.problem
+    own = Upload(database, vault, line("1"), caller=replace(OPERATOR, unit="1280"))
+    assert own.preview().statuses == ["unchanged"]
+
+
+@pytest.mark.parametrize("unit", ["SE", "skane"])
+def test_row_of_member_who_becomes_protected_is_hidden(
+    database: Database, vault: Vault, unit: str
+) -> None:
+    member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
+    caller = replace(OPERATOR, unit=unit)
+    upload = Upload(database, vault, line("1", paid="2030-01-01"), caller=caller).preview()
+    with database.transaction() as session:
+        session.get_one(Member, member_id).protected = True
+
+    assert [(row.member_id, row.values) for row in upload.rows] == [(None, {})]
+    assert [(row.status, row.values) for row in upload.apply().rows] == [("rejected", {})]
+    with upload.open() as (session, stored):
+        lines, _ = queries.rejected_lines(session, vault, caller, stored, Paging(), "Test")
+    assert (b"Ek" in lines, count_members(database)) == (False, 1)
+
+
+@pytest.mark.parametrize("post", ["", "ordf"])
+def test_head_offices_file_protects_a_member(database: Database, vault: Vault, post: str) -> None:
+    member_id = seed_member(database, vault, member_number="1")
+    upload = Upload(database, vault, content=f"Medlemsnr;protected;Uppdrag\n1;ja;{post}".encode())
+
+    assert upload.preview().statuses == upload.apply().statuses == ["changed"]
+    with database.read_only() as session:
+        assert session.get_one(Member, member_id).protected
+
+
+def test_export_has_no_row_of_another_person(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
+    Upload(database, vault, line("1", name="Bo Berg")).preview()
+    with database.read_only() as session:
+        (row,) = use_cases.export_import_rows(session, vault, member_id)
+    assert (row["status"], row["cells"]) == ("rejected", [])
+
+
+def test_examples_are_deleted_with_the_file(database: Database, vault: Vault) -> None:
+    upload = Upload(database, vault, line("1")).preview()
+    assert (upload.stored(), upload.table.columns[1].examples) == ([1, 1], ["Åsa Ek"])
+    assert (upload.apply().stored(), upload.table.columns[1].examples) == ([0, 1], [])
+
+
+def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
+    upload = Upload(database, vault, line("1", paid="2030-01-01")).preview()
+    with database.transaction() as session:
+        assert "Åsa Ek" in use_cases.export_import_rows(session, vault, member_id)[0]["cells"]
+        use_cases.erase_import_rows(session, member_id)
+    (row,) = upload.apply().rows
+    assert (row.status, row.values, row.member_id) == ("rejected", {}, None)
+
+
+def test_import_is_deleted_after_seven_days(database: Database, vault: Vault) -> None:
+    upload = Upload(database, vault, line("1")).preview().preview()
+    assert upload.stored() == [1, 1]
+    with upload.open() as (_, stored):
+        stored.expires_at -= timedelta(days=7)
+    assert upload.stored() == [0, 0]
+    with upload.open() as (_, stored):
+        assert stored is None
+
+
+def test_rejected_rows_are_downloaded_in_pages(database: Database, vault: Vault) -> None:
+    upload = Upload(database, vault, *(line(n, name="") for n in ("1", "2", "@3"))).preview()
+    with upload.open() as (session, stored):
+        read = partial(queries.rejected_lines, session, vault, OPERATOR, stored)
+        first, cursor = read(Paging(limit=2), "Test")
+        last, end = read(Paging(limit=2, cursor=cursor), "Test")
+    cells = [each.split(";")[0] for each in (first + last).decode("utf-8-sig").splitlines()]
+    assert (cells, end) == (["Medlemsnr", "1", "2", "'@3"], None)
+
+
+def test_file_is_joined_from_parts_in_any_order(database: Database, vault: Vault) -> None:
+    lines = [line(str(number), name="x" * 9000) for number in range(200)]
+    assert Upload(database, vault, *lines).state.rows == 200
+
+
+@pytest.mark.parametrize(
+    ("content", "kind"),
+    [
+        (b"\x89PNG\r\n\x1a\n\0\0", "not_a_table"),
+        (b"PK\x03\x04 cut short", "damaged"),
+        (HEADER.encode(), "empty"),
+        (b"Namn;Kommun\n" + b"x" * 20_000 + b";1280", "too_complex"),
+    ],
+    ids=["picture", "archive", "header", "long row"],
+)
+def test_wrong_file_fails_with_its_kind(
+    database: Database, vault: Vault, content: bytes, kind: str
+) -> None:
+    state = Upload(database, vault, content=content).state
+    assert (state.status, state.problem.kind) == ("failed", kind)
+
+
+def test_one_of_several_sheets_is_chosen(database: Database, vault: Vault) -> None:
+    upload = Upload(database, vault, content=(SAVED / "two_lists.xlsx").read_bytes())
+    assert upload.state.problem.kind == "sheet"
+    sheet = upload.table.sheets[-1]
+    with upload.open() as (_, stored):
+        use_cases.start_reading(vault, stored, schemas.LayoutRequest(sheet=sheet))
+    list(upload.jobs.read_steps())
+    assert (upload.state.status, upload.state.problem, upload.table.sheet) == ("read", None, sheet)
+
+
+@pytest.mark.parametrize("fields", [["id"], ["id", "id"], ["id", "fax"], ["name", None]])
+def test_wrong_fields_are_refused(database: Database, vault: Vault, fields: list) -> None:
+    upload = Upload(database, vault, content=b"Medlemsnr;Namn\n1;Bo Ek")
+    with pytest.raises(Invalid) as refusal:
+        upload.start_preview(fields)
+    assert (list(refusal.value.errors), upload.state.status) == (["fields"], "read")
+
+
+def test_unexpected_error_fails_the_import(database: Database, vault: Vault, monkeypatch) -> None:
+    upload = Upload(database, vault, line("1")).preview()
+    monkeypatch.setattr(chunks, "restore_row", Mock(side_effect=KeyError))
+    with pytest.raises(KeyError):
+        upload.apply()
+    assert (upload.state.problem.kind, upload.jobs.apply_step()) == ("internal", False)
+
+
+def test_stored_row_is_restored_with_its_types() -> None:
+    union = {"organisation": "Kommunal", "consent_at": "2024-01-02T10:00:00Z"}
+    values = {
+        "id": str(uuid4()),
+        "prospect_id": str(uuid4()),
+        "union": union,
+        "phone": "0701740620",
+    }
+    row = load(RegisterRow, {**values, "birth_date": "1980-01-02", "protected": True})
+    assert restore_row(orjson.loads(orjson.dumps(row.stated))) == row

@@ -1,0 +1,143 @@
+"""Tests uploads over HTTP, with the real reader process and jobs."""
+
+import csv
+from base64 import b64encode
+from contextlib import closing
+from dataclasses import replace
+from pathlib import Path
+from unittest.mock import Mock
+from zipfile import ZipFile
+
+import pytest
+from nameko.testing.services import worker_factory
+
+from infra import context
+from infra.database import Database
+from infra.errors import Invalid
+from infra.organisation.units import VersionCache, load_tree
+from infra.security.caller import Caller
+from infra.security.scopes import SCOPES
+from services.membership.importing import sample
+from services.membership.importing.schemas import FilePartRequest, ImportRequest
+from services.membership.member_record.vault import Vault
+from services.membership.service import MembershipService
+from tests.infra.tables.spreadsheets import SAVED
+from tests.support import fork_server
+from tests.support.process import TIMEOUT_SECONDS, Running, eventually
+from tests.support.uploads import WAIT_SECONDS, Uploader
+
+
+def read(membership: Running, path: str, token: str | None = None):
+    headers = {"Authorization": f"Bearer {token or membership.token()}", "X-Purpose": "Import"}
+    url = f"{membership.url('membership')}/imports{path}"
+    return membership.http.get(url, headers=headers, timeout=TIMEOUT_SECONDS)
+
+
+def test_sample_file_is_previewed_and_applied(membership: Running) -> None:
+    uploader = Uploader(membership, membership.token(unit="1293"))
+    import_id = uploader.upload(read(membership, "/sample.csv").content, "1293")
+    counts = {"created": 5, "changed": 0, "ended": 0, "rejected": 1, "unchanged": 0}
+
+    assert uploader.preview(import_id)["counts"] == counts
+    assert membership.call("GET", "membership", "/members?unit=1293").json()["items"] == []
+    applied = uploader.apply(import_id)
+
+    assert (applied["status"], applied["counts"], applied["rows_done"]) == ("applied", counts, 6)
+    amir = read(membership, f"/{import_id}/rows?status=created").json()["items"][1]
+    assert (amir["number"], amir["values"]["name"]) == (3, "Amir Exempelsson")
+    stored = read(membership, f"/../members/{amir['member_id']}").json()["personal"]
+    assert (stored["street"], stored["language"]) == ("Provvägen 2", "en")
+    rejected = read(membership, f"/{import_id}/rejected.csv").content.decode("utf-8-sig")
+    (row,) = csv.DictReader(rejected.splitlines(), delimiter=";")
+    assert (row["Medlemsnr"], row["problem"]) == ("EX-6", "email: Not an e-mail address.")
+
+
+def test_import_is_hidden_from_units_above(membership: Running) -> None:
+    import_id = Uploader(membership, membership.token(unit="1281")).announce(b"x", "1281")
+    colleague = membership.token(unit="1281", subject="colleague")
+    district = membership.token(unit="skane", subject="district")
+
+    assert [each["is_mine"] for each in read(membership, "", colleague).json()["items"]] == [False]
+    assert read(membership, "", district).json()["items"] == []
+    for path in ("", "/table", "/rows", "/rejected.csv"):
+        assert read(membership, f"/{import_id}{path}", district).status_code == 403
+    path = f"/imports/{import_id}"
+    assert membership.call("POST", "membership", f"{path}/apply", {}, colleague).status_code == 403
+    assert membership.call("POST", "membership", f"{path}/cancel", {}, colleague).ok
+
+
+def test_file_of_200_mb_is_refused_before_its_upload(membership: Running) -> None:
+    body = {"unit": "SE", "name": "film.mp4", "size": 200_000_000}
+    response = membership.call("POST", "membership", "/imports", body)
+    assert response.status_code == 413
+    assert "larger than 30 MB" in response.json()["errors"]["size"][0]
+
+
+@pytest.mark.parametrize(
+    ("offset", "content", "field"),
+    [(0, "!!!!", "content"), (0, "åäöå", "content"), (0, "eA==", "content"), (1, "eHl6", "offset")],
+)
+def test_wrong_part_is_refused(membership: Running, offset: int, content: str, field: str) -> None:
+    path = f"/imports/{Uploader(membership).announce(b'xyz')}/parts"
+    response = membership.call("POST", "membership", path, {"offset": offset, "content": content})
+    assert (response.status_code, list(response.json()["errors"])) == (422, [field])
+
+
+def test_workbook_that_needs_gigabytes_fails_alone(membership: Running, tmp_path: Path) -> None:
+    file, far = tmp_path / "far.xlsx", b'<row r="100000"><c r="ZZ100000"><v>1</v></c></row>'
+    with ZipFile(SAVED / "opened_csv.xlsx") as source, ZipFile(file, "w") as archive:
+        for name in source.namelist():
+            archive.writestr(
+                name, source.read(name).replace(b"</sheetData>", far + b"</sheetData>")
+            )
+    uploader = Uploader(membership)
+
+    state = uploader.wait(uploader.upload(file.read_bytes()))
+
+    assert (state["status"], state["problem"]["kind"]) == ("failed", "too_complex")
+
+
+def test_demo_stores_only_the_sample(database: Database, vault: Vault) -> None:
+    caller = Caller("test", frozenset(SCOPES), "SE", expires=0)
+    service = worker_factory(
+        MembershipService,
+        caller=caller,
+        database=database,
+        settings=Mock(plays_demo=True),
+        tree=VersionCache(load_tree),
+        vaults=Mock(open=lambda *_: vault),
+    )
+    request = ImportRequest(unit="SE", name="exempel.csv", size=len(sample.CONTENT))
+
+    def send(content: bytes) -> str:
+        part = FilePartRequest(offset=0, content=b64encode(content).decode())
+        return service.upload_import_part(request.id, part).status
+
+    with context.working_on(context.NOTHING.of(caller.subject, caller.unit)):
+        with pytest.raises(Invalid, match="only its sample"):
+            service.create_import(replace(request, size=1))
+        service.create_import(request)
+        with pytest.raises(Invalid, match="only its sample"):
+            send(sample.CONTENT.replace(b"Svea", b"Anna"))
+        assert send(sample.CONTENT) == "reading"
+
+
+@pytest.mark.long
+def test_import_survives_a_stop_and_a_kill(tmp_path: Path) -> None:
+    rows = [f"{number};Åsa Ek;1280;2020-01-01" for number in range(500)]
+    content = "\n".join(["Medlemsnr;Namn;Kommun;Medlem sedan", *rows]).encode()
+    fields = {"fields": ["member_number", "name", "unit", "joined_on"]}
+    with closing(fork_server.start(["membership"], tmp_path)) as running:
+        import_id = Uploader(running).upload(content)
+        Uploader(running).call("POST", f"/{import_id}/preview", fields)
+        eventually(lambda: read(running, f"/{import_id}").json()["rows_done"], "rows", WAIT_SECONDS)
+        assert running.stop() == 0
+    with closing(fork_server.start(["membership"], tmp_path)) as running:
+        assert Uploader(running).wait(import_id)["counts"]["created"] == 500
+        Uploader(running).call("POST", f"/{import_id}/apply", {})
+        eventually(lambda: read(running, f"/{import_id}").json()["rows_done"], "rows", WAIT_SECONDS)
+        running.kill()
+    with closing(fork_server.start(["membership"], tmp_path)) as running:
+        state = Uploader(running).wait(import_id)
+        members = running.call("GET", "membership", "/member-list/counts").json()["all"]
+    assert (state["status"], state["counts"]["created"], members) == ("applied", 500, 500)

@@ -1,0 +1,158 @@
+"""Tests concurrent prospect operations and segment counts on PostgreSQL."""
+
+from datetime import UTC, date, datetime
+from uuid import UUID
+
+from sqlalchemy import select, text
+from sqlalchemy.orm import Session
+
+from infra.database import Database
+from infra.errors import Conflict
+from services.membership.joining.prospects.asks import contact_prospect
+from services.membership.joining.prospects.funnel import recruitment_funnel
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.queries import list_prospects_to_contact
+from services.membership.joining.prospects.retention import delete_old_prospects, delete_same_person
+from services.membership.joining.prospects.schemas import ProspectsQuery
+from services.membership.joining.prospects.use_cases import register_prospect
+from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.vault import Vault
+from services.membership.register import joins as members_joins
+from services.membership.register.joins import join_all
+from services.membership.register.segments.counting import (
+    Tally,
+    begin_run,
+    finish_run,
+    next_members,
+    segments_of_unit,
+    store_counts,
+)
+from tests.membership.concurrency import locked_tree
+from tests.membership.factories.members import join_request
+from tests.membership.factories.prospects import (
+    ask_request,
+    create_prospect,
+    prospect_request,
+    stored_prospect,
+)
+from tests.support.concurrency import during
+from tests.support.typed_requests import request_of
+
+DAY = date(2024, 4, 1)
+TODAY = date(2025, 6, 1)
+NOW = datetime(2025, 6, 1, 1, tzinfo=UTC)
+
+
+def test_concurrent_registrations_cannot_link_to_same_prospect(
+    small_postgresql: Database, vault: Vault
+) -> None:
+    prospect = create_prospect(small_postgresql, vault, unit="0003")
+
+    def join(session: Session) -> bool:
+        tree = locked_tree(session)
+        request = join_request(unit="0003", prospect_id=prospect.id)
+        return join_all(session, tree, [request], vault)[0].created
+
+    assert during(small_postgresql, join, join).result() is False
+    assert stored_prospect(small_postgresql, prospect.id).status == "joined"
+
+
+def test_concurrent_registrations_of_same_person_create_one_prospect(
+    small_postgresql: Database, vault: Vault
+) -> None:
+    def register_person(session: Session) -> UUID:
+        request = prospect_request(unit="0003", name="Anna Ek")
+        return register_prospect(session, locked_tree(session), request, vault)[0].id
+
+    ids: list[UUID] = []
+    second = during(
+        small_postgresql, lambda each: ids.append(register_person(each)), register_person
+    )
+    assert ids == [second.result()]
+
+
+def test_prospect_cannot_be_contacted_while_joining(
+    small_postgresql: Database, vault: Vault
+) -> None:
+    prospect = create_prospect(small_postgresql, vault, unit="0003")
+
+    def join(session: Session) -> None:
+        tree = locked_tree(session)
+        members_joins.join(session, tree, join_request(unit="0003", prospect_id=prospect.id), vault)
+
+    def ask(session: Session) -> None:
+        contact_prospect(session, prospect.id, ask_request(DAY))
+
+    refused = during(small_postgresql, join, ask).exception()
+
+    assert isinstance(refused, Conflict)
+    assert stored_prospect(small_postgresql, prospect.id).asks == 0
+
+
+def test_concurrent_recruitment_contacts_are_both_counted(
+    small_postgresql: Database, vault: Vault
+) -> None:
+    prospect = create_prospect(small_postgresql, vault, unit="0003")
+
+    def ask(session: Session) -> None:
+        contact_prospect(session, prospect.id, ask_request(DAY))
+
+    during(small_postgresql, ask, ask).result()
+
+    assert stored_prospect(small_postgresql, prospect.id).asks == 2
+
+
+def test_two_replicas_delete_different_prospects(small_postgresql: Database, vault: Vault) -> None:
+    for _ in range(4):
+        create_prospect(small_postgresql, vault, unit="0003")
+    with small_postgresql.transaction() as first, small_postgresql.transaction() as second:
+        counts = [delete_old_prospects(each, DAY, 3) for each in (first, second)]
+
+    assert counts == [3, 1]
+
+
+def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vault: Vault) -> None:
+    found = [create_prospect(small_postgresql, vault, unit="0003") for _ in range(6)]
+    waiting = create_prospect(
+        small_postgresql, vault, unit="0001", email="kvar@example.se", phone=None
+    )
+    requests = [join_request(unit="0003", prospect_id=each.id, joined_on=DAY) for each in found[:5]]
+    with small_postgresql.transaction() as session:
+        tree = locked_tree(session)
+        contact_prospect(session, found[0].id, ask_request(date(2024, 3, 11)))
+        join_all(session, tree, requests, vault)
+        mark = {"mark": vault.index("email", "nyfiken@example.se")}
+        session.execute(text("UPDATE member SET email_mark = :mark"), mark)
+    query = request_of(ProspectsQuery, {"unit": "SE"})
+    with small_postgresql.transaction() as session:
+        listed = list_prospects_to_contact(session, tree, query).items
+        (source,) = recruitment_funnel(session, tree, "SE").sources
+        assert requests[0].id is not None
+        delete_same_person(session, requests[0].id, reaches_all)
+        statuses = session.scalars(select(Prospect.status).order_by(Prospect.status)).all()
+
+    assert [each.id for each in listed] == [waiting.id]
+    assert (source.joined, source.days_to_ask, source.days_to_join) == (5, 10, 21)
+    assert statuses == ["deleted", *["joined"] * 5, "registered"]
+
+
+def test_segments_are_counted_by_only_one_replica(small_postgresql: Database, vault: Vault) -> None:
+    with small_postgresql.transaction() as session:
+        tree = locked_tree(session)
+        requests = [join_request(unit="0003", interests=["skola"]) for _ in range(9)]
+        join_all(session, tree, requests, vault)
+        session.execute(text("DELETE FROM outbox"))
+
+    def begin(session: Session) -> int | None:
+        return begin_run(session, TODAY, NOW)
+
+    assert during(small_postgresql, begin, begin).result() is None
+    with small_postgresql.transaction() as session:
+        tally = Tally(TODAY, 30)
+        tally.count(next_members(session, UUID(int=0), 100), vault)
+        for rows in tally.word_rows(tree):
+            store_counts(session, 1, rows)
+        assert finish_run(session, 1, TODAY, tally.numbers(tree))
+        found = segments_of_unit(session, "syd")
+
+    assert [row.word for row in found.interests] == ["skola"]

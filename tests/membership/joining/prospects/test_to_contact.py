@@ -1,0 +1,136 @@
+"""Tests the list of prospects to contact.
+
+The list omits prospects who are former members of the unit.
+"""
+
+from datetime import UTC, date, datetime
+from uuid import UUID
+
+import pytest
+from sqlalchemy import text
+
+from infra.database import Database
+from infra.organisation.units import load_tree
+from services.membership.joining.prospects.queries import (
+    count_not_yet_asked,
+    list_prospects_to_contact,
+)
+from services.membership.joining.prospects.schemas import ProspectsQuery
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree, register_unit
+from services.membership.register.joins import join
+from services.membership.register.memberships import LeaveRequest, end_membership
+from tests.membership.factories.members import join_request, unit_request
+from tests.membership.factories.prospects import ask_prospect, create_prospect, decline_prospect
+from tests.support.typed_requests import request_of
+
+DAY = date(2024, 6, 1)
+
+
+def listed_ids(database: Database, unit: str = "SE", status: str | None = None) -> list[UUID]:
+    """Return the ids of the listed prospects, in order."""
+    query = request_of(ProspectsQuery, {"unit": unit, "status": status})
+    with database.read_only() as session:
+        page = list_prospects_to_contact(session, load_tree(session), query)
+    return [prospect.id for prospect in page.items]
+
+
+def former(
+    database: Database, vault: Vault, mark: str, value: str, reason: str, unit: str = "1280"
+) -> Member:
+    """Create a former member, and set one blind index column to the index of `value`.
+
+    `mark` is the name of the column.
+    """
+    with database.transaction() as session:
+        tree = lock_tree(session)
+        member, _ = join(session, tree, join_request(email=None, phone=None, unit=unit), vault)
+        end_membership(session, member.id, LeaveRequest(left_on=DAY, reason=reason))
+        kind = mark.removesuffix("_mark")
+        session.execute(
+            text(f"UPDATE member SET {mark} = :mark"), {"mark": vault.index(kind, value)}
+        )
+    return member
+
+
+def test_list_shows_open_prospects_oldest_consent_first(database: Database, vault: Vault) -> None:
+    late = create_prospect(database, vault, consent_at=datetime(2024, 5, 1, tzinfo=UTC))
+    early = create_prospect(database, vault, consent_at=datetime(2024, 4, 1, tzinfo=UTC))
+    declined, joined = create_prospect(database, vault), create_prospect(database, vault)
+    decline_prospect(database, declined.id, DAY)
+    with database.transaction() as session:
+        tree = lock_tree(session)
+        join(session, tree, join_request(prospect_id=joined.id), vault)
+    ask_prospect(database, late.id, DAY)
+
+    assert listed_ids(database) == [early.id, late.id]
+    assert listed_ids(database, status="registered") == [early.id]
+    assert listed_ids(database, status="asked") == [late.id]
+    assert listed_ids(database, status="declined") == [declined.id]
+    assert listed_ids(database, status="joined") == [joined.id]
+
+
+def test_list_covers_unit_and_its_sub_units(database: Database, vault: Vault) -> None:
+    here, there = create_prospect(database, vault), create_prospect(database, vault, unit="0114")
+
+    assert listed_ids(database, "skane") == [here.id]
+    assert listed_ids(database, "0114") == [there.id]
+
+
+@pytest.mark.parametrize("reason", ["exclusion", "own_request", "unpaid"])
+@pytest.mark.parametrize(
+    ("mark", "value"), [("email_mark", "nyfiken@example.se"), ("phone_mark", "0701234567")]
+)
+def test_prospect_matching_former_member_is_not_listed(
+    database: Database, vault: Vault, mark: str, value: str, reason: str
+) -> None:
+    create_prospect(database, vault, email="Nyfiken@Example.se")
+    other = create_prospect(database, vault, email="annan@example.se", phone=None)
+    assert len(listed_ids(database)) == 2
+
+    former(database, vault, mark, value, reason)
+
+    for status in (None, "registered"):
+        assert listed_ids(database, status=status) == [other.id]
+    with database.read_only() as session:
+        tree = load_tree(session)
+        assert count_not_yet_asked(session, tree) == {"1280": 1}
+
+
+def test_phone_number_is_never_matched_against_email_address(
+    database: Database, vault: Vault
+) -> None:
+    prospect = create_prospect(database, vault)
+
+    former(database, vault, "email_mark", "0701234567", "exclusion")
+
+    assert listed_ids(database) == [prospect.id]
+
+
+@pytest.mark.parametrize("unit", ["1280", "SE"])
+def test_prospect_is_listed_if_formerly_member_of_another_unit(
+    database: Database, vault: Vault, unit: str
+) -> None:
+    prospect = create_prospect(database, vault)
+
+    former(database, vault, "email_mark", "nyfiken@example.se", "exclusion", "0114")
+
+    assert listed_ids(database, unit) == [prospect.id]
+    with database.read_only() as session:
+        assert count_not_yet_asked(session, load_tree(session)) == {"1280": 1}
+
+
+@pytest.mark.parametrize("unit", ["1280-rosengard", "1280", "skane", "SE"])
+def test_prospect_is_hidden_if_formerly_member_of_sub_unit(
+    database: Database, vault: Vault, unit: str
+) -> None:
+    with database.transaction() as session:
+        request = unit_request("1280-rosengard", "association", "1280")
+        register_unit(session, lock_tree(session), request)
+    create_prospect(database, vault, unit=unit)
+    assert len(listed_ids(database)) == 1
+
+    former(database, vault, "phone_mark", "0701234567", "unpaid", "1280-rosengard")
+
+    assert listed_ids(database) == []

@@ -1,0 +1,239 @@
+"""Tests that an attacker cannot tamper with another person's interest form request.
+
+The attacker is assumed to know the person's name and phone number.
+"""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Conflict, Invalid, TooManyRequests
+from infra.organisation.units import load_tree
+from services.membership.joining.interest_form import (
+    MAX_PROSPECTS_PER_NUMBER,
+    InterestRequest,
+    discard_requests,
+    register_interest,
+    wishes_of,
+    withdraw_interest,
+)
+from services.membership.joining.prospects.funnel import recruitment_funnel
+from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
+from services.membership.joining.prospects.retention import delete_old_prospects
+from services.membership.joining.prospects.use_cases import claim_prospect, lock_prospects
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
+from tests.membership.factories.members import published_events
+from tests.membership.factories.prospects import create_prospect
+from tests.support.concurrency import during
+
+PHONE = "+46701740605"
+
+
+class Form:
+    def __init__(self, database: Database, vault: Vault) -> None:
+        self.database, self.vault = database, vault
+
+    def send(self, **changes: Any) -> InterestRequest:
+        person = {"name": "Kim Öst", "phone": PHONE, "email": None, "consent": True}
+        about = {"unit": "1280", "wish": "join", "activity_id": None, "conversation_id": None}
+        request = InterestRequest(id=uuid4(), key=uuid4().hex, **(person | about | changes))
+        self.send_again(request)
+        return request
+
+    def send_again(self, request: InterestRequest) -> None:
+        with self.database.transaction() as session:
+            register_interest(session, lock_tree(session), request, self.vault)
+
+    def withdraw(self, request: InterestRequest) -> None:
+        with self.database.transaction() as session:
+            withdraw_interest(session, request.key)
+
+    def discard(self, prospect_id: UUID) -> None:
+        with self.database.transaction() as session:
+            discard_requests(session, session.get_one(Prospect, prospect_id))
+
+    def wishes(self) -> dict[UUID, list[str]]:
+        """Return the wishes that each open prospect chose on the form, keyed by prospect id."""
+        with self.database.read_only() as session:
+            query = select(Prospect.id).where(Prospect.status.in_(OPEN_STATUSES))
+            wishes = wishes_of(session, session.scalars(query).all())
+        return {key: [each.wish for each in of_one] for key, of_one in wishes.items()}
+
+    def in_funnel(self) -> int:
+        with self.database.read_only() as session:
+            return recruitment_funnel(session, load_tree(session), "1280").remainder.prospects
+
+
+@pytest.fixture
+def form(database: Database, vault: Vault) -> Form:
+    return Form(database, vault)
+
+
+def test_wish_to_join_is_not_overwritten_by_later_forms(form: Form) -> None:
+    for wish in ("know_more", "join", "come", "know_more"):
+        form.send(wish=wish)
+
+    assert list(form.wishes().values()) == [["join", "come", "know_more"]]
+    with form.database.read_only() as session:
+        assert session.scalars(select(Prospect.wish)).one() == "join"
+
+
+@pytest.mark.parametrize("stranger_is_first", [True, False])
+def test_withdrawing_one_request_does_not_remove_other_requests(
+    form: Form, stranger_is_first: bool
+) -> None:
+    wishes = ["join", "come"] if stranger_is_first else ["come", "join"]
+    requests = {wish: form.send(wish=wish) for wish in wishes}
+
+    form.withdraw(requests["join"])
+    assert (list(form.wishes().values()), form.in_funnel()) == ([["come"]], 1)
+    form.withdraw(requests["come"])
+    assert (form.wishes(), form.in_funnel()) == ({}, 0)
+
+
+def test_withdrawn_request_does_not_extend_retention(
+    form: Form, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    now = clock.now()
+    monkeypatch.setattr(clock, "now", lambda: now - timedelta(days=300))
+    form.send()
+    monkeypatch.undo()
+    form.withdraw(form.send())
+
+    with form.database.transaction() as session:
+        assert delete_old_prospects(session, clock.today()) == 1
+
+
+def test_withdrawal_does_not_delete_prospect_that_officer_registered(form: Form) -> None:
+    stranger = form.send()
+    prospect = create_prospect(form.database, form.vault, name="Kim Öst", phone=PHONE)
+
+    form.withdraw(stranger)
+
+    assert (form.wishes(), form.in_funnel()) == ({prospect.id: []}, 1)
+
+
+def test_signup_is_kept_until_last_request_is_withdrawn(form: Form) -> None:
+    def withdrawn() -> list[object]:
+        events = published_events(form.database)
+        return [data["signup_id"] for name, data in events if name == "prospect_signup_withdrawn"]
+
+    form.send()
+    activity_id = uuid4()
+    first, second = (form.send(wish="come", activity_id=activity_id) for _ in range(2))
+    signup_id = published_events(form.database)[-1][1]["signup_id"]
+
+    form.withdraw(first)
+    assert withdrawn() == []
+    form.withdraw(second)
+    assert withdrawn() == [signup_id]
+
+
+@pytest.mark.parametrize("contact", [{}, {"phone": None, "email": "kim@example.org"}])
+def test_genuine_request_is_kept_when_phone_number_is_spammed(
+    form: Form, contact: dict[str, Any]
+) -> None:
+    flood = [form.send(name=f"Namn {n}", wish="know_more", **contact) for n in range(12)]
+    form.send(**contact)
+    assert form.in_funnel() == MAX_PROSPECTS_PER_NUMBER
+
+    for request in flood:
+        form.withdraw(request)
+    assert list(form.wishes().values()) == [["join"]]
+
+
+def signed_up_addresses(form: Form) -> list[str | None]:
+    """Return the address to which each sign-up is confirmed, one for each prospect."""
+    events = published_events(form.database)
+    ids = dict.fromkeys(
+        data["prospect_id"] for name, data in events if name == "prospect_signed_up"
+    )
+    with form.database.read_only() as session:
+        prospects = [session.get_one(Prospect, UUID(each)) for each in ids]
+    return [form.vault.decrypt(each.personal or b"")["email"] for each in prospects]
+
+
+@pytest.mark.parametrize("addresses", ["aaaaaa", "abcdef"])
+def test_confirmations_do_not_reveal_that_number_is_known(form: Form, addresses: str) -> None:
+    form.send(email="kim@example.org")
+    emails, activity_id = [f"{letter}@example.org" for letter in addresses], uuid4()
+    for number, email in enumerate(emails):
+        form.send(name=f"Namn {number}", email=email, activity_id=activity_id)
+
+    assert signed_up_addresses(form) == (emails if addresses == "abcdef" else emails[:5])
+    with form.database.read_only() as session:
+        assert len([*filter(None, session.scalars(select(Prospect.phone_mark)))]) == 5
+
+
+@pytest.mark.parametrize("email", ["kim@example.org", None])
+def test_stranger_who_fills_a_number_gets_no_confirmation(form: Form, email: str | None) -> None:
+    for number in range(MAX_PROSPECTS_PER_NUMBER):
+        form.send(email=f"stranger{number}@example.org")
+    form.send(email=email, activity_id=uuid4())
+
+    assert signed_up_addresses(form) == [email]
+
+
+def test_known_prospects_are_not_exempt_from_daily_request_limit(
+    form: Form, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("services.membership.joining.interest_form.MAX_DAILY_REQUESTS_PER_UNIT", 2)
+    accepted, _ = form.send(), form.send()
+
+    for phone in (PHONE, "+46701740606"):
+        with pytest.raises(TooManyRequests):
+            form.send(phone=phone)
+    form.send_again(accepted)
+    form.send(unit="1281")
+    tomorrow = clock.now() + timedelta(days=1)
+    monkeypatch.setattr(clock, "now", lambda: tomorrow)
+    form.send()
+
+
+def test_reusing_key_for_different_request_conflicts(form: Form) -> None:
+    with pytest.raises(Conflict):
+        form.send_again(replace(form.send(wish="come"), wish="join"))
+
+
+def test_discarding_prospect_erases_personal_data(form: Form) -> None:
+    form.send()
+    form.send(wish="come")
+    (spam,) = form.wishes()
+
+    form.discard(spam)
+    form.discard(spam)
+
+    assert (form.wishes(), form.in_funnel()) == ({}, 0)
+    assert [name for name, _ in published_events(form.database)].count("prospect_withdrawn") == 1
+    with form.database.transaction() as session:
+        assert session.get_one(Prospect, spam).personal is None
+        with pytest.raises(Invalid):
+            claim_prospect(lock_prospects(session, {spam}, lambda _: True), spam, uuid4())
+
+
+def test_prospect_registered_by_officer_cannot_be_discarded(form: Form) -> None:
+    with pytest.raises(Conflict):
+        form.discard(create_prospect(form.database, form.vault).id)
+
+
+def test_request_survives_concurrent_withdrawal_by_stranger(
+    postgresql: Database, vault: Vault
+) -> None:
+    form = Form(postgresql, vault)
+    stranger = form.send(wish="come")
+    own = replace(stranger, id=uuid4(), key=uuid4().hex, wish="join")
+
+    during(
+        postgresql,
+        lambda session: withdraw_interest(session, stranger.key),
+        lambda session: register_interest(session, load_tree(session), own, vault),
+    )
+
+    assert (list(form.wishes().values()), form.in_funnel()) == ([["join"]], 1)

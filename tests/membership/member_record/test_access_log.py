@@ -1,0 +1,322 @@
+"""Tests that reading personal data needs a scope and a purpose, and is logged."""
+
+from base64 import urlsafe_b64encode
+from dataclasses import replace
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+import requests
+from sqlalchemy import text, update
+from sqlalchemy.exc import DBAPIError
+
+from infra.database import Database
+from infra.errors import Invalid
+from infra.validation.query_strings import Paging
+from services.membership.member_record.access_log import (
+    ACCESS_KINDS,
+    accesses_to_member,
+    log_access,
+)
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.privacy.readers import export_accesses
+from services.membership.register.duplicates import merged_ids_of
+from tests.membership.factories.members import Row, create_member
+from tests.membership.requests import token_of
+from tests.support import people
+from tests.support.process import Running
+
+ALL = Paging(limit=100, cursor=None)
+READING = "membership:read"
+SEEING = "membership:read membership:personal"
+WHY = "Välkomstsamtal"
+PERSONAL_DATA = {
+    "name": "Åsa Öberg",
+    "birth_date": "1980-01-02",
+    "union": {"organisation": "Kommunal", "official": True, "consent_at": "2024-05-06T10:00:00Z"},
+    "affiliations": ["s-kvinnor"],
+}
+
+
+def get_with_purpose(
+    membership: Running, path: str, why: str | None = WHY, scopes: str = SEEING, unit: str = "SE"
+) -> requests.Response:
+    """Send a GET request with an X-Purpose header. Pass `why=None` to omit the header."""
+    headers = {"Authorization": f"Bearer {membership.token(scopes, unit)}"}
+    if why is not None:
+        headers["X-Purpose"] = why
+    return membership.http.get(membership.url("membership") + path, headers=headers, timeout=90)
+
+
+def post_with_personal_data(membership: Running, unit: str = "1280", **told: Any) -> str:
+    """Create a member and return its id."""
+    person = {**people.somebody(), **PERSONAL_DATA, **told}
+    body = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", **person}
+    answer = membership.call("POST", "membership", "/members", body)
+    assert answer.status_code == 201, answer.text
+    return str(answer.json()["id"])
+
+
+def log_of(membership: Running, member_id: str) -> list[Row]:
+    """Return the member's access log, omitting the entry for this request itself."""
+    items: list[Row] = get_with_purpose(membership, f"/members/{member_id}/access-log").json()[
+        "items"
+    ]
+    return items[:-1]
+
+
+def note(database: Database, member_id: UUID, **changes: str) -> None:
+    """Add an access log entry for the member."""
+    entry = {"who": "someone", "purpose": WHY, "what": "read", **changes}
+    with database.transaction() as session:
+        log_access(session, members=[member_id], **entry)
+
+
+def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Running) -> None:
+    person = people.somebody()
+    member_id = post_with_personal_data(membership, **person)
+
+    shown = get_with_purpose(membership, f"/members/{member_id}").json()
+
+    assert shown["unit"] == "1280"
+    assert shown["personal"].pop("union")["organisation"] == "Kommunal"
+    assert shown["personal"] == {
+        **dict.fromkeys(("member_number", "street", "postal_code", "city", "language")),
+        "name": person["name"],
+        "email": person["email"],
+        "phone": "+46" + person["phone"][1:].replace("-", ""),
+        "personal_number": person["personal_number"].replace("-", ""),
+        "birth_date": "1980-01-02",
+        "affiliations": ["s-kvinnor"],
+        "protected": False,
+    }
+    (row,) = log_of(membership, member_id)
+    assert row.pop("at").endswith("Z")
+    assert row == {
+        "member_id": member_id,
+        "who": "test",
+        "reader": None,
+        "purpose": WHY,
+        "what": "read",
+    }
+
+
+def test_read_without_purpose_omits_personal_data_and_logs_nothing(membership: Running) -> None:
+    member_id = post_with_personal_data(membership)
+
+    for scopes in (READING, SEEING):
+        assert (
+            "personal"
+            not in get_with_purpose(membership, f"/members/{member_id}", None, scopes).json()
+        )
+        listed = get_with_purpose(membership, "/members?unit=1280", None, scopes).json()["items"]
+        assert not any("personal" in row for row in listed)
+
+    assert log_of(membership, member_id) == []
+
+
+def test_purpose_header_without_personal_scope_returns_403(membership: Running) -> None:
+    member_id = post_with_personal_data(membership)
+
+    for path in (f"/members/{member_id}", "/members?unit=1280"):
+        assert get_with_purpose(membership, path, scopes=READING).status_code == 403
+
+    assert log_of(membership, member_id) == []
+
+
+@pytest.mark.parametrize(
+    "why",
+    [
+        "",
+        "x" * 201,
+        "ringer asa@example.se",
+        "ringer 070-123 45 67",
+        "19800102-1234",
+        "om ٠٧٠١٢٣٤",
+    ],
+)
+def test_purpose_must_be_valid_text_without_personal_data(membership: Running, why: str) -> None:
+    member_id = post_with_personal_data(membership)
+
+    # Send the header as UTF-8 bytes, because the HTTP client only encodes Latin-1.
+    refused = get_with_purpose(membership, f"/members/{member_id}", why.encode().decode("latin-1"))
+
+    assert (refused.status_code, set(refused.json()["errors"])) == (422, {"X-Purpose"})
+    assert why == "" or why not in refused.text
+    assert log_of(membership, member_id) == []
+
+
+@pytest.mark.parametrize("path", ["access-log", "export"])
+def test_access_log_and_export_both_require_scope_and_purpose(
+    membership: Running, path: str
+) -> None:
+    member_id = post_with_personal_data(membership)
+
+    assert (
+        get_with_purpose(membership, f"/members/{member_id}/{path}", scopes=READING).status_code
+        == 403
+    )
+    refused = get_with_purpose(membership, f"/members/{member_id}/{path}", None)
+    assert (refused.status_code, set(refused.json()["errors"])) == (422, {"X-Purpose"})
+    assert get_with_purpose(membership, f"/members/{uuid4()}/{path}").status_code == 404
+
+
+def test_access_is_logged_only_for_members_on_returned_page(membership: Running) -> None:
+    ids = [post_with_personal_data(membership, "0115") for _ in range(3)]
+
+    page = get_with_purpose(membership, "/members?unit=0115&limit=2").json()["items"]
+
+    assert [row["personal"]["name"] for row in page] == ["Åsa Öberg"] * 2
+    seen = {row["id"] for row in page}
+    for member_id in ids:
+        whats = [row["what"] for row in log_of(membership, member_id)]
+        assert whats == (["list"] if member_id in seen else [])
+
+
+def test_reading_access_log_is_itself_logged(membership: Running) -> None:
+    member_id = post_with_personal_data(membership)
+
+    first, second = (
+        get_with_purpose(membership, f"/members/{member_id}/access-log").json() for _ in range(2)
+    )
+
+    assert [row["what"] for row in first["items"]] == ["access_log"]
+    assert second["items"][:1] == first["items"]
+    assert len(second["items"]) == 2
+
+
+def test_reading_member_of_another_unit_is_forbidden(membership: Running) -> None:
+    member_id = post_with_personal_data(membership, "0114")
+
+    for path in ("", "/access-log", "/export"):
+        assert (
+            get_with_purpose(membership, f"/members/{member_id}{path}", unit="skane").status_code
+            == 403
+        )
+
+    assert log_of(membership, member_id) == []
+
+
+def test_access_log_is_paged_oldest_first(any_database: Database, vault: Vault) -> None:
+    member = create_member(any_database, vault)
+    for number in range(5):
+        note(any_database, member.id, who=f"reader {number}")
+    note(any_database, uuid4())
+
+    with any_database.read_only() as session:
+        first = accesses_to_member(session, [member.id], replace(ALL, limit=3))
+        rest = accesses_to_member(session, [member.id], replace(ALL, cursor=first.next))
+
+    assert [row.who for row in (*first.items, *rest.items)] == [f"reader {n}" for n in range(5)]
+    assert rest.next is None
+
+
+@pytest.mark.parametrize("number", [2**63, -(2**63), 2**64 - 1])
+def test_out_of_range_cursor_is_rejected(database: Database, number: int) -> None:
+    cursor = urlsafe_b64encode(f"[{number}]".encode()).decode()
+    with database.read_only() as session, pytest.raises(Invalid):
+        accesses_to_member(session, [uuid4()], replace(ALL, cursor=cursor))
+
+
+def test_access_log_includes_entries_of_merged_members(
+    any_database: Database, vault: Vault
+) -> None:
+    kept, mistake, older, other = (create_member(any_database, vault).id for _ in range(4))
+    with any_database.transaction() as session:
+        for merged, into in ((mistake, kept), (older, mistake)):
+            changed = {"status": "merged", "merged_into": into}
+            session.execute(update(Member).where(Member.id == merged).values(changed))
+    for member_id in (kept, mistake, older, other):
+        note(any_database, member_id)
+
+    with any_database.read_only() as session:
+        known = merged_ids_of(session, kept)
+        page = accesses_to_member(session, known, ALL)
+
+    assert known[0] == kept
+    assert [row.member_id for row in page.items] == [kept, mistake, older]
+
+
+@pytest.mark.parametrize(
+    "statement", ["UPDATE access_log SET who = 'nobody'", "DELETE FROM access_log"]
+)
+def test_database_rejects_update_and_delete_on_access_log(
+    any_database: Database, vault: Vault, statement: str
+) -> None:
+    member = create_member(any_database, vault)
+    note(any_database, member.id)
+
+    _refused(any_database, statement)
+
+    with any_database.read_only() as session:
+        (kept,) = export_accesses(session, vault, member.id)
+    assert (kept["who"], kept["purpose"], kept["what"]) == ("someone", WHY, "read")
+
+
+def test_postgresql_rejects_truncating_access_log(postgresql: Database) -> None:
+    _refused(postgresql, "TRUNCATE access_log")
+
+
+def _refused(database: Database, statement: str) -> None:
+    with pytest.raises(DBAPIError, match="only added to"), database.transaction() as session:
+        session.execute(text(statement))
+
+
+def test_every_access_kind_fits_in_its_column(any_database: Database, vault: Vault) -> None:
+    member = create_member(any_database, vault)
+    for what in ACCESS_KINDS:
+        note(any_database, member.id, what=what, purpose="å" * 200, who="x" * 1000)
+
+    with any_database.read_only() as session:
+        entries = export_accesses(session, vault, member.id)
+    assert [row["what"] for row in entries] == list(ACCESS_KINDS)
+
+
+def test_duplicate_attempt_is_logged_against_existing_member(membership: Running) -> None:
+    person = people.somebody()
+    member_id = post_with_personal_data(membership, **person)
+    other, dummy = (
+        post_with_personal_data(membership, personal_number=None),
+        post_with_personal_data(membership),
+    )
+    number = {"personal_number": person["personal_number"]}
+    request = {
+        "unit": "1280",
+        "joined_on": "2024-05-06",
+        "source": "digital",
+        "name": "Bo",
+        **number,
+    }
+    token = token_of("bo")
+
+    alone = membership.call("POST", "membership", "/members", request, token)
+    batch = membership.call("POST", "membership", "/members/batch", {"items": [request]}, token)
+    headers = {
+        "Authorization": f"Bearer {token_of('bo', scopes='membership:write membership:personal')}",
+        "X-Purpose": "rättar",
+    }
+    url = f"{membership.url('membership')}/members/{dummy}"
+    patched = membership.http.patch(url, json=number, headers=headers, timeout=90)
+
+    assert [alone.status_code, batch.json()["rejected"], patched.status_code] == [409, 1, 409]
+    assert alone.json()["errors"] == batch.json()["results"][0]["errors"]
+    assert "member_id" not in alone.json()
+    log = log_of(membership, member_id)
+    assert [(row["who"], row["what"]) for row in log] == [("bo", "duplicate")] * 3
+    assert log[2]["purpose"] == "rättar"
+    assert log_of(membership, other) == []
+
+
+def test_registering_existing_prospect_again_is_logged(membership: Running) -> None:
+    person = {"unit": "1280", "source": "digital", "phone": "070-174 06 41"}
+    body = {**person, "consent_at": "2024-03-01T10:00:00Z"}
+    prospect_id = membership.call("POST", "membership", "/prospects", body).json()["id"]
+
+    again = membership.call("POST", "membership", "/prospects", body, token_of("bo"))
+
+    assert again.json()["id"] == prospect_id
+    # The access log route only serves members, so create a member with the prospect's id.
+    member = post_with_personal_data(membership, id=prospect_id, prospect_id=prospect_id)
+    log = log_of(membership, member)
+    assert [(row["who"], row["what"]) for row in log] == [("bo", "duplicate")]

@@ -1,0 +1,133 @@
+"""Tests the events published when a unit's commitment is fulfilled or reopened."""
+
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import delete
+
+from infra.database import Database
+from services.membership.commitment_queue import EVER, FactChange, note_changes
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.activity_counts import count_facts
+from services.membership.organisation.commitments import publish_commitments
+from services.membership.posts.assignments import end_assignment, void_assignment
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import clear_published, published_events, seed_member
+
+EARLY, DAY, LATER = date(2025, 2, 1), date(2025, 3, 1), date(2025, 9, 1)
+OFFICER = "planning.programme_officer"
+
+Change = tuple[str, str, str]
+
+
+def publish_changes(database: Database) -> list[Change]:
+    """Run the job that publishes commitment changes, and return the new events.
+
+    Each event is a tuple of ("fulfilled" or "reopened", commitment key, date).
+    """
+    with database.transaction() as session:
+        clear_published(session)
+        while publish_commitments(session):
+            pass
+    names = {"commitment_fulfilled": "fulfilled", "commitment_reopened": "reopened"}
+    found = [(names[name], data) for name, data in published_events(database)]
+    return [(name, data["key"], data[f"{name}_on"]) for name, data in found]
+
+
+def count_fact(database: Database, fact: str, day: date, change: int = 1) -> None:
+    with database.transaction() as session:
+        count_facts(session, [("0001", fact, day)], change)
+
+
+def test_commitment_is_fulfilled_on_date_of_earliest_activity(small_database: Database) -> None:
+    count_fact(small_database, "open_activity", DAY)
+    count_fact(small_database, "open_activity", LATER)
+    assert publish_changes(small_database) == [
+        ("fulfilled", "planning.open_activity", "2025-03-01")
+    ]
+    assert publish_changes(small_database) == []
+
+    count_fact(small_database, "open_activity", EARLY)
+    assert publish_changes(small_database) == [
+        ("reopened", "planning.open_activity", "2025-03-01"),
+        ("fulfilled", "planning.open_activity", "2025-02-01"),
+    ]
+
+    for day in (EARLY, DAY, LATER):
+        count_fact(small_database, "open_activity", day, -1)
+    assert publish_changes(small_database) == [("reopened", "planning.open_activity", "2025-02-01")]
+
+
+def test_only_yearly_commitments_are_published_every_year(small_database: Database) -> None:
+    for year in (2024, 2025, 2026):
+        count_fact(small_database, "conversation", date(year, 5, 1))
+
+    assert sorted(publish_changes(small_database)) == [
+        ("fulfilled", "campaign.run", "2024-05-01"),
+        ("fulfilled", "campaign.run", "2025-05-01"),
+        ("fulfilled", "campaign.run", "2026-05-01"),
+        ("fulfilled", "digital.use", "2024-05-01"),
+    ]
+
+
+def test_branch_activity_publishes_only_branch_commitments(small_database: Database) -> None:
+    count_fact(small_database, "activity.union_meeting", DAY)
+
+    assert publish_changes(small_database) == [("fulfilled", "union.activity", "2025-03-01")]
+
+
+def test_commitment_stays_fulfilled_while_someone_holds_the_role(
+    database: Database, vault: Vault
+) -> None:
+    days = (EARLY, DAY)
+    requests = [
+        assignment_request(seed_member(database, vault), role="programme_officer", started_on=day)
+        for day in days
+    ]
+    first, second = (create_assignment(database, request)[0].id for request in requests)
+    assert publish_changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
+
+    def end(assignment_id: UUID, day: date) -> None:
+        with database.transaction() as session:
+            end_assignment(session, assignment_id, day)
+
+    end(first, LATER)
+    assert publish_changes(database) == [
+        ("reopened", OFFICER, "2025-09-01"),
+        ("fulfilled", OFFICER, "2025-03-01"),
+    ]
+    end(second, date(2025, 10, 1))
+    assert publish_changes(database) == [("reopened", OFFICER, "2025-10-01")]
+
+
+def test_voided_assignment_does_not_keep_commitment_fulfilled(
+    database: Database, vault: Vault
+) -> None:
+    requests = [
+        assignment_request(seed_member(database, vault), role="programme_officer", started_on=day)
+        for day in (EARLY, LATER)
+    ]
+    real, mistake = (create_assignment(database, request)[0].id for request in requests)
+    assert publish_changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
+
+    with database.transaction() as session:
+        void_assignment(session, mistake)
+        end_assignment(session, real, DAY)
+
+    assert publish_changes(database) == [("reopened", OFFICER, "2025-03-01")]
+
+
+def test_existing_assignment_fulfils_commitment_after_change_is_recorded(
+    database: Database, vault: Vault
+) -> None:
+    create_assignment(
+        database,
+        assignment_request(seed_member(database, vault), role="union_leader", started_on=DAY),
+    )
+    with database.transaction() as session:
+        session.execute(delete(FactChange))
+    assert publish_changes(database) == []
+
+    with database.transaction() as session:
+        note_changes(session, [("1280", EVER)])
+    assert publish_changes(database) == [("fulfilled", "union.appoint_leaders", "2025-03-01")]

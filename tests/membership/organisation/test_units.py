@@ -1,0 +1,506 @@
+"""Tests changing the unit tree, from an organisation file or one unit at a time."""
+
+from collections import Counter
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.database.queries import get_row
+from infra.errors import Conflict, Invalid, NotFound
+from infra.organisation.units import TreeVersion, Unit, VersionCache, load_tree
+from services.membership.member_record.member import SIDE_ORGANISATIONS
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.organisation_file import EditionUnit, reference_units
+from services.membership.organisation.units import (
+    EditionResponse,
+    UnitPatch,
+    UnitRequest,
+    change_unit,
+    get_unit,
+    load_edition,
+    lock_tree,
+    register_unit,
+)
+from services.membership.posts.models import Assignment
+from services.membership.register.memberships import LeaveRequest, end_membership
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import (
+    clear_outbox,
+    clear_published,
+    create_member,
+    edition_unit,
+    published_events,
+    seed_member,
+    small_edition,
+    unit_request,
+)
+from tests.support.switches import count_switches
+
+DAY = date(2025, 3, 1)
+
+
+def load(database: Database, edition: list[EditionUnit]) -> EditionResponse:
+    """Load an organisation file without requiring all districts and branches."""
+    with database.transaction() as session:
+        return load_edition(session, edition, national=False)
+
+
+def create_unit(database: Database, **request: Any) -> tuple[Unit, bool]:
+    full = UnitRequest(**{"population": None, "on": None, **request})
+    with database.transaction() as session:
+        return register_unit(session, lock_tree(session), full)
+
+
+def change(database: Database, code: str, on: date = DAY, **request: Any) -> tuple[Unit, bool]:
+    full = UnitPatch(**{"on": on, "name": None, "parent": None, "open": None, **request})
+    with database.transaction() as session:
+        return change_unit(session, lock_tree(session), code, full)
+
+
+def stored_unit(database: Database, code: str) -> Unit:
+    """Read the unit from the database."""
+    with database.read_only() as session:
+        return get_unit(session, code)
+
+
+def tree_version(database: Database) -> int:
+    """Return the tree's version, which increases with every change."""
+    with database.read_only() as session:
+        return session.scalars(select(TreeVersion.version)).one()
+
+
+def test_initially_loaded_units_are_valid_from_1900(empty: Database) -> None:
+    with empty.transaction() as session:
+        counts = load_edition(session, reference_units(), national=True)
+
+    facts = published_events(empty)
+    assert counts == EditionResponse(registered=322, changed=0, closed=0, unchanged=0)
+    assert {name for name, _ in facts} == {"unit_registered"}
+    assert facts[0][1] == {
+        "code": "SE",
+        "name": "Partiet",
+        "kind": "party",
+        "population": 10_587_710,
+        "open": True,
+        "version": 1,
+        "valid_from": "1900-01-01",
+    }
+
+
+def test_parents_are_published_before_their_children(empty: Database) -> None:
+    load(empty, small_edition()[::-1])
+
+    codes = [data["code"] for _, data in published_events(empty)]
+    parents = {row.code: row.parent for row in small_edition()}
+    for place, code in enumerate(codes):
+        assert parents[code] is None or parents[code] in codes[:place]
+
+
+def test_loading_same_organisation_file_twice_changes_nothing(database: Database) -> None:
+    before = tree_version(database)
+
+    with database.transaction() as session:
+        counts = load_edition(session, reference_units(), national=True)
+
+    assert counts == EditionResponse(registered=0, changed=0, closed=0, unchanged=322)
+    assert published_events(database) == []
+    assert tree_version(database) == before
+
+
+def test_updated_organisation_file_publishes_events_only_for_changed_units(
+    small_database: Database,
+) -> None:
+    edition = small_edition()
+    edition[3] = replace(edition[3], name="Nytt namn")
+    edition[5] = replace(edition[5], parent="norr")
+    edition.append(edition_unit("0004", "branch", "syd"))
+
+    counts = load(small_database, edition)
+
+    facts = {data["code"]: (name, data) for name, data in published_events(small_database)}
+    today = clock.today().isoformat()
+    assert counts == EditionResponse(registered=1, changed=2, closed=0, unchanged=6)
+    assert Counter(name for name, _ in facts.values()) == {"unit_changed": 2, "unit_registered": 1}
+    assert facts["0001"][1]["name"] == "Nytt namn"
+    assert facts["0003"][1]["parent"] == "norr"
+    assert {data["valid_from"] for _, data in facts.values()} == {today}
+    assert facts["0001"][1]["version"] == 2
+
+
+def test_omission_from_organisation_file_closes_branches_but_not_associations(
+    small_database: Database,
+) -> None:
+    edition = [row for row in small_edition() if row.code not in ("0003", "0001-by", "ssu")]
+
+    counts = load(small_database, edition)
+
+    assert counts == EditionResponse(registered=0, changed=0, closed=1, unchanged=5)
+    assert [
+        (name, data["code"], data["open"]) for name, data in published_events(small_database)
+    ] == [("unit_changed", "0003", False)]
+    assert stored_unit(small_database, "0001-by").open
+    assert stored_unit(small_database, "ssu").open
+
+
+def test_closed_unit_reopens_when_listed_in_organisation_file(small_database: Database) -> None:
+    change(small_database, "0003", open=False)
+
+    assert load(small_database, small_edition()).changed == 1
+    assert stored_unit(small_database, "0003").open
+
+
+@pytest.mark.parametrize("left_out", ["0001", "0002"])
+def test_organisation_file_cannot_close_non_empty_unit(
+    small_database: Database, vault: Vault, left_out: str
+) -> None:
+    create_member(small_database, vault, unit="0002")
+    with small_database.transaction() as session:
+        clear_published(session)
+    edition = [row for row in small_edition() if row.code not in (left_out, "0001-by")]
+    edition[1] = replace(edition[1], name="Not this either")
+
+    with pytest.raises(Conflict, match=r"1 members, 0|0 members, 1"):
+        load(small_database, edition)
+
+    assert stored_unit(small_database, left_out).open
+    assert stored_unit(small_database, "norr").version == 1
+    assert published_events(small_database) == []
+
+
+def test_organisation_file_can_close_district_after_moving_its_branches(
+    small_database: Database,
+) -> None:
+    edition = [
+        replace(row, parent="norr") if row.code == "0003" else row
+        for row in small_edition()
+        if row.code != "syd"
+    ]
+
+    assert load(small_database, edition) == EditionResponse(
+        registered=0, changed=1, closed=1, unchanged=6
+    )
+
+
+def test_organisation_file_cannot_change_unit_kind(small_database: Database) -> None:
+    edition = [row for row in small_edition() if row.code != "0001-by"]
+    edition.append(edition_unit("0001-by", "club", "0001"))
+
+    with pytest.raises(Invalid) as refused:
+        load(small_database, edition)
+
+    assert set(refused.value.errors) == {"units.7.kind"}
+
+
+def test_registering_unit_is_idempotent(small_database: Database) -> None:
+    request = {"code": "0002-by", "name": "Byn", "kind": "association", "parent": "0002"}
+
+    first = create_unit(small_database, **request)
+    again = create_unit(small_database, **request)
+
+    assert (first[1], again[1]) == (True, False)
+    assert published_events(small_database) == [
+        (
+            "unit_registered",
+            {
+                **request,
+                "open": True,
+                "version": 1,
+                "valid_from": clock.today().isoformat(),
+            },
+        )
+    ]
+
+
+def test_association_cannot_use_municipality_code(small_database: Database) -> None:
+    with pytest.raises(Invalid, match="municipality"):
+        create_unit(small_database, code="0199", name="Byn", kind="association", parent="0002")
+
+
+def test_unit_registration_can_be_backdated(small_database: Database) -> None:
+    request = {"code": "0002-by", "name": "Byn", "kind": "association", "parent": "0002"}
+
+    created, _ = create_unit(small_database, **request, on=DAY)
+
+    assert created.valid_from == DAY
+    assert create_unit(small_database, **request, on=DAY)[1] is False
+    with pytest.raises(Conflict):
+        create_unit(small_database, **request, on=DAY + timedelta(days=1))
+
+
+def test_existing_unit_code_cannot_be_registered_again(small_database: Database) -> None:
+    with pytest.raises(Conflict):
+        create_unit(small_database, code="0002", name="Other", kind="branch", parent="norr")
+
+
+@pytest.mark.parametrize(
+    ("kind", "parent", "field"),
+    [
+        ("association", "nowhere", "parent"),
+        ("association", "norr", "parent"),
+        ("branch", "SE", "parent"),
+        ("district", "SE", None),
+        ("party", "SE", "kind"),
+        ("association", "0003", "parent"),
+    ],
+)
+def test_new_unit_needs_open_parent_of_right_kind(
+    small_database: Database, kind: str, parent: str, field: str | None
+) -> None:
+    change(small_database, "0003", open=False)
+    if field is None:
+        assert create_unit(small_database, code="new", name="New", kind=kind, parent=parent)[1]
+        return
+
+    with pytest.raises(Invalid) as refused:
+        create_unit(small_database, code="new", name="New", kind=kind, parent=parent)
+
+    assert set(refused.value.errors) == {field}
+
+
+def test_future_dated_registration_or_change_is_rejected(small_database: Database) -> None:
+    tomorrow = clock.today() + timedelta(days=1)
+
+    with pytest.raises(Invalid) as registering:
+        create_unit(small_database, code="n", name="N", kind="district", parent="SE", on=tomorrow)
+    with pytest.raises(Invalid) as changing:
+        change(small_database, "0001", on=tomorrow, name="N")
+
+    assert set(registering.value.errors) == set(changing.value.errors) == {"on"}
+
+
+def test_renaming_and_moving_unit_together_publishes_one_event(small_database: Database) -> None:
+    changed, new = change(small_database, "0003", name="Sydby", parent="norr")
+
+    assert new
+    assert (changed.version, changed.valid_from) == (2, DAY)
+    assert published_events(small_database) == [
+        (
+            "unit_changed",
+            {
+                "code": "0003",
+                "name": "Sydby",
+                "kind": "branch",
+                "parent": "norr",
+                "open": True,
+                "version": 2,
+                "valid_from": DAY.isoformat(),
+            },
+        )
+    ]
+
+
+def test_unit_can_be_moved_with_date_before_members_joined(
+    small_database: Database, vault: Vault
+) -> None:
+    create_member(small_database, vault, unit="0003")
+    with small_database.transaction() as session:
+        clear_published(session)
+
+    changed, _ = change(small_database, "0003", on=date(2020, 2, 29), parent="norr")
+
+    assert (changed.parent, changed.valid_from) == ("norr", date(2020, 2, 29))
+    assert [data["valid_from"] for _, data in published_events(small_database)] == ["2020-02-29"]
+
+
+def test_members_can_join_club_but_not_side_organisation(
+    small_database: Database, vault: Vault
+) -> None:
+    for code in set(SIDE_ORGANISATIONS) - {"ssu"}:
+        create_unit(
+            small_database, code=code, name=code, kind="side_organisation", parent="SE", on=DAY
+        )
+        create_unit(
+            small_database, code=f"0003-{code}", name=code, kind="club", parent="0003", on=DAY
+        )
+
+    for code in SIDE_ORGANISATIONS:
+        with pytest.raises(Invalid):
+            create_member(small_database, vault, unit=code)
+    assert create_member(small_database, vault, unit="0003-s-kvinnor").unit == "0003-s-kvinnor"
+    with pytest.raises(Conflict, match="1 members, 0 open units"):
+        change(small_database, "0003-s-kvinnor", open=False)
+
+
+def test_repeating_unit_change_is_idempotent(small_database: Database) -> None:
+    change(small_database, "0003", open=False)
+    version = tree_version(small_database)
+
+    again, new = change(small_database, "0003", open=False)
+
+    assert not new
+    assert again.version == 2
+    assert len(published_events(small_database)) == 1
+    assert tree_version(small_database) == version
+
+
+@pytest.mark.parametrize(
+    ("code", "parent"),
+    [
+        ("0001", "0001"),
+        ("norr", "0001"),
+        ("0001", "SE"),
+        ("0001", "nowhere"),
+        ("0001-by", "0003"),
+        ("SE", "norr"),
+    ],
+)
+def test_move_to_invalid_parent_is_rejected(
+    small_database: Database, code: str, parent: str
+) -> None:
+    change(small_database, "0003", open=False)
+
+    with pytest.raises(Invalid) as refused:
+        change(small_database, code, parent=parent)
+
+    assert set(refused.value.errors) == {"parent"}
+    assert stored_unit(small_database, code).version == 1
+
+
+def test_backdated_move_does_not_undo_later_rename(
+    small_database: Database,
+) -> None:
+    change(small_database, "0003", name="Sydby")
+
+    moved, _ = change(small_database, "0003", on=DAY - timedelta(days=1), parent="norr")
+
+    assert (moved.name, moved.parent, moved.version) == ("Sydby", "norr", 3)
+    assert moved.valid_from == DAY - timedelta(days=1)
+    assert len(published_events(small_database)) == 2
+
+
+def test_backdated_move_does_not_override_later_move(small_database: Database) -> None:
+    create_unit(small_database, code="mitt", name="Mitt", kind="district", parent="SE", on=DAY)
+    change(small_database, "0003", parent="norr")
+    with small_database.transaction() as session:
+        clear_published(session)
+    earlier = DAY - timedelta(days=30)
+
+    moved, _ = change(small_database, "0003", on=earlier, parent="mitt")
+    _, again = change(small_database, "0003", on=earlier, parent="mitt")
+
+    assert (moved.parent, moved.version, again) == ("norr", 4, False)
+    versions = [
+        (data["parent"], data["valid_from"]) for _, data in published_events(small_database)
+    ]
+    assert versions == [("mitt", earlier.isoformat()), ("norr", DAY.isoformat())]
+
+
+def test_existing_move_can_be_backdated(small_database: Database) -> None:
+    change(small_database, "0003", parent="norr")
+
+    moved, new = change(small_database, "0003", on=DAY - timedelta(days=30), parent="norr")
+
+    assert (new, moved.parent, moved.valid_from) == (True, "norr", DAY - timedelta(days=30))
+
+
+def test_rename_date_is_clamped_to_date_of_latest_change(small_database: Database) -> None:
+    change(small_database, "0003", parent="norr")
+
+    renamed, _ = change(small_database, "0003", on=DAY - timedelta(days=30), name="Sydby")
+
+    assert (renamed.name, renamed.parent, renamed.valid_from) == ("Sydby", "norr", DAY)
+
+
+def test_change_dated_before_unit_existed_is_rejected(small_database: Database) -> None:
+    create_unit(small_database, code="0004", name="Ny", kind="branch", parent="syd", on=DAY)
+
+    with pytest.raises(Invalid) as refused:
+        change(small_database, "0004", on=DAY - timedelta(days=1), parent="norr")
+
+    assert set(refused.value.errors) == {"on"}
+
+
+def test_unit_with_members_or_open_children_cannot_be_closed(
+    small_database: Database, vault: Vault
+) -> None:
+    for _ in range(3):
+        create_member(small_database, vault, unit="0003")
+
+    with pytest.raises(Conflict, match="3 members, 0 open units"):
+        change(small_database, "0003", open=False)
+    with pytest.raises(Conflict, match="0 members, 1 open units"):
+        change(small_database, "0001", open=False)
+
+
+def test_empty_unit_can_be_closed(small_database: Database, vault: Vault) -> None:
+    member = create_member(small_database, vault, unit="0003")
+    with small_database.transaction() as session:
+        end_membership(session, member.id, LeaveRequest(left_on=DAY, reason="unpaid"))
+    change(small_database, "0001-by", open=False)
+
+    assert change(small_database, "0003", open=False)[1]
+    assert change(small_database, "0001", open=False)[1]
+
+
+def test_party_cannot_be_closed(empty: Database) -> None:
+    load(empty, [edition_unit("SE", "party", None)])
+
+    with pytest.raises(Conflict):
+        change(empty, "SE", open=False)
+
+
+def test_closed_unit_cannot_be_changed(small_database: Database) -> None:
+    change(small_database, "0003", open=False)
+
+    with pytest.raises(Conflict):
+        change(small_database, "0003", name="Sydby")
+
+
+@pytest.mark.parametrize("code", ["nowhere", "", "\x00", "\ud800", "a b", "x" * 1000])
+def test_changing_unknown_unit_raises_not_found(small_database: Database, code: str) -> None:
+    with pytest.raises(NotFound):
+        change(small_database, code, name="N")
+
+
+def test_tree_cache_discards_changes_after_rollback(small_database: Database) -> None:
+    exact = VersionCache(load_tree)
+    with small_database.read_only() as session:
+        assert exact.get(session).get("0001-x") is None
+
+    create_unit(small_database, code="0001-x", name="X", kind="club", parent="0001")
+    with small_database.transaction() as session:
+        assert exact.get(session, lock=True).within("0001-x", "norr")
+        request = UnitPatch(on=DAY, name=None, parent="syd", open=None)
+        change_unit(session, lock_tree(session), "0001", request)
+        assert exact.get(session, lock=True).within("0001-x", "syd")
+        session.rollback()
+    with small_database.read_only() as session:
+        assert exact.get(session).within("0001-x", "norr")
+
+
+def test_closing_unit_ends_its_assignments(database: Database, vault: Vault) -> None:
+    with database.transaction() as session:
+        request = unit_request("nytt", "district", "SE", on=date(2020, 1, 1))
+        register_unit(session, lock_tree(session), request)
+    change(database, "1280", parent="nytt")
+    holder = seed_member(database, vault, unit="1280")
+    kept, _ = create_assignment(database, assignment_request(holder, unit="1280"))
+    ended, _ = create_assignment(database, assignment_request(holder, unit="nytt"))
+    change(database, "1280", on=clock.today(), parent="skane")
+    clear_outbox(database)
+
+    change(database, "nytt", on=clock.today(), open=False)
+
+    names = [name for name, _ in published_events(database)]
+    assert names == ["unit_changed", "assignment_ended"]
+    assert published_events(database)[1][1]["ended_on"] == clock.today().isoformat()
+    with database.read_only() as session:
+        assert get_row(session, Assignment, ended.id).ended_on == clock.today()
+        assert get_row(session, Assignment, kept.id).ended_on is None
+
+
+def test_loading_large_organisation_file_yields_to_other_requests(small_database: Database) -> None:
+    new = [edition_unit(f"f-{n}", "association", "0001") for n in range(201)]
+    renamed = [replace(each, name="Nyare") for each in new]
+    with count_switches() as switches:
+        assert load(small_database, [*small_edition(), *new]).registered == 201
+        assert switches.call_count == 2
+        assert load(small_database, [*small_edition(), *renamed]).changed == 201
+        # The second load yields twice more, because it also reads the stored units in three chunks.
+        assert switches.call_count == 2 + 2 + 2
+    assert {stored_unit(small_database, each.code).name for each in new} == {"Nyare"}

@@ -1,0 +1,40 @@
+"""Tests that the lists and their counts agree, on both databases."""
+
+from infra.database import Database
+from infra.organisation.units import load_tree
+from services.membership.member_record.vault import Vault
+from services.membership.posts.counts import count_lists
+from services.membership.posts.mentorships import count_mentees
+from services.membership.posts.willingness import (
+    WillingnessRequest,
+    WillingQuery,
+    list_willing,
+    set_consent,
+)
+from tests.membership.factories.assignments import (
+    create_mentorship,
+    mentorship_request,
+    seed_mentor,
+)
+from tests.membership.factories.members import seed_member
+from tests.membership.posts.test_nominations import CONSENT
+
+
+def test_counts_agree_with_pages(any_database: Database, vault: Vault) -> None:
+    mentor, mentee = seed_mentor(any_database, vault), seed_member(any_database, vault)
+    create_mentorship(any_database, mentorship_request(mentor, mentee))
+    consent = WillingnessRequest(tasks=True, posts=False, consent_at=CONSENT)
+    with any_database.transaction() as session:
+        for member_id in (mentor, mentee):
+            set_consent(session, member_id, consent)
+
+    with any_database.read_only() as session:
+        tree = load_tree(session)
+        first = list_willing(session, tree, WillingQuery(unit="skane", tasks=True, limit=1))
+        rest = list_willing(session, tree, WillingQuery(unit="skane", cursor=first.next))
+        counts = count_lists(session, tree, "skane")
+        mentees = count_mentees(session, tree, "skane", {mentor})
+
+    held = {each.member_id: each.assignments for each in (*first.items, *rest.items)}
+    assert (held, mentees) == ({mentor: 1, mentee: 0}, {mentor: 1})
+    assert (counts.willing, counts.candidates, counts.mentorships) == (2, 0, 1)

@@ -1,0 +1,227 @@
+"""Tests that nobody takes over or removes a post by changing its holder's record."""
+
+from collections.abc import Callable
+from datetime import date
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.database import Database
+from infra.errors import Conflict, Forbidden
+from infra.organisation.units import load_tree
+from services.membership.member_record.vault import Vault
+from services.membership.posts.assignments import end_assignment, void_assignment
+from services.membership.posts.models import Assignment
+from services.membership.privacy.harassment import (
+    HarassmentReportRequest,
+    name_contacts,
+    report_harassment,
+)
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.changes import LATER, LEFT, Changes
+from tests.membership.factories.members import personal_number_of, published_events
+from tests.membership.factories.officers import acting, as_system, officer
+from tests.support.concurrency import during
+
+Change = Callable[[Changes, UUID], object]
+OTHER = uuid4()
+
+OF_CURRENT: dict[str, Change] = {
+    "address": lambda do, holder: do.edit(holder, email="ny@example.se"),
+    "no address": lambda do, holder: do.edit(holder, email=None),
+    "name": lambda do, holder: do.edit(holder, name="Någon Annan"),
+    "member number": lambda do, holder: do.edit(holder, member_number="17"),
+    "number": lambda do, holder: do.edit(holder, personal_number=personal_number_of("19800102")),
+    "protected": lambda do, holder: do.edit(holder, protected=True),
+    "leave": Changes.leave,
+    "transfer": Changes.transfer,
+    "correction": lambda do, holder: do.correct(holder, joined_on=date(2024, 1, 1)),
+    "imported address": lambda do, holder: do.apply_row(holder, email="ny@example.se"),
+    "imported unit": lambda do, holder: do.apply_row(holder, unit="1281"),
+    "imported leave": lambda do, holder: do.apply_row(holder, left_on=str(LEFT), reason="unpaid"),
+    "merged away": lambda do, holder: do.merge(holder, OTHER),
+    "merged into": lambda do, holder: do.merge(OTHER, holder),
+}
+OF_FORMER: dict[str, Change] = {
+    "former address": OF_CURRENT["address"],
+    "void leave": Changes.void_leave,
+    "day of leave": lambda do, holder: do.correct(holder, left_on=LATER),
+    "rejoin": Changes.rejoin,
+    "erase": Changes.erase,
+}
+OF_MERGED: dict[str, Change] = {"void merge": Changes.void_merge}
+CHANGES = OF_CURRENT | OF_FORMER | OF_MERGED
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Changes:
+    return Changes(database, vault)
+
+
+def post_of(database: Database, member_id: UUID) -> UUID:
+    with database.read_only() as session:
+        return session.scalars(select(Assignment.id).where(Assignment.member_id == member_id)).one()
+
+
+def end_post(database: Database, member_id: UUID) -> None:
+    assignment_id = post_of(database, member_id)
+    with database.transaction() as session:
+        end_assignment(session, assignment_id, LEFT)
+
+
+def void_post(database: Database, member_id: UUID) -> None:
+    assignment_id = post_of(database, member_id)
+    with database.transaction() as session:
+        void_assignment(session, assignment_id)
+
+
+@pytest.mark.parametrize("name", CHANGES)
+def test_only_who_could_appoint_changes_a_holder(do: Changes, name: str) -> None:
+    holder = officer(do.database, do.vault, "registrar", "skane")
+    create_assignment(do.database, assignment_request(holder, role="union_leader"))
+    below, above = (officer(do.database, do.vault, "chair", unit) for unit in ("1280", "skane"))
+    do.join(id=OTHER)
+    if name in OF_FORMER:
+        do.leave(holder)
+    if name in OF_MERGED:
+        do.merge(holder, OTHER)
+    before = published_events(do.database)
+
+    for caller in (
+        acting(uuid4(), "SE", "registrar", reach="SE"),
+        acting(below, "1280", "chair", reach="SE"),
+        acting(holder, "1280", "registrar", reach="1280"),
+        as_system("membership:write", "membership:personal"),
+    ):
+        with caller, pytest.raises(Forbidden, match="holds a post"):
+            CHANGES[name](do, holder)
+
+    assert published_events(do.database) == before
+    with acting(above, "skane", "chair"):
+        CHANGES[name](do, holder)
+
+
+def test_holder_changes_own_address_but_moves_no_post(do: Changes) -> None:
+    holder, friend = officer(do.database, do.vault, "registrar", "skane"), do.join()
+
+    with acting(holder, "skane", "registrar", reach="skane"):
+        do.edit(holder, email="egen@example.se")
+        with pytest.raises(Forbidden):
+            do.merge(holder, friend)
+        do.leave(holder)
+        for change in OF_FORMER.values():
+            with pytest.raises(Forbidden):
+                change(do, holder)
+
+
+def test_registrar_changes_what_gives_no_rights(do: Changes) -> None:
+    holder = officer(do.database, do.vault, "chair", "SE", email="ord@example.se")
+    former = officer(do.database, do.vault, "chair", "skane")
+    end_post(do.database, former)
+    leader = officer(do.database, do.vault, "activity_leader", "1280")
+    same = {"email": "ord@example.se", "unit": "1280", "protected": False}
+
+    with acting(uuid4(), "1280", "registrar"):
+        assert do.apply_row(holder, **same) == "exists"
+        assert do.apply_row(holder, **same, phone="0701740605") == "changed"
+        do.edit(holder, email="ord@example.se", protected=False, paid_until=LATER)
+        for member_id in (former, leader):
+            assert do.apply_row(member_id, email=f"{member_id}@example.se") == "changed"
+            do.leave(member_id)
+            do.erase(member_id)
+
+
+def test_leave_before_a_return_reopens_posts_only_for_chairs(do: Changes) -> None:
+    holder = officer(do.database, do.vault, "chair", "skane")
+    do.leave(holder)
+    do.rejoin(holder)
+
+    with acting(uuid4(), "1280", "registrar"), pytest.raises(Forbidden):
+        do.void_leave(holder)
+
+
+def test_recipients_of_reports_hold_a_post_in_the_party(do: Changes) -> None:
+    earlier, named = [do.join(), do.join()], [do.join(), do.join()]
+    with do.database.transaction() as session:
+        name_contacts(session, load_tree(session), "skane", earlier)
+        report = HarassmentReportRequest(id=uuid4(), unit="skane", text="Det som hände.")
+        report_harassment(session, do.vault, report)
+        name_contacts(session, load_tree(session), "skane", named)
+    district, party = (officer(do.database, do.vault, "chair", unit) for unit in ("skane", "SE"))
+
+    for member_id in (*earlier, *named):
+        with acting(district, "skane", "chair"), pytest.raises(Forbidden):
+            do.leave(member_id)
+        with acting(party, "SE", "chair"):
+            do.leave(member_id)
+
+
+REMOVALS: dict[str, Change] = {
+    "end": lambda do, chair: end_post(do.database, chair),
+    "void": lambda do, chair: void_post(do.database, chair),
+    **{name: OF_CURRENT[name] for name in ("leave", "imported leave", "merged away")},
+}
+
+
+@pytest.mark.parametrize("name", REMOVALS)
+def test_only_the_operator_removes_the_last_chair(do: Changes, name: str) -> None:
+    first, second = (officer(do.database, do.vault, "chair", "SE") for _ in range(2))
+    do.join(id=OTHER)
+    with acting(first, "SE", "chair", reach="SE"):
+        end_post(do.database, second)
+        with pytest.raises(Conflict, match="last chair"):
+            REMOVALS[name](do, first)
+
+    with as_system("membership:appoint"):
+        REMOVALS[name](do, first)
+
+
+def test_last_chair_moves_but_keeps_the_post(do: Changes) -> None:
+    duplicate, chair = officer(do.database, do.vault, "chair", "SE"), do.join()
+    do.merge(duplicate, chair)
+
+    with acting(chair, "SE", "chair", reach="SE"):
+        do.transfer(chair)
+        with pytest.raises(Conflict, match="last chair"):
+            do.void_merge(duplicate)
+
+
+def test_two_last_chairs_cannot_step_down_at_once(small_postgresql: Database, vault: Vault) -> None:
+    def stepping_down() -> Callable[[Session], None]:
+        chair = officer(small_postgresql, vault, "chair", "SE", home="0001")
+        assignment_id = post_of(small_postgresql, chair)
+
+        def work(session: Session) -> None:
+            with acting(chair, "SE", "chair"):
+                end_assignment(session, assignment_id, LEFT)
+
+        return work
+
+    with pytest.raises(Conflict, match="last chair"):
+        during(small_postgresql, stepping_down(), stepping_down()).result()
+
+
+@pytest.mark.parametrize(("post", "unit"), [("chair", "1280"), ("welcome_officer", "SE")])
+def test_several_members_hold_a_post_once_each(do: Changes, post: str, unit: str) -> None:
+    first, second = (officer(do.database, do.vault, post, unit) for _ in range(2))
+
+    with pytest.raises(Conflict, match="already holds"):
+        create_assignment(do.database, assignment_request(first, role=post, unit=unit))
+    with pytest.raises(Conflict, match="same post"):
+        do.merge(first, second)
+    end_post(do.database, first)
+    create_assignment(do.database, assignment_request(first, role=post, unit=unit, started_on=LEFT))
+
+
+def test_merge_publishes_the_new_holder_with_a_revision(do: Changes) -> None:
+    duplicate, other = officer(do.database, do.vault, "chair", "skane"), do.join()
+
+    do.merge(duplicate, other)
+    do.void_merge(duplicate)
+
+    events = published_events(do.database)
+    started = [data for name, data in events if name == "assignment_started"]
+    holders = {data.get("revision"): data["member_id"] for data in started}
+    assert (holders[1], holders[2]) == (str(other), str(duplicate))

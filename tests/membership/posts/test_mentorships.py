@@ -1,0 +1,286 @@
+"""Tests for starting, ending, listing and merging mentorships."""
+
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Conflict, Invalid, NotFound
+from infra.organisation.units import load_tree
+from services.membership.member_record.vault import Vault
+from services.membership.posts.mentorships import (
+    Mentorship,
+    MentorshipRequest,
+    MentorshipsQuery,
+    end_mentorship,
+    erase_mentorships,
+    export_mentorships,
+    list_mentorships,
+    lock_open_mentorships,
+    reassign_mentorships,
+)
+from services.membership.privacy.history import task_history
+from tests.membership.factories.assignments import (
+    STARTED,
+    assignment_request,
+    create_assignment,
+    create_mentorship,
+    mentorship_request,
+    seed_mentor,
+)
+from tests.membership.factories.members import (
+    JOINED,
+    clear_outbox,
+    leave,
+    published_events,
+    seed_member,
+)
+
+TOMORROW = clock.today() + timedelta(days=1)
+LATER = date(2024, 9, 1)
+
+
+def end(database: Database, mentorship: Mentorship, on: date) -> tuple[Mentorship, bool]:
+    """End a mentorship."""
+    with database.transaction() as session:
+        return end_mentorship(session, mentorship.id, on)
+
+
+def errors(database: Database, request: MentorshipRequest) -> dict[str, list[str]]:
+    """Assert that the request is rejected without events, and return its errors."""
+    with pytest.raises(Invalid) as refused:
+        create_mentorship(database, request)
+    assert published_events(database) == []
+    return refused.value.errors
+
+
+def invalid_fields(database: Database, request: MentorshipRequest) -> set[str]:
+    """Assert that the request is rejected, and return the names of the invalid fields."""
+    return set(errors(database, request))
+
+
+@pytest.mark.parametrize(("ended_on", "kinds"), [(LATER, ["got_mentor"]), (STARTED, [])])
+def test_history_leaves_out_undone_mentorship(
+    database: Database, vault: Vault, ended_on: date, kinds: list[str]
+) -> None:
+    request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
+    end(database, create_mentorship(database, request)[0], ended_on)
+
+    with database.read_only() as session:
+        assert [each.kind for each in task_history(session, [request.mentee_id])] == kinds
+
+
+def test_mentorship_events_contain_no_member_ids(database: Database, vault: Vault) -> None:
+    request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
+
+    mentorship, new = create_mentorship(database, request)
+    ended, over = end(database, mentorship, LATER)
+
+    assert (new, over, ended.ended_on) == (True, True, LATER)
+    payload = {"mentorship_id": str(request.id), "unit": "1280"}
+    assert published_events(database) == [
+        ("mentorship_started", {**payload, "started_on": "2024-06-01"}),
+        ("mentorship_ended", {**payload, "ended_on": "2024-09-01"}),
+    ]
+
+
+def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> None:
+    request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
+    mentorship, _ = create_mentorship(database, request)
+    end(database, mentorship, LATER)
+
+    assert create_mentorship(database, request)[1] is False
+    assert end(database, mentorship, LATER)[1] is False
+    with pytest.raises(Conflict):
+        create_mentorship(database, replace(request, started_on=LATER))
+    with pytest.raises(Conflict):
+        end(database, mentorship, TOMORROW - timedelta(days=1))
+    assert len(published_events(database)) == 2
+
+
+def test_member_cannot_be_own_mentor(database: Database, vault: Vault) -> None:
+    alone = seed_mentor(database, vault)
+
+    assert invalid_fields(database, mentorship_request(alone, alone)) == {"mentor_id"}
+
+
+def test_former_member_cannot_be_mentor_or_mentee(database: Database, vault: Vault) -> None:
+    one, other = seed_mentor(database, vault), seed_mentor(database, vault)
+    leave(database, other, LATER)
+    clear_outbox(database)
+
+    assert invalid_fields(database, mentorship_request(one, other)) == {"mentee_id"}
+    assert invalid_fields(database, mentorship_request(other, one)) == {"mentor_id"}
+    assert invalid_fields(database, mentorship_request(one, uuid4())) == {"mentee_id"}
+
+
+def test_mentor_needs_mentor_role_in_same_or_higher_unit(database: Database, vault: Vault) -> None:
+    mentee, plain = seed_member(database, vault), seed_member(database, vault)
+    create_assignment(database, assignment_request(plain, role="activity_leader"))
+    late, above = (
+        seed_mentor(database, vault, started_on=LATER),
+        seed_mentor(database, vault, unit="skane"),
+    )
+    elsewhere = seed_member(database, vault, unit="1281")
+    create_assignment(database, assignment_request(elsewhere, role="mentor", unit="1281"))
+    clear_outbox(database)
+
+    for candidate in (plain, late, elsewhere):
+        assert invalid_fields(database, mentorship_request(candidate, mentee)) == {"mentor_id"}
+    assert create_mentorship(database, mentorship_request(above, mentee))[1]
+
+
+def test_error_does_not_reveal_members_of_other_units(database: Database, vault: Vault) -> None:
+    mentee = seed_member(database, vault)
+    late = seed_member(database, vault, unit="0114", joined_on=LATER)
+    present, former = (seed_member(database, vault, unit="0114") for _ in range(2))
+    leave(database, former, LATER)
+    clear_outbox(database)
+
+    unknown = errors(database, mentorship_request(uuid4(), mentee))
+    for elsewhere in (present, former, late):
+        assert errors(database, mentorship_request(elsewhere, mentee)) == unknown
+
+
+def test_mentee_must_belong_to_unit(database: Database, vault: Vault) -> None:
+    request = mentorship_request(
+        seed_mentor(database, vault), seed_member(database, vault, unit="1281")
+    )
+
+    assert invalid_fields(database, request) == {"mentee_id"}
+    assert invalid_fields(database, replace(request, unit="nowhere")) == {"unit"}
+
+
+@pytest.mark.parametrize("day", [JOINED - timedelta(days=1), TOMORROW])
+def test_start_date_must_be_between_join_date_and_today(
+    database: Database, vault: Vault, day: date
+) -> None:
+    request = mentorship_request(
+        seed_mentor(database, vault), seed_member(database, vault), started_on=day
+    )
+
+    assert invalid_fields(database, request) == {"started_on"}
+
+
+@pytest.mark.parametrize("on", [STARTED - timedelta(days=1), TOMORROW])
+def test_end_date_must_be_between_start_date_and_today(
+    database: Database, vault: Vault, on: date
+) -> None:
+    mentorship, _ = create_mentorship(
+        database, mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
+    )
+
+    with pytest.raises(Invalid) as refused:
+        end(database, mentorship, on)
+
+    assert set(refused.value.errors) == {"ended_on"}
+
+
+def test_unknown_assignment_cannot_be_ended(database: Database) -> None:
+    with pytest.raises(NotFound), database.transaction() as session:
+        end_mentorship(session, uuid4(), LATER)
+
+
+def test_mentee_has_one_mentor_at_a_time(database: Database, vault: Vault) -> None:
+    one, other = seed_mentor(database, vault), seed_mentor(database, vault)
+    mentee = seed_member(database, vault)
+    mentorship, _ = create_mentorship(database, mentorship_request(one, mentee))
+
+    with pytest.raises(Conflict):
+        create_mentorship(database, mentorship_request(other, mentee))
+    assert create_mentorship(database, mentorship_request(one, seed_member(database, vault)))[1]
+    end(database, mentorship, LATER)
+    with pytest.raises(Conflict):
+        create_mentorship(
+            database, mentorship_request(other, mentee, started_on=LATER - timedelta(days=1))
+        )
+    assert create_mentorship(database, mentorship_request(other, mentee, started_on=LATER))[1]
+
+
+def listed_ids(database: Database, **query: Any) -> list[UUID]:
+    """Return the ids of the rows that the list query returns."""
+    defaults = {"unit": "SE", "member_id": None, "open": None, "limit": 100, "cursor": None}
+    with database.read_only() as session:
+        page = list_mentorships(
+            session, load_tree(session), MentorshipsQuery(**{**defaults, **query})
+        )
+        return [each.id for each in page.items]
+
+
+def test_mentorships_can_be_filtered_by_unit_member_and_state(
+    database: Database, vault: Vault
+) -> None:
+    one, mentee = seed_mentor(database, vault), seed_member(database, vault)
+    first, _ = create_mentorship(database, mentorship_request(one, seed_member(database, vault)))
+    second, _ = create_mentorship(database, mentorship_request(one, mentee, started_on=LATER))
+    end(database, first, LATER)
+
+    assert listed_ids(database) == [second.id, first.id]
+    assert listed_ids(database, unit="1281") == []
+    assert listed_ids(database, member_id=one) == [second.id, first.id]
+    assert listed_ids(database, member_id=mentee, open=True) == [second.id]
+    assert listed_ids(database, open=False) == [first.id]
+
+
+def test_mentorship_export_omits_member_ids(database: Database, vault: Vault) -> None:
+    one, other = seed_mentor(database, vault), seed_member(database, vault)
+    create_mentorship(database, mentorship_request(one, other))
+
+    with database.transaction() as session:
+        (payload,) = export_mentorships(session, vault, one)
+        (seen,) = export_mentorships(session, vault, other)
+        erase_mentorships(session, one)
+        assert export_mentorships(session, vault, other) == []
+    assert (payload["as"], seen["as"]) == ("mentor", "mentee")
+    assert not {str(one), str(other)} & {str(value) for value in payload.values()}
+
+
+def open_with(database: Database, member_id: UUID) -> list[tuple[UUID, UUID]]:
+    """Return (mentor id, mentee id) for each of the member's open mentorships."""
+    with database.transaction() as session:
+        mentorships = lock_open_mentorships(session, member_id)
+        return [(each.mentor_id, each.mentee_id) for each in mentorships]
+
+
+def test_merge_moves_mentorships_to_surviving_member(database: Database, vault: Vault) -> None:
+    one, gone, target = (
+        seed_mentor(database, vault),
+        seed_member(database, vault),
+        seed_member(database, vault),
+    )
+    create_mentorship(database, mentorship_request(one, gone))
+
+    with database.transaction() as session:
+        reassign_mentorships(session, gone, target)
+
+    assert open_with(database, target) == [(one, target)]
+
+
+def test_merge_does_not_give_mentee_second_mentor(database: Database, vault: Vault) -> None:
+    one, other = seed_mentor(database, vault), seed_mentor(database, vault)
+    gone, target = seed_mentor(database, vault), seed_member(database, vault)
+    create_mentorship(database, mentorship_request(one, gone))
+    create_mentorship(database, mentorship_request(other, target))
+    mentored = seed_member(database, vault)
+    create_mentorship(database, mentorship_request(gone, mentored))
+    clear_outbox(database)
+
+    with database.transaction() as session:
+        reassign_mentorships(session, gone, target)
+
+    assert set(open_with(database, target)) == {(other, target), (target, mentored)}
+    assert [name for name, _ in published_events(database)] == ["mentorship_ended"]
+
+
+def test_merging_mentor_and_mentee_ends_their_mentorship(database: Database, vault: Vault) -> None:
+    gone, target = seed_mentor(database, vault), seed_member(database, vault)
+    create_mentorship(database, mentorship_request(gone, target))
+
+    with database.transaction() as session:
+        reassign_mentorships(session, gone, target)
+
+    assert open_with(database, target) == []

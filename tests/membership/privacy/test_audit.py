@@ -1,0 +1,216 @@
+"""Tests what the audit records, and whose names a chair sees in it."""
+
+from datetime import date
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import text
+from sqlalchemy.exc import DBAPIError
+
+from infra import clock, context
+from infra.database import Database
+from infra.events.event import Event
+from infra.organisation.units import load_tree
+from infra.security.caller import Caller
+from infra.validation.query_strings import UnitPageQuery
+from services.membership.member_record.access_log import log_access
+from services.membership.member_record.audit_log import (
+    InvitationData,
+    PasskeyData,
+    record,
+    record_invitation,
+    record_passkey,
+)
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import OfficerResponse
+from services.membership.posts.assignments import (
+    end_assignment,
+    resume_assignments,
+    void_assignment,
+)
+from services.membership.privacy.audit import AuditResponse, list_audit
+from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.export import export_member
+from services.membership.privacy.harassment import name_contacts
+from services.membership.register.merges import merge_members, void_merge
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import create_member, leave, transfer
+from tests.membership.factories.officers import acting, officer
+
+LATER = date(2025, 1, 1)
+
+
+def audit(
+    database: Database, vault: Vault, unit: str = "1280", scope: str = "membership:contacts"
+) -> list[AuditResponse]:
+    """Return the audit as the unit's chair sees it, but oldest first."""
+    caller = Caller("chair", frozenset([scope]), unit, 0)
+    query = UnitPageQuery(unit=unit, limit=100, cursor=None)
+    with context.working_on(context.NOTHING.of("chair", unit)), database.read_only() as session:
+        return [*reversed(list_audit(session, vault, load_tree(session), query, caller).items)]
+
+
+def test_branch_chair_sees_who_above_appointed_in_the_branch(
+    database: Database, vault: Vault
+) -> None:
+    chair = officer(database, vault, "chair", "skane", home="1281", name="Dora Distrikt")
+    with acting(chair, "skane", "chair"):
+        member_id = officer(database, vault, "registrar", "1280", name="Rut Register")
+        officer(database, vault, "registrar", "1281", home="1281")
+        create_assignment(database, assignment_request(member_id, role="mentor"))
+
+    (entry,) = audit(database, vault)
+
+    assert (entry.kind, entry.post, entry.unit) == ("post_started", "registrar", "1280")
+    assert (entry.member_id, entry.member_name) == (member_id, "Rut Register")
+    assert entry.actor is not None
+    assert entry.actor == OfficerResponse(
+        name="Dora Distrikt", posts=["chair"], unit="skane", unit_name=entry.actor.unit_name
+    )
+    assert "Skåne" in str(entry.actor.unit_name)
+    assert len(audit(database, vault, "skane")) == 3
+    (bare,) = audit(database, vault, scope="membership:appoint")
+    assert (bare.member_name, bare.actor and bare.actor.name) == (None, None)
+
+
+def test_every_way_to_end_a_post_is_recorded_once(database: Database, vault: Vault) -> None:
+    ids = [create_member(database, vault).id for _ in range(4)]
+    requests = [assignment_request(each, role="registrar") for each in ids]
+    for request in requests * 2:
+        create_assignment(database, request)
+    for _ in range(2):
+        with database.transaction() as session:
+            end_assignment(session, requests[0].id, LATER)
+            void_assignment(session, requests[1].id)
+    transfer(database, ids[2], "0180", LATER)
+    leave(database, ids[3], LATER)
+    with database.transaction() as session:
+        resume_assignments(session, load_tree(session), ids[3], "1280", LATER)
+
+    entries = audit(database, vault)
+
+    assert [(each.kind, each.member_id) for each in entries] == [
+        *(("post_started", each) for each in ids),
+        ("post_ended", ids[0]),
+        ("post_voided", ids[1]),
+        ("post_ended", ids[2]),
+        ("post_ended", ids[3]),
+        ("post_resumed", ids[3]),
+    ]
+    assert all(each.member_name for each in entries)
+
+
+def test_protected_identity_is_named_only_in_its_unit(database: Database, vault: Vault) -> None:
+    chair = officer(database, vault, "chair", "1280", protected=True, name="Dold Person")
+    with acting(chair, "1280", "chair"):
+        officer(database, vault, "registrar", "1280")
+
+    for unit, name in (("1280", "Dold Person"), ("skane", None)):
+        first, second = audit(database, vault, unit)
+        assert (first.member_name, second.actor and second.actor.name) == (name, name)
+
+
+def test_exported_member_who_moved_away_is_not_named(database: Database, vault: Vault) -> None:
+    member_id = create_member(database, vault, name="Eva Export").id
+    with database.transaction() as session:
+        record(session, "member_exported", "1280", [member_id])
+    transfer(database, member_id, "0180", LATER)
+
+    assert [audit(database, vault, unit)[0].member_name for unit in ("1280", "SE")] == [
+        None,
+        "Eva Export",
+    ]
+
+
+def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: Vault) -> None:
+    double, kept = (create_member(database, vault, name=name).id for name in ("Bo A", "Bo B"))
+    with acting(double, "1280", "chair"):
+        other = officer(database, vault, "registrar", "1280")
+    with database.transaction() as session:
+        merge_members(session, vault, double, kept, lambda _: None)
+        exported = export_member(session, vault, kept)["audit"]
+    assert [each.actor and each.actor.name for each in audit(database, vault)] == ["Bo B"]
+    assert "post_started" in str(exported)
+    assert str(other) not in str(exported)
+
+    leave(database, kept, LATER)
+    for _ in range(2):
+        with database.transaction() as session:
+            erase_member(session, kept, lambda _: True)
+
+    appointment, erasure = audit(database, vault)
+    assert (appointment.who, appointment.actor and appointment.actor.name) == (str(double), None)
+    assert (erasure.kind, erasure.member_id, erasure.member_name) == ("member_erased", kept, None)
+
+
+def test_post_that_a_merge_moves_is_recorded(database: Database, vault: Vault) -> None:
+    holder, other = officer(database, vault, "chair", "1280"), create_member(database, vault).id
+    with database.transaction() as session:
+        merge_members(session, vault, holder, other, lambda _: None)
+    with database.transaction() as session:
+        void_merge(session, load_tree(session), vault, holder, lambda _: None)
+
+    entries = [(each.kind, each.member_id) for each in audit(database, vault)]
+    assert entries == [
+        ("post_started", holder),
+        ("post_ended", holder),
+        ("post_started", other),
+        ("post_ended", other),
+        ("post_started", holder),
+    ]
+
+
+def test_export_never_names_a_protected_reader(database: Database, vault: Vault) -> None:
+    reader = officer(database, vault, "registrar", "1280", protected=True, name="Dold Person")
+    member_id = create_member(database, vault).id
+    with acting(reader, "1280", "registrar"), database.transaction() as session:
+        log_access(session, who=str(reader), members=[member_id], purpose="Ringa", what="read")
+        log = str(export_member(session, vault, member_id)["access_log"])
+    assert "registrar" in log
+    assert "Dold" not in log
+
+
+def test_naming_harassment_recipients_is_recorded_once(database: Database, vault: Vault) -> None:
+    ids = [create_member(database, vault).id for _ in range(2)]
+    for _ in range(2):
+        with database.transaction() as session:
+            name_contacts(session, load_tree(session), "skane", ids)
+
+    entries = [(each.kind, each.member_id) for each in audit(database, vault, "skane")]
+    assert entries == [("recipient_named", each) for each in ids]
+
+
+def test_invitations_and_passkeys_are_recorded_once(database: Database, vault: Vault) -> None:
+    member_id, sender_id = (create_member(database, vault, name=n).id for n in ("Ny N", "Ord O"))
+    senders: dict[str, UUID | None] = {"appointment": None, "reset": sender_id, "setup": None}
+    invitations = [
+        InvitationData(
+            invitation_id=uuid4(), member_id=member_id, unit="1280", cause=cause, sender_id=sender
+        )
+        for cause, sender in senders.items()
+    ]
+    passkey = PasskeyData(passkey_id=uuid4(), member_id=member_id, unit="1280")
+    time = "2026-01-02T03:04:05Z"
+    for _ in range(2):
+        with database.transaction() as session:
+            for data in invitations:
+                record_invitation(session, Event(uuid4(), "access", "", time, data, 1, ""))
+            record_passkey(session, Event(uuid4(), "access", "", time, passkey, 1, ""))
+
+    entries = audit(database, vault)
+
+    assert sorted((each.kind, each.actor and each.actor.name) for each in entries) == [
+        ("invitation_issued", None),
+        ("passkey_registered", "Ny N"),
+        ("passkeys_reset", "Ord O"),
+        ("setup_link_issued", None),
+    ]
+    assert {(clock.day_of(each.at), each.member_name) for each in entries} == {
+        (date(2026, 1, 2), "Ny N")
+    }
+
+
+def test_audit_cannot_be_deleted(database: Database, vault: Vault) -> None:
+    officer(database, vault, "chair", "1280")
+    with pytest.raises(DBAPIError, match="only added to"), database.transaction() as session:
+        session.execute(text("DELETE FROM audit_entry"))

@@ -1,0 +1,142 @@
+"""Tests when a reader passes the day's limit, and which chairs are told."""
+
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
+from datetime import timedelta
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock, context
+from infra.database import Database
+from infra.organisation.units import load_tree
+from services.membership.member_record.access_log import log_access
+from services.membership.member_record.audit_log import AuditEntry
+from services.membership.member_record.vault import Vault
+from services.membership.privacy.audit import check_readings
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import Row, published_events
+from tests.membership.factories.officers import acting, officer
+
+PEOPLE = [uuid4() for _ in range(501)]
+
+
+def read(database: Database, people: Sequence[UUID] = PEOPLE, what: str = "list") -> None:
+    who = str(context.current().caller)
+    with database.transaction() as session:
+        log_access(session, who=who, members=people, purpose="Ringa", what=what)
+
+
+def notices(database: Database) -> list[Row]:
+    with database.transaction() as session:
+        check_readings(session, load_tree(session))
+    return [data for name, data in published_events(database) if name == "reading_limit_passed"]
+
+
+def notified(database: Database) -> set[UUID]:
+    return set(map(UUID, notices(database)[-1]["chair_ids"]))
+
+
+def test_limit_counts_different_people_and_is_reported_once(
+    database: Database, vault: Vault
+) -> None:
+    chair = officer(database, vault, "chair", "1280")
+    reader = officer(database, vault, "registrar", "1280")
+    with acting(reader, "1280", "registrar"):
+        read(database, PEOPLE[:300])
+        read(database, PEOPLE[:500], "search")
+        assert notices(database) == []
+        read(database, PEOPLE[500:], "read")
+        assert len(notices(database)) == 1
+        read(database, [uuid4()])
+
+    expected = {"unit": "1280", "day": str(clock.today()), "chair_ids": [str(chair)]}
+    assert notices(database) == [expected]
+    with database.read_only() as session:
+        query = select(AuditEntry).where(AuditEntry.kind == "reading_limit_passed")
+        entry = session.scalars(query).one()
+    assert (entry.actor_id, entry.who_posts, entry.unit) == (reader, "registrar", "1280")
+
+
+def test_each_reader_and_day_is_counted_apart(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    reader, tomorrow = uuid4(), clock.now() + timedelta(hours=25)
+    with acting(uuid4(), "1280", "registrar"):
+        read(database, PEOPLE[300:])
+    with acting(reader, "1280", "registrar"):
+        read(database, PEOPLE[:300])
+        monkeypatch.setattr(clock, "now", lambda: tomorrow)
+        read(database, PEOPLE[300:])
+        assert notices(database) == []
+        read(database, PEOPLE[:300])
+    assert [each["day"] for each in notices(database)] == [str(clock.day_of(tomorrow))]
+
+
+def test_exports_mail_imports_and_own_services_do_not_count(database: Database) -> None:
+    with acting(uuid4(), "SE", "registrar"):
+        for what in ("export", "mail", "patch", "duplicate"):
+            read(database, what=what)
+    with context.working_on(context.NOTHING.of("service:access", "SE")):
+        read(database)
+    assert notices(database) == []
+
+
+def test_another_system_is_reported_to_the_nearest_chairs(database: Database, vault: Vault) -> None:
+    chairs = {officer(database, vault, "chair", "skane") for _ in range(2)}
+    officer(database, vault, "chair", "SE")
+    with context.working_on(context.NOTHING.of("crm", "1280")):
+        read(database)
+    assert notified(database) == chairs
+
+
+def test_chair_is_reported_to_the_unit_above(database: Database, vault: Vault) -> None:
+    reader, _ = (officer(database, vault, "chair", "1280") for _ in range(2))
+    above = officer(database, vault, "chair", "SE")
+    with acting(reader, "1280", "chair"):
+        read(database)
+    assert notified(database) == {above}
+
+
+def test_party_chair_is_reported_to_peers_or_themselves(database: Database, vault: Vault) -> None:
+    first = officer(database, vault, "chair", "SE")
+    with acting(first, "SE", "chair"):
+        read(database)
+    assert notified(database) == {first}
+
+    with acting(officer(database, vault, "chair", "SE"), "SE", "chair"):
+        read(database)
+    assert len(notices(database)) == 2
+    assert notified(database) == {first}
+
+
+def test_switching_between_units_does_not_avoid_the_limit(database: Database, vault: Vault) -> None:
+    chair = officer(database, vault, "chair", "skane")
+    reader = uuid4()
+    with acting(reader, "skane", "registrar"):
+        read(database, PEOPLE[:300])
+    with acting(reader, "1280", "registrar"):
+        read(database, PEOPLE[300:])
+    assert (notices(database)[0]["unit"], notified(database)) == ("skane", {chair})
+
+
+def test_reader_cannot_choose_a_lower_chair(database: Database, vault: Vault) -> None:
+    officer(database, vault, "chair", "1280")
+    above = officer(database, vault, "chair", "SE")
+    reader = officer(database, vault, "registrar", "1280")
+    create_assignment(database, assignment_request(reader, role="chair", unit="skane"))
+    with acting(reader, "1280", "registrar"):
+        read(database)
+    assert notified(database) == {above}
+
+
+def test_reading_that_commits_late_is_still_counted(small_postgresql: Database) -> None:
+    reader = uuid4()
+    with acting(reader, "0001", "registrar"), small_postgresql.transaction() as slow:
+        log_access(slow, who=str(reader), members=PEOPLE[:300], purpose="Ringa", what="list")
+        with ThreadPoolExecutor(1) as other:
+            other.submit(copy_context().run, read, small_postgresql, PEOPLE[300:]).result()
+            assert other.submit(notices, small_postgresql).result() == []
+    assert len(notices(small_postgresql)) == 1

@@ -1,0 +1,130 @@
+"""Tests that only a unit's two named contacts can read its harassment reports."""
+
+from dataclasses import replace
+from datetime import date
+from uuid import UUID, uuid4
+
+import pytest
+
+from infra.database import Database
+from infra.errors import Conflict, Invalid
+from infra.organisation.units import load_tree
+from infra.validation.query_strings import Paging
+from services.membership.member_record.vault import Vault
+from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport
+from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.harassment import (
+    HarassmentReportRequest,
+    list_contacts,
+    list_reports,
+    name_contacts,
+    report_harassment,
+)
+from services.membership.register.memberships import RejoinRequest, rejoin_member
+from tests.membership.factories.members import leave, published_events, seed_member
+
+ALL = Paging(limit=100, cursor=None)
+
+
+def name(database: Database, unit: str, *members: UUID) -> None:
+    """Appoint the given members as the unit's harassment contacts."""
+    with database.transaction() as session:
+        name_contacts(session, load_tree(session), unit, members)
+
+
+def report(database: Database, vault: Vault, request: HarassmentReportRequest) -> bool:
+    """Submit a harassment report. Returns False if the same report already exists."""
+    with database.transaction() as session:
+        return report_harassment(session, vault, request)[1]
+
+
+def report_request(unit: str = "SE") -> HarassmentReportRequest:
+    """Build a harassment report request."""
+    return HarassmentReportRequest(id=uuid4(), unit=unit, text="Det som hände.")
+
+
+def readable(database: Database, subject: UUID) -> list[UUID]:
+    """Return the ids of the reports that the user `subject` can read."""
+    with database.read_only() as session:
+        return [each.id for each in list_reports(session, subject, ALL).items]
+
+
+def test_only_original_recipients_can_read_report(database: Database, vault: Vault) -> None:
+    one, other, third = (seed_member(database, vault) for _ in range(3))
+    name(database, "SE", one, other)
+    request = report_request()
+
+    assert [report(database, vault, request) for _ in "12"] == [True, False]
+    with pytest.raises(Conflict):
+        report(database, vault, replace(request, text="Något annat."))
+    name(database, "SE", third, other)
+
+    assert readable(database, one) == readable(database, other) == [request.id]
+    assert readable(database, third) == []
+    assert [data for name, data in published_events(database) if name == "recipients_alerted"] == [
+        {"unit": "SE", "member_ids": [str(one), str(other)]}
+    ]
+
+
+def test_former_member_cannot_read_or_receive_reports(database: Database, vault: Vault) -> None:
+    one, other = seed_member(database, vault), seed_member(database, vault)
+    name(database, "skane", one, other)
+    report(database, vault, report_request("skane"))
+
+    leave(database, one, date(2024, 9, 1))
+
+    assert readable(database, one) == []
+    with pytest.raises(Invalid) as refused:
+        report(database, vault, report_request("skane"))
+    assert set(refused.value.errors) == {"unit"}
+
+
+def test_report_to_unit_without_contacts_is_rejected(database: Database, vault: Vault) -> None:
+    for unit in ("SE", "nowhere"):
+        with pytest.raises(Invalid) as refused:
+            report(database, vault, report_request(unit))
+        assert set(refused.value.errors) == {"unit"}
+
+
+def test_contacts_with_invalid_unit_or_member_are_rejected(
+    database: Database, vault: Vault
+) -> None:
+    one, other = seed_member(database, vault), seed_member(database, vault)
+
+    for unit, members, field in (("1280", (one, other), "unit"), ("SE", (one, uuid4()), "members")):
+        with pytest.raises(Invalid) as refused:
+            name(database, unit, *members)
+        assert set(refused.value.errors) == {field}
+
+
+def test_unit_is_not_listed_after_its_contact_leaves(database: Database, vault: Vault) -> None:
+    one, other, third = (seed_member(database, vault) for _ in range(3))
+    name(database, "skane", one, other)
+    name(database, "SE", third, other)
+    leave(database, one, date(2024, 9, 1))
+
+    with database.read_only() as session:
+        assert [each.unit for each in list_contacts(session, ALL).items] == ["SE"]
+
+
+@pytest.mark.parametrize("then", ["rejoin", "erase"])
+def test_contact_who_leaves_permanently_loses_access_to_reports(
+    database: Database, vault: Vault, then: str
+) -> None:
+    one, other = seed_member(database, vault), seed_member(database, vault)
+    name(database, "SE", one, other)
+    request = report_request()
+    report(database, vault, request)
+    leave(database, one, date(2024, 9, 1))
+
+    with database.transaction() as session:
+        if then == "erase":
+            erase_member(session, one, lambda _: True)
+        else:
+            rejoin = RejoinRequest(unit="1280", joined_on=date(2025, 1, 1), source="digital")
+            rejoin_member(session, load_tree(session), one, rejoin)
+
+    assert (readable(database, one), readable(database, other)) == ([], [request.id])
+    with database.read_only() as session:
+        assert session.get(HarassmentContacts, "SE") is None
+        assert session.get_one(HarassmentReport, request.id).members == [other]

@@ -1,0 +1,122 @@
+"""Tests what mail learns about members and prospects."""
+
+from datetime import date
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.correspondence.recipients import (
+    AudiencePage,
+    AudienceRequest,
+)
+from infra.database import Database
+from infra.organisation.units import load_tree
+from services.membership.joining.prospects.retention import delete_old_prospects, withdraw_prospect
+from services.membership.member_record.access_log import Access
+from services.membership.member_record.vault import Vault
+from services.membership.privacy.erasure import erase_member
+from services.membership.register.correspondence.audience import list_audience
+from services.membership.register.merges import merge_members
+from tests.membership.factories.mail import recipients
+from tests.membership.factories.members import create_member, leave, seed_member
+from tests.membership.factories.prospects import create_prospect
+
+
+def audience(database: Database, **changes: Any) -> AudiencePage:
+    request = AudienceRequest(**{"units": ["SE"], "sender_unit": "SE", **changes})
+    with database.read_only() as session:
+        return list_audience(session, load_tree(session), request)
+
+
+def test_audience_has_current_members_of_units_and_list(database: Database, vault: Vault) -> None:
+    old = seed_member(database, vault)
+    new = seed_member(database, vault, unit="1281", joined_on=clock.today())
+    without = seed_member(database, vault, email=None)
+    elsewhere = seed_member(database, vault, unit="0180")
+    leave(database, seed_member(database, vault), clock.today())
+
+    page = audience(database, units=["skane"])
+
+    assert (page.reachable, page.no_address, page.next) == (sorted([old, new]), [without], None)
+    assert audience(database, units=["1281", "0180"]).reachable == sorted([new, elsewhere])
+    assert audience(database, member_list="new").reachable == [new]
+    assert audience(database, units=["skane"], member_ids=[old, elsewhere]).reachable == [old]
+    assert audience(database, units=[]).reachable == []
+
+
+def test_only_own_unit_writes_to_protected_member(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault, protected=True)
+
+    assert audience(database, units=["1280"], sender_unit="skane").reachable == []
+    assert audience(database, units=["1280"], sender_unit="1280").reachable == [member_id]
+
+
+def test_audience_pages_contain_each_member_once(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(
+        "services.membership.register.correspondence.audience.AUDIENCE_PAGE_SIZE", 2
+    )
+    ids = sorted(seed_member(database, vault) for _ in range(3))
+
+    first = audience(database)
+    second = audience(database, after=first.next)
+
+    assert (first.reachable, second.reachable, second.next) == (ids[:2], ids[2:], None)
+
+
+def test_first_name_follows_surname_with_comma(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault, name="von Öberg, Åsa Maria", email="asa@example.se")
+    assert recipients(database, vault, member_id).recipients[0].first_name == "Åsa"
+
+
+def test_reading_an_address_is_in_the_access_log(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault, name="Åsa Maria Öberg", email="åsa@exämpel.se")
+    without = seed_member(database, vault, email=None)
+    prospect = create_prospect(database, vault)
+
+    response = recipients(database, vault, member_id, without, prospect.id)
+
+    assert [(each.first_name, each.email) for each in response.recipients] == [
+        ("Åsa", "åsa@exämpel.se"),
+        (None, "nyfiken@example.se"),
+    ]
+    assert [tuple(vars(each).values()) for each in response.unreachable] == [
+        (without, "no_address")
+    ]
+    with database.read_only() as session:
+        log = session.execute(select(Access.member_id, Access.purpose, Access.what)).all()
+    assert [tuple(row) for row in log] == [(member_id, "Utskick", "mail")]
+
+
+def test_people_who_are_gone_are_not_members(any_database: Database, vault: Vault) -> None:
+    database = any_database
+    left, dead, erased, merged, target = (seed_member(database, vault) for _ in range(5))
+    withdrawn, deleted, joined = (create_prospect(database, vault).id for _ in range(3))
+    for member_id in (left, erased, create_member(database, vault, prospect_id=joined).id):
+        leave(database, member_id, clock.today())
+    leave(database, dead, clock.today(), "deceased")
+    with database.transaction() as session:
+        erase_member(session, erased, lambda _: True)
+        merge_members(session, vault, merged, target, lambda _: None)
+        withdraw_prospect(session, withdrawn)
+        delete_old_prospects(session, date.max)
+    ids = (left, dead, erased, merged, withdrawn, deleted, joined, uuid4())
+
+    response = recipients(database, vault, *ids)
+
+    assert {each.person_id: each.obstacle for each in response.unreachable} == dict.fromkeys(
+        ids, "not_member"
+    )
+
+
+def test_prospect_who_joined_is_reached_as_member(database: Database, vault: Vault) -> None:
+    prospect = create_prospect(database, vault)
+    seed_member(database, vault, prospect_id=prospect.id, email="ny@example.se")
+
+    (recipient,) = recipients(database, vault, prospect.id).recipients
+
+    assert (recipient.person_id, recipient.email) == (prospect.id, "ny@example.se")

@@ -1,0 +1,158 @@
+"""Tests the marks that mail's events leave on members and prospects."""
+
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import func, select
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Invalid
+from infra.organisation.units import load_tree
+from services.membership.joining.prospects.retention import withdraw_prospect
+from services.membership.member_record.contact_marks import BouncedAddress, CallChoice
+from services.membership.member_record.identities import update_identity_indexes
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import MemberView
+from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.export import export_member
+from services.membership.register.merges import merge_members
+from services.membership.welcome.call_lists import describe_people
+from tests.membership.factories.mail import (
+    bounce,
+    bounce_of,
+    choose_calls,
+    handle_bounces,
+    recipients,
+)
+from tests.membership.factories.members import create_member, leave, seed_member
+from tests.membership.factories.prospects import create_prospect
+from tests.membership.register.correspondence.test_recipients import audience
+from tests.membership.welcome.test_call_lists import lists
+
+
+def marks(database: Database, person_id: UUID) -> set[str]:
+    """Return the marks that the call list shows for the person."""
+    with database.read_only() as session:
+        view = MemberView(session, "test", None, None, whole=False)
+        (person,) = describe_people(view, load_tree(session), "SE", [person_id], "list")
+    return {name for name in ("email_bounced", "do_not_call") if getattr(person, name)}
+
+
+def count_rows(database: Database) -> int:
+    with database.read_only() as session:
+        counts = (select(func.count()).select_from(each) for each in (BouncedAddress, CallChoice))
+        return sum(session.execute(count).scalar_one() for count in counts)
+
+
+def change_address(database: Database, vault: Vault, member_id: UUID) -> None:
+    with database.transaction() as session:
+        update_identity_indexes(session, vault, member_id, {"email": f"{uuid4()}@example.se"})
+
+
+def test_bounced_address_is_marked_and_gets_no_mail(any_database: Database, vault: Vault) -> None:
+    member_id = seed_member(any_database, vault, email="delad@example.se")
+    relative = seed_member(any_database, vault, email="delad@example.se")
+    ids = (member_id, create_prospect(any_database, vault).id)
+    bounces = [bounce_of(any_database, vault, each) for each in ids]
+
+    handle_bounces(any_database, *bounces, *bounces)
+
+    assert [marks(any_database, each) for each in ids] == [{"email_bounced"}] * 2
+    unreachable = recipients(any_database, vault, *ids).unreachable
+    assert [each.obstacle for each in unreachable] == ["bounced_before"] * 2
+    page = audience(any_database, member_ids=[member_id, relative])
+    assert (page.bounced_before, page.reachable) == ([member_id], [relative])
+
+
+def test_new_address_is_not_marked_in_either_order(database: Database, vault: Vault) -> None:
+    early, late = seed_member(database, vault), seed_member(database, vault)
+    bounce(database, vault, early)
+    late_bounce = bounce_of(database, vault, late)
+
+    for member_id in (early, late):
+        change_address(database, vault, member_id)
+    handle_bounces(database, late_bounce)
+
+    assert audience(database).reachable == sorted([early, late])
+
+
+def test_bounce_follows_join_and_merge_in_either_order(database: Database, vault: Vault) -> None:
+    for is_late in (False, True):
+        email = f"{uuid4()}@example.se"
+        prospect_id = create_prospect(database, vault, email=email).id
+        event = bounce_of(database, vault, prospect_id)
+        if not is_late:
+            handle_bounces(database, event)
+        duplicate = seed_member(database, vault, prospect_id=prospect_id, email=email)
+        target = seed_member(database, vault, email=None)
+        with database.transaction() as session:
+            merge_members(session, vault, duplicate, target, lambda _: None)
+        if is_late:
+            handle_bounces(database, event)
+
+        assert marks(database, target) == {"email_bounced"}
+
+
+def test_highest_version_of_call_choice_wins(any_database: Database, vault: Vault) -> None:
+    member_id = seed_member(any_database, vault)
+
+    choose_calls(any_database, member_id, 1, 3, 2, 3)
+    assert marks(any_database, member_id) == {"do_not_call"}
+    choose_calls(any_database, member_id, 4, 1)
+    assert marks(any_database, member_id) == set()
+
+
+def test_do_not_call_leaves_the_lists_to_call(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault, joined_on=clock.today(), paid_until=clock.today())
+    prospect_id = create_prospect(database, vault).id
+    before = {"prospects": [prospect_id], "newcomers": [member_id], "fees": [member_id]}
+    assert lists(database) == before
+
+    for person_id in (member_id, prospect_id):
+        choose_calls(database, person_id, 1)
+    assert (lists(database), marks(database, prospect_id)) == ({}, {"do_not_call"})
+
+    for person_id in (member_id, prospect_id):
+        choose_calls(database, person_id, 2)
+    assert lists(database) == before
+
+
+def test_marks_are_exported_and_stay_erased(database: Database, vault: Vault) -> None:
+    member_id, prospect_id = seed_member(database, vault), create_prospect(database, vault).id
+    bounces = [bounce_of(database, vault, each) for each in (member_id, prospect_id)]
+
+    def report() -> None:
+        handle_bounces(database, *bounces)
+        for person_id in (member_id, prospect_id, uuid4()):
+            choose_calls(database, person_id, 1)
+
+    report()
+    assert count_rows(database) == 4
+    leave(database, member_id, clock.today())
+    with database.transaction() as session:
+        exported = export_member(session, vault, member_id)["contact_marks"]
+        erase_member(session, member_id, lambda _: True)
+        withdraw_prospect(session, prospect_id)
+    report()
+
+    assert exported == [{"kind": "bounced_address"}, {"kind": "call_choice", "do_not_call": True}]
+    assert count_rows(database) == 0
+
+
+def test_prospect_with_members_id_cannot_erase_marks(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault)
+    choose_calls(database, member_id, 1)
+    create_prospect(database, vault, id=member_id)
+
+    with database.transaction() as session:
+        withdraw_prospect(session, member_id)
+
+    assert marks(database, member_id) == {"do_not_call"}
+
+
+def test_prospect_with_members_id_cannot_join(database: Database, vault: Vault) -> None:
+    # Mail would give the new member the other member's choices and unsubscribe links.
+    prospect = create_prospect(database, vault, id=create_member(database, vault).id)
+    with pytest.raises(Invalid):
+        create_member(database, vault, prospect_id=prospect.id)

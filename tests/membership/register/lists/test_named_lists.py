@@ -1,0 +1,149 @@
+"""Tests who is on each named list, and in what order."""
+
+import unicodedata
+from datetime import timedelta
+from itertools import pairwise
+from typing import Any, get_args
+from uuid import UUID, uuid4
+
+import pytest
+
+from infra import clock
+from infra.correspondence.recipients import AudienceCounts, AudienceRequest, MemberList
+from infra.database import Database
+from infra.database.paging import Page
+from infra.errors import Invalid
+from infra.organisation.units import load_tree
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.posts.models import Assignment
+from services.membership.posts.willingness import TaskConsent
+from services.membership.register.correspondence.audience import count_audience, list_audience
+from services.membership.register.lists.named_lists import (
+    MemberFilters,
+    MemberListQuery,
+    count_lists,
+    describe_members,
+    export_rows,
+    list_ids,
+    name_key,
+)
+from services.membership.welcome.calls import MemberCallRequest, record_call
+from services.membership.welcome.onboarding import Journey
+from tests.membership.factories.members import leave, seed_member
+
+BRANCH = "1280"
+
+
+def listed(database: Database, vault: Vault, **changes: Any) -> Page[UUID]:
+    with database.read_only() as session:
+        query = MemberListQuery(**{"unit": BRANCH, **changes})
+        return list_ids(session, load_tree(session), vault, query)
+
+
+def task_of(member_id: UUID, **changes: Any) -> Assignment:
+    held = {"unit": BRANCH, "role": "mentor", "first": True, "days_since_joined": 0}
+    return Assignment(id=uuid4(), member_id=member_id, started_on=clock.today(), **held, **changes)
+
+
+def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) -> None:
+    database, today = any_database, clock.today()
+    new = seed_member(database, vault, joined_on=today, paid_until=today, interests=["vård"])
+    unpaid = seed_member(database, vault, paid_until=today - timedelta(days=1), email=None)
+    came, willing, busy, former = (seed_member(database, vault) for _ in range(4))
+    seed_member(database, vault, unit="1281")
+    leave(database, former, today)
+    with database.transaction() as session:
+        session.add_all([Journey(member_id=came, first_activity_on=today), Journey(member_id=new)])
+        session.add(TaskConsent(member_id=willing, tasks=True, posts=False, consent_at=clock.now()))
+        session.add(TaskConsent(member_id=came, tasks=False, posts=True, consent_at=clock.now()))
+        session.add_all([task_of(busy), task_of(came, ended_on=today)])
+    expected = {
+        "all": {new, unpaid, came, willing, busy},
+        "new": {new},
+        "never_came": {new, unpaid, willing, busy},
+        "unpaid": {unpaid},
+        "wants_task": {willing},
+        "has_task": {busy},
+        "no_email": {unpaid},
+        "left": {former},
+    }
+
+    for name, ids in expected.items():
+        assert set(listed(database, vault, member_list=name).items) == ids, name
+    assert listed(database, vault, interest="vård").items == [new]
+    with database.read_only() as session:
+        tree = load_tree(session)
+        counts = count_lists(session, tree, MemberFilters(unit=BRANCH))
+        assert vars(counts) == {name: len(ids) for name, ids in expected.items()}
+        for name in get_args(MemberList):
+            request = AudienceRequest(units=[BRANCH], sender_unit=BRANCH, member_list=name)
+            reachable, without = expected[name] - {unpaid}, expected[name] & {unpaid}
+            assert set(list_audience(session, tree, request).reachable) == reachable, name
+            assert count_audience(session, tree, request) == AudienceCounts(
+                reachable=len(reachable), no_address=len(without), bounced_before=0
+            )
+        rows = describe_members(session, tree, vault, [unpaid, new, came], with_details=False)
+    assert [row.next_step for row in rows] == ["fee", "welcome_call", None]
+
+
+def test_next_step_is_the_first_that_is_not_done(database: Database, vault: Vault) -> None:
+    today = clock.today()
+    ids = [seed_member(database, vault, joined_on=today) for _ in range(6)]
+    days = ("introduction_completed_on", "education_completed_on", "first_activity_on")
+    with database.transaction() as session:
+        for done, member_id in enumerate(ids[1:]):
+            call = MemberCallRequest(called_on=today, answer="reached")
+            record_call(session, session.get_one(Member, member_id), call)
+            session.merge(Journey(member_id=member_id, **dict.fromkeys(days[:done], today)))
+        session.add_all([task_of(ids[0]), task_of(ids[5])])
+        rows = describe_members(session, load_tree(session), vault, ids, with_details=False)
+
+    steps = ["welcome_call", "introduction", "education", "first_activity", "first_task", "done"]
+    assert [row.next_step for row in rows] == steps
+
+
+def test_names_sort_in_swedish_order() -> None:
+    decomposed = unicodedata.normalize("NFD", "Åke")
+    names = ["Ann-Sofie", "Ann Öst", "anna", "Élise", "Erik", "Ülkü", "Zara", decomposed, "Åsa"]
+    names += ["Ärla", "Ørjan", "Östen"]
+
+    assert all(name_key(first) < name_key(second) for first, second in pairwise(names))
+
+
+def test_pages_by_name_skip_nobody_when_list_shrinks(database: Database, vault: Vault) -> None:
+    osten, asa, zara, bo = (
+        seed_member(database, vault, name=name) for name in ("Östen", "Åsa", "Zara", "Bo")
+    )
+
+    first = listed(database, vault, order="name", limit=2)
+    leave(database, zara, clock.today())
+    second = listed(database, vault, order="name", limit=2, cursor=first.next)
+
+    assert (first.items, second.items, second.next) == ([bo, zara], [asa, osten], None)
+
+
+@pytest.mark.parametrize(
+    "change", [{"unit": "skane"}, {"cursor": "Åsa"}, {"cursor": str(UUID(int=1, version=4))}]
+)
+def test_name_order_refuses_large_unit_and_unknown_cursor(
+    database: Database, vault: Vault, change: dict[str, str]
+) -> None:
+    with pytest.raises(Invalid) as refusal:
+        listed(database, vault, order="name", **change)
+
+    assert set(refusal.value.errors) == {"order" if "unit" in change else "cursor"}
+
+
+def test_export_refuses_too_many_members(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("services.membership.register.lists.named_lists.MAX_EXPORTED_MEMBERS", 1)
+    for unit in (BRANCH, "1281"):
+        seed_member(database, vault, unit=unit)
+
+    with database.read_only() as session:
+        tree = load_tree(session)
+        assert len(export_rows(session, tree, vault, MemberListQuery(unit=BRANCH))) == 1
+        with pytest.raises(Invalid):
+            export_rows(session, tree, vault, MemberListQuery(unit="skane"))

@@ -1,0 +1,79 @@
+"""Tests which districts are published separately, and when counts are updated."""
+
+from infra.security.cell_suppression import Numbers
+from services.membership.register.segments.published_numbers import (
+    Cell,
+    Publication,
+    PublishedNumbers,
+)
+
+EARLIER, RECRUITED = Cell("earlier", "union_active"), Cell("recruited", "union_active")
+NumbersByDistrict = dict[str, Numbers]
+
+
+def counted(
+    earlier: NumbersByDistrict, recruited: NumbersByDistrict | None = None
+) -> dict[Cell, NumbersByDistrict]:
+    """Build the input for `Publication.update` from the counts, adding district totals."""
+    cells = {EARLIER: earlier, RECRUITED: recruited or {}}
+    everybody: dict[Cell, NumbersByDistrict] = {
+        Cell(cell.population, ""): {code: (sum(parts),) for code, parts in numbers.items()}
+        for cell, numbers in cells.items()
+    }
+    return everybody | cells
+
+
+def test_published_district_numbers_can_be_stored_and_reloaded() -> None:
+    publication = Publication()
+    publication.update(counted({"a": (600, 600), "b": (300, 600)}))
+
+    stored = Publication(PublishedNumbers(**row) for row in publication.rows())
+
+    assert stored.sums("a", EARLIER) == (600, 600)
+
+
+def test_suppressed_count_stays_suppressed_when_new_recruits_join() -> None:
+    publication = Publication()
+    publication.update(counted({"a": (4, 20)}))
+
+    publication.update(counted({"a": (5, 20)}, recruited={"a": (24, 24)}))
+
+    assert publication.sums("SE", RECRUITED) == (24, 24)
+    assert publication.sums("SE", EARLIER) == ()
+
+
+def test_large_district_with_small_segment_is_not_published_separately() -> None:
+    numbers = {"a": (600, 600), "b": (4, 1200), "c": (600, 600)}
+    publication = Publication(
+        PublishedNumbers(**EARLIER._asdict(), district=code, alone=code == "a", numbers=list(parts))
+        for code, parts in numbers.items()
+    )
+
+    publication.update(counted(numbers))
+
+    assert publication.sums("a", EARLIER) == (600, 600)
+    assert publication.sums("b", EARLIER) == publication.sums("c", EARLIER) == ()
+
+
+def test_count_is_suppressed_if_its_increase_reveals_union_membership() -> None:
+    """A count is only suppressed up to 4, so an attacker knows that it was at most 4.
+
+    If ten members then join and 14 is published, all ten must be trade union members.
+    """
+    for current, published in (((14, 18), ()), ((13, 19), (13, 19))):
+        publication = Publication()
+        publication.update(counted({"a": (4, 18)}))
+
+        publication.update(counted({"a": current}))
+
+        assert publication.sums("SE", EARLIER) == published
+
+
+def test_recruits_count_as_earlier_members_in_new_year() -> None:
+    publication = Publication()
+    publication.update(counted({"a": (30, 70)}, recruited={"a": (10, 20), "b": (6, 9)}))
+
+    publication.begin_year()
+
+    assert publication.sums("SE", EARLIER) == (46, 99)
+    assert ("SE", "union_active", 46) in publication.counts()

@@ -1,0 +1,371 @@
+"""Tests the daily count of members per segment, including small-cell suppression."""
+
+from collections import Counter
+from contextlib import AbstractContextManager
+from dataclasses import asdict, replace
+from datetime import UTC, date, datetime, timedelta
+from typing import Any
+from uuid import UUID
+
+import pytest
+from sqlalchemy import func, select
+
+from infra import context
+from infra.database import Database
+from infra.database.queries import get_row
+from infra.organisation.units import load_tree
+from services.membership.member_record.member import Member, UnionRequest
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.register.joins import join_all
+from services.membership.register.memberships import (
+    LeaveRequest,
+    TransferRequest,
+    end_membership,
+    transfer_member,
+)
+from services.membership.register.segments import published_numbers
+from services.membership.register.segments.counting import (
+    SegmentCount,
+    Tally,
+    begin_run,
+    finish_run,
+    holders_of_posts,
+    next_members,
+    segments_of_unit,
+    store_counts,
+)
+from services.membership.register.segments.published_numbers import Cell
+from tests.membership.factories.members import Row, clear_published, join_request, published_events
+from tests.membership.factories.prospects import ask_prospect, create_prospect
+
+TODAY = date(2025, 6, 1)
+NOW = datetime(2025, 6, 1, 1, tzinfo=UTC)
+YOUNG = {"birth_date": date(1995, 6, 2)}
+OLD = {"birth_date": date(1995, 6, 1)}
+ACTIVE = UnionRequest(organisation="Kommunal", official=False, consent_at=NOW)
+OFFICIAL = replace(ACTIVE, official=True)
+THIS_YEAR = {"joined_on": date(2025, 1, 1)}
+
+
+BRANCHES = ("1280", "1281", "1282", "1283", "1284")
+"""Branches of one district."""
+
+
+def join(database: Database, vault: Vault, times: int, **changes: Any) -> list[Any]:
+    """Create identical members in each test branch. `times` is the number per branch.
+
+    Pass `unit=` to create them in that unit only.
+    """
+    units = [changes.pop("unit")] if "unit" in changes else BRANCHES
+    with database.transaction() as session:
+        requests = [
+            join_request(**{"birth_date": None, "unit": unit, **changes})
+            for unit in units
+            for _ in range(times)
+        ]
+        outcomes = join_all(session, lock_tree(session), requests, vault)
+    assert all(outcome.created for outcome in outcomes)
+    return [outcome.thing for outcome in outcomes]
+
+
+def tallied(database: Database, vault: Vault, today: date = TODAY, limit: int = 7) -> Tally:
+    """Return a Tally of all members and prospects. `limit` is the page size for members."""
+    with database.read_only() as session:
+        tally, after = Tally(today, 30, holders_of_posts(session)), UUID(int=0)
+        while result := next_members(session, after, limit):
+            tally.count(result, vault)
+            after = result[-1].id
+        tally.count_prospects(session, load_tree(session))
+    return tally
+
+
+def working_for(unit: str) -> AbstractContextManager[None]:
+    """Run the enclosed code as a caller with a token for `unit`."""
+    return context.working_on(context.current().of("an office", unit))
+
+
+def begin(database: Database, today: date = TODAY, now: datetime = NOW) -> int | None:
+    """Start a segment count run."""
+    with database.transaction() as session:
+        return begin_run(session, today, now)
+
+
+def complete(database: Database, vault: Vault, run: int | None, today: date = TODAY) -> bool:
+    """Complete a run that has been started."""
+    assert run is not None
+    with database.transaction() as session:
+        tree, tally = load_tree(session), tallied(database, vault, today)
+        for rows in tally.word_rows(tree):
+            store_counts(session, run, rows)
+        return finish_run(session, run, today, tally.numbers(tree))
+
+
+def count(database: Database, vault: Vault, today: date = TODAY) -> None:
+    """Run the full segment count for one day."""
+    now = datetime(today.year, today.month, today.day, 1, tzinfo=UTC)
+    assert complete(database, vault, begin(database, today, now), today)
+
+
+def shown(database: Database, unit: str = "SE") -> Row:
+    """Return the unit's segment counts as a dict."""
+    with database.read_only() as session:
+        counts = asdict(segments_of_unit(session, unit))
+    for kind in ("interests", "competences"):
+        counts[kind] = {row["word"]: row["count"] for row in counts[kind]}
+    return counts
+
+
+def facts(database: Database) -> dict[tuple[str, str], int]:
+    """Return the counts from `segment_counted` events, keyed by unit and segment."""
+    return {
+        (data["unit"], data["segment"]): data["count"]
+        for name, data in published_events(database)
+        if name == "segment_counted"
+    }
+
+
+def test_counts_are_empty_before_first_run(database: Database) -> None:
+    assert shown(database) == {
+        "unit": "SE",
+        "counted_on": None,
+        "young": None,
+        "union_active": None,
+        "union_official": None,
+        "not_yet_asked": None,
+        "interests": {},
+        "competences": {},
+    }
+
+
+def test_every_segment_is_counted_for_the_party(database: Database, vault: Vault) -> None:
+    join(database, vault, 2, **YOUNG)
+    join(database, vault, 2, **OLD, interests=["skola", "vård"], competences=["ekonomi"])
+    join(database, vault, 3, union=ACTIVE, interests=["skola"])
+    join(database, vault, 4, union=OFFICIAL)
+    for _ in range(5):
+        create_prospect(database, vault)
+    ask_prospect(database, create_prospect(database, vault).id, date(2024, 4, 1))
+
+    count(database, vault)
+
+    words = {"interests": {"skola": 25, "vård": 10}, "competences": {"ekonomi": 10}}
+    counted = {"counted_on": TODAY, "not_yet_asked": 5, **words}
+    segments = {"young": 10, "union_active": 35, "union_official": 20}
+    assert shown(database) == {"unit": "SE", **segments, **counted}
+    # A small district is not published separately, and only contributes to the party's counts.
+    assert shown(database, "skane") == {"unit": "skane", **dict.fromkeys(segments), **counted}
+    branch = shown(database, "1280")
+    assert (branch["young"], branch["interests"]) == (None, {"skola": 5})
+
+
+def test_results_are_broken_down_by_district_not_by_branch(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(published_numbers, "MIN_MEMBERS", 40)
+    join(database, vault, 10)
+    join(database, vault, 3, **YOUNG)
+    for unit in ("0114", "0115", "0117", "0120"):
+        join(database, vault, 7, unit=unit)
+        join(database, vault, 3, unit=unit, **YOUNG)
+
+    count(database, vault)
+
+    units = ("SE", "skane", "1280", "0114")
+    assert {unit: shown(database, unit)["young"] for unit in units} == {
+        "SE": 27,
+        "skane": 15,
+        "1280": None,
+        "0114": None,
+    }
+    assert facts(database) == {("SE", "young"): 27, ("skane", "young"): 15}
+
+
+def test_segment_is_suppressed_if_very_small_or_nearly_universal(
+    database: Database, vault: Vault
+) -> None:
+    join(database, vault, 4, unit="1280", **YOUNG, union=ACTIVE)
+    join(database, vault, 5, union=ACTIVE)
+
+    count(database, vault)
+
+    result = shown(database)
+    assert (result["young"], result["union_active"]) == (None, None)
+    assert facts(database) == {}
+
+
+def test_members_registered_by_branch_token_are_counted(database: Database, vault: Vault) -> None:
+    with working_for("1280"):
+        join(database, vault, 5, unit="1280")
+        join(database, vault, 5, unit="1280", union=ACTIVE)
+
+    count(database, vault)
+
+    assert shown(database)["union_active"] == 5
+
+
+def test_former_members_are_not_counted(database: Database, vault: Vault) -> None:
+    join(database, vault, 5)
+    young = join(database, vault, 3, **YOUNG)
+    with database.transaction() as session:
+        for member in young[:4]:
+            end_membership(session, member.id, LeaveRequest(left_on=TODAY, reason="unpaid"))
+
+    count(database, vault)
+
+    assert shown(database)["young"] == 11
+
+
+@pytest.mark.parametrize(
+    ("number", "young"),
+    [
+        ("199506021234", 10),
+        ("199506011234", None),
+        ("199506621234", 10),
+        ("199506611234", None),
+        (None, None),
+    ],
+)
+def test_personal_number_determines_age_when_birth_date_is_missing(
+    database: Database, vault: Vault, number: str | None, young: int | None
+) -> None:
+    join(database, vault, 4)
+    ten = join(database, vault, 2)
+    with database.transaction() as session:
+        for joined in ten:
+            personal = {**vault.decrypt(joined.personal), "personal_number": number}
+            get_row(session, Member, joined.id).personal = vault.encrypt(personal)
+
+    count(database, vault)
+
+    assert shown(database)["young"] == young
+
+
+def test_tally_is_independent_of_page_size(database: Database, vault: Vault) -> None:
+    join(database, vault, 3, interests=["skola"])
+    join(database, vault, 2, **YOUNG)
+    with database.read_only() as session:
+        tree = load_tree(session)
+    tallies = [tallied(database, vault, limit=limit) for limit in (1, 4, 17, 100)]
+
+    assert tallies[0].numbers(tree)[Cell("earlier", "young")]["skane"] == (10, 15)
+    assert all(tally.numbers(tree) == tallies[0].numbers(tree) for tally in tallies)
+    words = [list(tally.word_rows(tree)) for tally in tallies]
+    assert words[0]
+    assert all(rows == words[0] for rows in words)
+
+
+def test_members_recruited_this_year_are_counted_separately(
+    database: Database, vault: Vault
+) -> None:
+    join(database, vault, 5, joined_on=date(2024, 12, 31))
+    join(database, vault, 2, joined_on=date(2024, 12, 31), **YOUNG)
+    join(database, vault, 3, **THIS_YEAR)
+    join(database, vault, 2, **THIS_YEAR, **YOUNG)
+    with database.transaction() as session:
+        clear_published(session)
+
+    count(database, vault)
+
+    assert facts(database) == {("SE", "young"): 20, ("SE", "young_recruited"): 10}
+    assert published_events(database)[0][1]["on"] == "2025-06-01"
+
+
+def test_rejoining_within_same_year_does_not_count_as_recruitment(
+    database: Database, vault: Vault
+) -> None:
+    join(database, vault, 5, **THIS_YEAR)
+    join(database, vault, 5, joined_on=date(2024, 12, 31), **OLD)
+    back = join(database, vault, 4, **THIS_YEAR, **YOUNG)
+    with database.transaction() as session:
+        for member, left_on in zip(back, [date(2025, 1, 1), date(2024, 1, 1)] * 10, strict=True):
+            get_row(session, Member, member.id).previous_left_on = left_on
+
+    count(database, vault)
+
+    assert facts(database) == {("SE", "young"): 20, ("SE", "young_recruited"): 10}
+
+
+def test_segments_are_counted_only_once_per_day(database: Database, vault: Vault) -> None:
+    join(database, vault, 4)
+    join(database, vault, 2, **YOUNG)
+    count(database, vault)
+
+    assert begin(database) is None
+    assert begin(database, TODAY - timedelta(days=1)) is None
+    assert Counter(name for name, _ in published_events(database))["segment_counted"] == 1
+
+
+def test_published_count_changes_only_after_enough_members_join(
+    database: Database, vault: Vault
+) -> None:
+    born = {"birth_date": date(2000, 1, 1)}
+    join(database, vault, 4)
+    join(database, vault, 2, **born)
+    count(database, vault)
+    join(database, vault, 1, unit="1280", **born)
+
+    count(database, vault, TODAY + timedelta(days=1))
+    assert (shown(database)["young"], shown(database)["counted_on"]) == (10, date(2025, 6, 2))
+    join(database, vault, 3)
+    join(database, vault, 2, **born)
+
+    count(database, vault, TODAY + timedelta(days=2))
+    assert shown(database)["young"] == 21
+    with database.read_only() as session:
+        assert session.scalar(select(func.count(func.distinct(SegmentCount.run)))) == 1
+
+
+def test_members_recruited_last_year_are_still_included_in_total(
+    database: Database, vault: Vault
+) -> None:
+    join(database, vault, 3, **THIS_YEAR)
+    join(database, vault, 2, **THIS_YEAR, birth_date=date(2000, 1, 1))
+    count(database, vault)
+    assert facts(database) == {("SE", "young"): 10, ("SE", "young_recruited"): 10}
+    with database.transaction() as session:
+        clear_published(session)
+
+    count(database, vault, date(2026, 1, 1))
+
+    assert facts(database) == {("SE", "young"): 10}
+
+
+def test_second_run_cannot_start_until_first_has_timed_out(
+    database: Database, vault: Vault
+) -> None:
+    join(database, vault, 4)
+    join(database, vault, 2, **YOUNG)
+
+    first = begin(database)
+    assert begin(database, now=NOW + timedelta(minutes=14)) is None
+    second = begin(database, now=NOW + timedelta(minutes=16))
+    assert complete(database, vault, first) is False
+    assert shown(database)["young"] is None
+    assert complete(database, vault, second) is True
+    assert shown(database)["young"] == 10
+    assert len(facts(database)) == 1
+
+
+def test_run_does_not_start_without_members(database: Database) -> None:
+    assert begin(database) is None
+
+
+def test_published_count_is_unaffected_by_transfers_between_branches(
+    database: Database, vault: Vault
+) -> None:
+    join(database, vault, 9)
+    moving = join(database, vault, 24, unit="1280")
+    moving += join(database, vault, 24, unit="1280", union=ACTIVE)
+    join(database, vault, 9, union=ACTIVE)
+    count(database, vault)
+    assert shown(database)["union_active"] == 69
+
+    with database.transaction() as session:
+        tree = lock_tree(session)
+        for number, member in enumerate(moving):
+            request = TransferRequest(unit=BRANCHES[1 + number % 4], on=TODAY)
+            transfer_member(session, tree, member.id, request)
+    join(database, vault, 1, unit="1281", union=ACTIVE)
+    count(database, vault, TODAY + timedelta(days=1))
+    assert shown(database)["union_active"] == 69

@@ -1,0 +1,176 @@
+"""Tests that every change of address is stored, reported, and later forgotten."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select, update
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Forbidden, NotFound
+from services.membership.member_record.access_log import Access
+from services.membership.member_record.contact_marks import BouncedAddress
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.privacy.export import export_member
+from services.membership.register.addresses import (
+    RETENTION,
+    AddressChange,
+    AddressResponse,
+    delete_old_addresses,
+    read_address,
+)
+from services.membership.register.correspondence.recipients import get_former_address
+from tests.membership.factories.changes import Changes
+from tests.membership.factories.members import Row, published_events
+from tests.membership.factories.officers import acting, as_system
+
+OLD, NEW = "gammal@example.se", "ny@example.se"
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Changes:
+    return Changes(database, vault)
+
+
+def reported(do: Changes) -> list[Row]:
+    return [data for name, data in published_events(do.database) if name == "address_changed"]
+
+
+def former_address(do: Changes, event: Row) -> str:
+    with do.database.transaction() as session:
+        change_id = UUID(event["change_id"])
+        return get_former_address(session, do.vault, change_id, "service:mail").recipient.email
+
+
+def address(do: Changes, member_id: UUID) -> AddressResponse:
+    with do.database.transaction() as session:
+        return read_address(session, do.vault, session.get_one(Member, member_id), "a chair")
+
+
+def exported(do: Changes, member_id: UUID) -> Any:
+    with do.database.read_only() as session:
+        return export_member(session, do.vault, member_id)["address_changes"]
+
+
+WAYS: dict[str, Callable[[Changes, UUID], object]] = {
+    "edit": lambda do, member_id: do.edit(member_id, email=NEW),
+    "import": lambda do, member_id: do.apply_row(member_id, email=NEW),
+    "merge": lambda do, member_id: do.merge(member_id, do.join(email=NEW)),
+}
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_change_names_its_author_and_reaches_the_old_address(do: Changes, way: str) -> None:
+    member_id, registrar = do.join(email=OLD), do.join(name="Rut Register")
+
+    with acting(registrar, "1280", "registrar"):
+        WAYS[way](do, member_id)
+
+    (event,) = reported(do)
+    remaining = UUID(event["member_id"])
+    now = address(do, remaining)
+    assert (now.email, now.set_in) == (NEW, way)
+    assert (now.set_by, now.set_by_name) == ("person", "Rut Register")
+    do.leave(remaining)
+    assert (event["had_address"], former_address(do, event)) == (True, OLD)
+
+
+def test_same_address_is_no_change(do: Changes) -> None:
+    member_id = do.join(email=OLD)
+
+    do.edit(member_id, email=OLD.upper(), name="Nytt Namn")
+    do.merge(do.join(email=OLD), member_id)
+    do.merge(do.join(email=None), member_id)
+
+    assert reported(do) == []
+
+
+def test_voided_merge_leaves_nothing_of_the_other_address(do: Changes) -> None:
+    duplicate, target = do.join(email=OLD), do.join(email=None)
+
+    do.merge(duplicate, target)
+    do.void_merge(duplicate)
+
+    assert [each["had_address"] for each in reported(do)] == [False, True]
+    assert [each["former"] for each in exported(do, target)] == [None, None]
+
+
+def test_old_address_is_exported_until_it_is_forgotten(do: Changes) -> None:
+    old, recent = (do.join(name=name, email=OLD) for name in ("Bo Ek", "Li Al"))
+    for member_id in (old, recent):
+        do.edit(member_id, email=None)
+
+    with do.database.transaction() as session:
+        of_old = update(AddressChange).where(AddressChange.member_id == old)
+        session.execute(of_old.values(at=clock.now() - RETENTION - timedelta(minutes=1)))
+        delete_old_addresses(session)
+
+    assert [each["former"] for each in exported(do, old)] == [None]
+    assert [each["former"] for each in exported(do, recent)] == [{"name": "Li Al", "email": OLD}]
+    with pytest.raises(NotFound):
+        former_address(do, reported(do)[0])
+
+
+def test_erasure_removes_the_changes_of_merged_records_too(do: Changes) -> None:
+    duplicate, member_id = do.join(email=OLD), do.join()
+    do.edit(duplicate, email=NEW)
+    do.merge(duplicate, member_id)
+    assert len(exported(do, member_id)) == 2
+
+    do.leave(member_id)
+    do.erase(member_id)
+
+    assert exported(do, member_id) == []
+
+
+def test_unchanged_address_names_who_registered_it(do: Changes) -> None:
+    officer = do.join(name="Vera Välkommen")
+    with acting(officer, "1280", "welcome_officer"):
+        member_id = do.join(email=OLD)
+    with as_system("membership:join"):
+        spouse = do.join(email=OLD)
+    with do.database.transaction() as session:
+        session.add(BouncedAddress(person_id=spouse, email_mark=do.vault.index("email", OLD)))
+
+    first, second = address(do, member_id), address(do, spouse)
+
+    assert (first.set_in, first.set_at, first.set_by_name) == (
+        "registration",
+        None,
+        "Vera Välkommen",
+    )
+    assert (second.set_by, second.set_by_name) == ("system", None)
+    assert [(each.is_shared, each.has_bounced) for each in (first, second)] == [
+        (True, False),
+        (True, True),
+    ]
+    with do.database.read_only() as session:
+        assert set(session.scalars(select(Access.member_id))) == {officer, member_id, spouse}
+
+
+def test_protected_people_stay_hidden_from_other_units(do: Changes) -> None:
+    hidden, member_id = do.join(protected=True, email=OLD), do.join()
+    with acting(hidden, "1280", "registrar"):
+        do.edit(member_id, email=OLD)
+
+    with acting(uuid4(), "skane", "chair"):
+        shown = address(do, member_id)
+        with pytest.raises(Forbidden):
+            address(do, hidden)
+
+    assert (shown.set_by, shown.set_by_name, shown.is_shared) == ("person", None, False)
+
+
+def test_other_units_cannot_take_a_protected_members_address(do: Changes) -> None:
+    hidden = do.join(protected=True, email=OLD)
+
+    with acting(uuid4(), "SE", "chair"), pytest.raises(Forbidden, match="own unit"):
+        do.edit(hidden, email="min@example.se")
+
+    for number, (who, unit) in enumerate([(uuid4(), "1280"), (hidden, "skane")]):
+        with acting(who, unit, "registrar"):
+            do.edit(hidden, email=f"ny{number}@example.se")

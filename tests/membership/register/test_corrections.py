@@ -1,0 +1,279 @@
+"""Tests for correcting memberships and undoing a member's departure."""
+
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID
+
+import pytest
+
+from infra import clock
+from infra.database import Database
+from infra.database.queries import get_row
+from infra.errors import Conflict, Forbidden, Invalid
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.posts.assignments import lock_open_assignments
+from services.membership.posts.mentorships import lock_open_mentorships
+from services.membership.register.corrections import (
+    CorrectionRequest,
+    correct_membership,
+    void_leave,
+)
+from services.membership.register.memberships import RejoinRequest, rejoin_member
+from tests.membership.factories.assignments import (
+    STARTED,
+    assignment_request,
+    create_assignment,
+    create_mentorship,
+    elected_post_request,
+    mentorship_request,
+    seed_mentor,
+)
+from tests.membership.factories.members import (
+    JOINED,
+    clear_outbox,
+    leave,
+    published_events,
+    seed_member,
+    transfer,
+)
+
+LEFT = date(2024, 9, 1)
+LATER = date(2024, 10, 1)
+
+
+def stay(
+    database: Database, member_id: UUID, left_on: date = LEFT, reach: Any = str
+) -> dict[UUID, str]:
+    """Undo a member's departure.
+
+    Returns the assignments and mentorships that could not be reopened, as {id: reason}.
+    """
+    with database.transaction() as session:
+        row = get_row(session, Member, member_id, lock=True)
+        return void_leave(session, lock_tree(session), row, left_on, reach)
+
+
+def correct(database: Database, member_id: UUID, **changes: Any) -> Member:
+    with database.transaction() as session:
+        row = get_row(session, Member, member_id, lock=True)
+        correct_membership(session, lock_tree(session), row, CorrectionRequest(**changes))
+        return row
+
+
+def rejoin(database: Database, member_id: UUID, unit: str = "1280") -> None:
+    with database.transaction() as session:
+        request = RejoinRequest(unit=unit, joined_on=LATER, source="digital")
+        rejoin_member(session, lock_tree(session), member_id, request)
+
+
+def event_names(database: Database) -> list[str]:
+    return [name for name, _ in published_events(database)]
+
+
+def test_undoing_departure_restores_membership_and_roles(database: Database, vault: Vault) -> None:
+    holder, mentee = seed_mentor(database, vault), seed_member(database, vault)
+    post = elected_post_request(holder)
+    create_assignment(database, post)
+    create_mentorship(database, mentorship_request(holder, mentee))
+    leave(database, holder, LEFT)
+    clear_outbox(database)
+
+    assert stay(database, holder) == {}
+
+    with database.transaction() as session:
+        row = get_row(session, Member, holder)
+        assert (row.status, row.left_on, row.reason) == ("member", None, None)
+        assert post.id in {each.id for each in lock_open_assignments(session, holder)}
+        assert len(lock_open_mentorships(session, mentee)) == 1
+    facts = published_events(database)
+    assert [name for name, _ in facts][:2] == ["membership_voided", "member_joined"]
+    assert sorted(event_names(database)[2:]) == sorted(
+        ["assignment_voided", "assignment_started"] * 2
+        + ["mentorship_voided", "mentorship_started"]
+    )
+    assert (facts[0][1]["left_on"], facts[0][1]["revision"]) == (str(LEFT), 1)
+    clear_outbox(database)
+    assert stay(database, holder) == {}
+    assert published_events(database) == []
+
+
+def test_undoing_departure_does_not_restore_post_held_by_successor(
+    database: Database, vault: Vault
+) -> None:
+    former, successor = seed_member(database, vault), seed_member(database, vault)
+    post, task = elected_post_request(former), assignment_request(former)
+    create_assignment(database, post)
+    create_assignment(database, task)
+    leave(database, former, LEFT)
+    create_assignment(database, elected_post_request(successor, started_on=LATER))
+
+    refusals = stay(database, former)
+
+    assert list(refusals) == [post.id]
+    assert "Another member holds this post" in refusals[post.id]
+    with database.transaction() as session:
+        assert [each.id for each in lock_open_assignments(session, former)] == [task.id]
+
+
+def test_undoing_earlier_departure_combines_two_memberships(
+    database: Database, vault: Vault
+) -> None:
+    holder = seed_member(database, vault)
+    create_assignment(database, assignment_request(holder))
+    leave(database, holder, LEFT)
+    rejoin(database, holder, "1281")
+    clear_outbox(database)
+
+    stay(database, holder)
+
+    with database.transaction() as session:
+        row = get_row(session, Member, holder)
+        assert (row.joined_unit, row.joined_on, row.unit) == ("1280", JOINED, "1281")
+        assert (row.previous_left_on, row.moved_on) == (None, LATER)
+    assert event_names(database)[:4] == [
+        "membership_voided",
+        "membership_voided",
+        "member_joined",
+        "member_transferred",
+    ]
+
+
+def test_undoing_departure_requires_access_to_previous_unit(
+    database: Database, vault: Vault
+) -> None:
+    holder = seed_member(database, vault)
+    leave(database, holder, LEFT)
+    rejoin(database, holder, "1281")
+
+    def reach(unit: str) -> None:
+        if unit != "1281":
+            raise Forbidden
+
+    with pytest.raises(Forbidden):
+        stay(database, holder, reach=reach)
+
+
+def test_undoing_departure_with_wrong_date_is_rejected(database: Database, vault: Vault) -> None:
+    former = seed_member(database, vault)
+    leave(database, former, LEFT)
+
+    with pytest.raises(Invalid) as refused:
+        stay(database, former, LATER)
+
+    assert set(refused.value.errors) == {"left_on"}
+
+
+def test_leaving_date_and_reason_can_be_corrected(database: Database, vault: Vault) -> None:
+    former = seed_member(database, vault)
+    create_assignment(database, assignment_request(former))
+    leave(database, former, LEFT)
+    clear_outbox(database)
+
+    corrected = correct(database, former, left_on=LATER, reason="death")
+
+    assert (corrected.left_on, corrected.reason) == (LATER, "death")
+    facts = dict(published_events(database))
+    assert facts["membership_voided"]["reason"] == "own_request"
+    assert (facts["member_left"]["left_on"], facts["member_left"]["reason"]) == (
+        str(LATER),
+        "death",
+    )
+    assert facts["assignment_ended"]["ended_on"] == str(LATER)
+
+
+def test_join_date_and_unit_can_be_corrected(database: Database, vault: Vault) -> None:
+    newcomer = seed_member(database, vault)
+    create_assignment(database, assignment_request(newcomer, unit="skane"))
+    clear_outbox(database)
+    joined_on = JOINED - timedelta(days=10)
+
+    corrected = correct(database, newcomer, joined_on=joined_on, unit="1281", source="union")
+
+    assert (corrected.joined_on, corrected.unit) == (joined_on, "1281")
+    facts = dict(published_events(database))
+    assert (facts["membership_voided"]["unit"], facts["member_joined"]["unit"]) == ("1280", "1281")
+    assert facts["member_joined"]["revision"] == 1
+    days = (STARTED - joined_on).days
+    assert facts["assignment_voided"]["days_since_joined"] == days - 10
+    assert facts["assignment_started"]["days_since_joined"] == days
+    clear_outbox(database)
+    correct(database, newcomer, joined_on=joined_on, unit="1281", source="union")
+    assert published_events(database) == []
+
+
+def test_first_transfer_is_updated_when_original_unit_is_corrected(
+    database: Database, vault: Vault
+) -> None:
+    moved = seed_member(database, vault)
+    transfer(database, moved, "1281", LEFT)
+    clear_outbox(database)
+
+    corrected = correct(database, moved, unit="0114")
+
+    assert (corrected.joined_unit, corrected.unit) == ("0114", "1281")
+    assert dict(published_events(database))["member_transferred"]["from_unit"] == "0114"
+
+
+@pytest.mark.parametrize(
+    ("changes", "field"),
+    [
+        ({"joined_on": clock.today() + timedelta(days=1)}, "joined_on"),
+        ({"joined_on": STARTED + timedelta(days=1)}, "joined_on"),
+        ({"unit": "skane"}, "unit"),
+        ({"reason": "death"}, "reason"),
+        ({"left_on": LEFT}, "left_on"),
+    ],
+)
+def test_invalid_correction_error_names_the_field(
+    database: Database, vault: Vault, changes: dict[str, Any], field: str
+) -> None:
+    holder = seed_member(database, vault)
+    create_assignment(database, assignment_request(holder))
+    clear_outbox(database)
+
+    with pytest.raises(Invalid) as refused:
+        correct(database, holder, **changes)
+
+    assert set(refused.value.errors) == {field}
+    assert published_events(database) == []
+
+
+def test_unit_cannot_be_corrected_while_member_holds_elected_post(
+    database: Database, vault: Vault
+) -> None:
+    holder = seed_member(database, vault)
+    create_assignment(database, elected_post_request(holder))
+
+    with pytest.raises(Conflict, match="End or void them first"):
+        correct(database, holder, unit="1281")
+
+
+def test_imported_former_member_is_not_published_until_reinstated(
+    database: Database, vault: Vault
+) -> None:
+    imported = seed_member(database, vault, left_on=LEFT, reason="unpaid")
+
+    correct(database, imported, reason="death")
+    assert published_events(database) == []
+    stay(database, imported)
+
+    assert event_names(database) == ["member_joined"]
+
+
+def test_imported_past_membership_is_not_published_after_correction(
+    database: Database, vault: Vault
+) -> None:
+    imported = seed_member(database, vault, left_on=LEFT, reason="unpaid")
+    rejoin(database, imported)
+    leave(database, imported, LATER)
+    clear_outbox(database)
+
+    correct(database, imported, reason="death")
+    stay(database, imported, LATER)
+
+    joins = [
+        data["joined_on"] for name, data in published_events(database) if name == "member_joined"
+    ]
+    assert joins == [str(LATER)] * 2

@@ -1,0 +1,185 @@
+"""Tests for listing and dismissing pairs of probable duplicates."""
+
+from dataclasses import replace
+from datetime import date
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.errors import Forbidden, Invalid
+from infra.validation.query_strings import UnitPageQuery
+from services.membership.member_record.identities import erase_identity_indexes
+from services.membership.member_record.member import MemberRequest
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.register.duplicates import (
+    MAX_SHARING,
+    REASONS,
+    DifferentRequest,
+    dismiss_duplicate,
+    list_duplicates,
+)
+from services.membership.register.joins import join_all
+from services.membership.register.memberships import LeaveRequest, end_membership
+from tests.membership.factories.members import join_request, personal_number_of
+
+FAMILY = {"email": "familjen@example.se"}
+ANYWHERE = str
+
+
+def join_all_in(session: Session, vault: Vault, *requests: MemberRequest) -> list[UUID]:
+    """Register the members and return their sorted ids."""
+    outcomes = join_all(session, lock_tree(session), requests, vault)
+    assert all(outcome.created for outcome in outcomes)
+    return sorted(outcome.id for outcome in outcomes)
+
+
+def duplicate_pairs(session: Session, unit: str = "SE", limit: int = 100) -> list[tuple[Any, ...]]:
+    """Return (first id, second id, reasons) for each probable duplicate pair in the unit."""
+    rows: list[tuple[Any, ...]] = []
+    query = UnitPageQuery(unit=unit, limit=limit, cursor=None)
+    tree = lock_tree(session)
+    while True:
+        page = list_duplicates(session, tree, query)
+        assert len(page.items) <= limit
+        for pair in page.items:
+            reasons = [name for name in REASONS if getattr(pair, name)]
+            rows.append((pair.first, pair.second, reasons))
+        if page.next is None:
+            return rows
+        query = replace(query, cursor=page.next)
+
+
+@pytest.mark.parametrize(
+    ("same", "reason"),
+    [
+        ({"email": "familjen@example.se"}, "email"),
+        ({"phone": "+4681234567"}, "phone"),
+        ({"name": "Anna Andersson", "birth_date": date(1980, 1, 2)}, "name_and_birth_date"),
+    ],
+)
+def test_members_with_matching_details_are_listed_as_duplicates(
+    session: Session, vault: Vault, same: dict[str, Any], reason: str
+) -> None:
+    first, second = join_all_in(session, vault, join_request(**same), join_request(**same))
+    join_all_in(
+        session, vault, join_request(), join_request(name="Anna Andersson", birth_date=None)
+    )
+
+    assert duplicate_pairs(session) == [(first, second, [reason])]
+
+
+def test_duplicate_check_derives_birth_date_from_personal_number(
+    session: Session, vault: Vault
+) -> None:
+    by_number = {"birth_date": None, "personal_number": personal_number_of("19800102")}
+    requests = join_request(name="Anna Andersson"), join_request(name="Anna Andersson", **by_number)
+    first, second = join_all_in(session, vault, *requests)
+
+    assert duplicate_pairs(session) == [(first, second, ["name_and_birth_date"])]
+
+
+def test_pair_is_listed_once_with_all_reasons(session: Session, vault: Vault) -> None:
+    same = {**FAMILY, "phone": "+4681234567"}
+    first, second = join_all_in(session, vault, join_request(**same), join_request(**same))
+
+    assert duplicate_pairs(session) == [(first, second, ["email", "phone"])]
+
+
+def test_three_duplicates_give_three_pairs_at_any_page_size(session: Session, vault: Vault) -> None:
+    one, two, three = join_all_in(session, vault, *(join_request(**FAMILY) for _ in range(3)))
+
+    pairs = [(one, two, ["email"]), (one, three, ["email"]), (two, three, ["email"])]
+    for limit in (1, 2, 3, 100):
+        assert duplicate_pairs(session, limit=limit) == pairs
+
+
+def test_contact_details_shared_by_too_many_members_are_ignored(
+    session: Session, vault: Vault
+) -> None:
+    join_all_in(session, vault, *(join_request(**FAMILY) for _ in range(MAX_SHARING)))
+    assert len(duplicate_pairs(session)) == MAX_SHARING * (MAX_SHARING - 1) // 2
+
+    join_all_in(session, vault, join_request(**FAMILY))
+    assert duplicate_pairs(session) == []
+
+
+def test_members_of_other_units_do_not_affect_duplicate_list(
+    session: Session, vault: Vault
+) -> None:
+    join_all_in(session, vault, *(join_request(**FAMILY) for _ in range(MAX_SHARING)))
+    before = duplicate_pairs(session, "1280")
+
+    join_all_in(session, vault, join_request(**FAMILY, unit="0114"))
+
+    assert len(before) == MAX_SHARING * (MAX_SHARING - 1) // 2
+    assert duplicate_pairs(session, "1280") == before
+
+
+def test_pair_is_listed_only_if_unit_contains_both_members(session: Session, vault: Vault) -> None:
+    here = join_all_in(session, vault, join_request(**FAMILY), join_request(**FAMILY, unit="1281"))
+    join_all_in(session, vault, join_request(**FAMILY, unit="0114"))
+
+    assert len(duplicate_pairs(session)) == 3
+    assert duplicate_pairs(session, "skane") == [(*here, ["email"])]
+    assert duplicate_pairs(session, "1280") == []
+    assert duplicate_pairs(session, "stockholms-lan") == []
+
+
+def test_former_member_can_be_listed_as_duplicate(session: Session, vault: Vault) -> None:
+    pair = join_all_in(session, vault, join_request(**FAMILY), join_request(**FAMILY))
+    end_membership(session, pair[0], LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"))
+
+    assert duplicate_pairs(session) == [(*pair, ["email"])]
+
+
+def test_member_with_erased_indexes_is_not_listed(session: Session, vault: Vault) -> None:
+    pair = join_all_in(session, vault, join_request(**FAMILY), join_request(**FAMILY))
+    erase_identity_indexes(session, pair[1])
+
+    assert duplicate_pairs(session) == []
+
+
+def dismiss(session: Session, first: UUID, second: UUID, reach: Any = ANYWHERE) -> None:
+    """Mark two suspected duplicates as different people."""
+    dismiss_duplicate(session, DifferentRequest(first=first, second=second), reach)
+
+
+def test_dismissed_pair_is_no_longer_listed(session: Session, vault: Vault) -> None:
+    one, two, three = join_all_in(session, vault, *(join_request(**FAMILY) for _ in range(3)))
+
+    dismiss(session, three, one)
+    dismiss(session, one, three)
+
+    assert duplicate_pairs(session) == [(one, two, ["email"]), (two, three, ["email"])]
+
+
+def test_dismiss_rejects_unknown_or_identical_ids(session: Session, vault: Vault) -> None:
+    one, two = join_all_in(session, vault, join_request(**FAMILY), join_request(**FAMILY))
+
+    for first, second, field in (
+        (one, uuid4(), "second"),
+        (uuid4(), two, "first"),
+        (one, one, "second"),
+    ):
+        with pytest.raises(Invalid) as refused:
+            dismiss(session, first, second)
+        assert set(refused.value.errors) == {field}
+    assert len(duplicate_pairs(session)) == 1
+
+
+def test_dismiss_requires_access_to_both_members(session: Session, vault: Vault) -> None:
+    one, two = join_all_in(
+        session, vault, join_request(**FAMILY), join_request(**FAMILY, unit="0114")
+    )
+
+    def reach(unit: str) -> None:
+        if unit != "1280":
+            raise Forbidden
+
+    for pair in ((one, two), (two, one)):
+        with pytest.raises(Forbidden):
+            dismiss(session, *pair, reach)
+    assert len(duplicate_pairs(session)) == 1

@@ -1,0 +1,363 @@
+"""Tests for merging a duplicate member into a target member."""
+
+from datetime import UTC, date, datetime
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import Database
+from infra.database.queries import get_row
+from infra.errors import Conflict, Forbidden, Invalid, NotFound
+from services.membership.member_record.identities import LIKELY_INDEXES, Duplicate
+from services.membership.member_record.member import Member, PastMembership, UnionRequest
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.register import joins as members_joins
+from services.membership.register.memberships import (
+    LeaveRequest,
+    TransferRequest,
+    end_membership,
+    transfer_member,
+)
+from services.membership.register.merges import merge_members
+from tests.membership.factories.members import Row, clear_published, join_request, published_events
+
+NUMBER = "198001021230"
+UNION = UnionRequest(
+    organisation="Kommunal", official=True, consent_at=datetime(2024, 5, 6, tzinfo=UTC)
+)
+
+
+def join_in(session: Session, vault: Vault, **changes: Any) -> Member:
+    """Register a member and return the stored row."""
+    joined, new = members_joins.join(session, lock_tree(session), join_request(**changes), vault)
+    assert new
+    return get_row(session, Member, joined.id)
+
+
+def leave_in(session: Session, member: Member, left_on: date, reason: str = "unpaid") -> None:
+    end_membership(session, member.id, LeaveRequest(left_on=left_on, reason=reason))
+
+
+def transfer_in(session: Session, member: Member, unit: str, on: date) -> None:
+    tree = lock_tree(session)
+    transfer_member(session, tree, member.id, TransferRequest(unit=unit, on=on))
+
+
+def merge_in(session: Session, vault: Vault, mistake: UUID, into: UUID, reach: Any = str) -> bool:
+    """Merge a duplicate member into a target member.
+
+    `mistake` is the duplicate's id, and `into` is the target's id. Returns False if the two were
+    already merged.
+    """
+    return merge_members(session, vault, mistake, into, reach)[1]
+
+
+def personal_data_of(session: Session, vault: Vault, member: Member) -> Row:
+    """Return the member's stored personal data."""
+    session.flush()
+    session.refresh(member)
+    personal: Row = vault.decrypt(member.personal)
+    return personal
+
+
+def merged(database: Database) -> list[Row]:
+    """Return the payload of each published `member_merged` event."""
+    return [data for name, data in published_events(database) if name == "member_merged"]
+
+
+def test_merge_publishes_member_merged_event(database: Database, vault: Vault) -> None:
+    with database.transaction() as session:
+        mistake, into = join_in(session, vault), join_in(session, vault)
+        transfer_in(session, mistake, "0114", date(2024, 6, 1))
+        transfer_in(session, mistake, "1281", date(2024, 7, 1))
+        leave_in(session, mistake, date(2024, 9, 1), "own_request")
+        clear_published(session)
+        assert merge_in(session, vault, mistake.id, into.id)
+
+    *events, (last, _) = published_events(database)
+    assert last == "address_changed"
+    assert events == [
+        (
+            "member_merged",
+            {
+                "member_id": str(mistake.id),
+                "into_id": str(into.id),
+                "unit": "1280",
+                "joined_on": "2024-05-06",
+                "source": "digital",
+                "transfers": [
+                    {"from_unit": "1280", "to_unit": "0114", "on": "2024-06-01"},
+                    {"from_unit": "0114", "to_unit": "1281", "on": "2024-07-01"},
+                ],
+                "left_unit": "1281",
+                "left_on": "2024-09-01",
+                "reason": "own_request",
+            },
+        )
+    ]
+    with database.read_only() as session:
+        stored = get_row(session, Member, mistake.id)
+        assert (stored.status, stored.merged_into) == ("merged", into.id)
+        assert get_row(session, Member, into.id).status == "member"
+
+
+def test_merge_event_omits_leaving_date_for_current_member(
+    database: Database, vault: Vault
+) -> None:
+    with database.transaction() as session:
+        mistake, into = join_in(session, vault), join_in(session, vault)
+        merge_in(session, vault, mistake.id, into.id)
+
+    (data,) = merged(database)
+    assert set(data) == {"member_id", "into_id", "unit", "joined_on", "source", "transfers"}
+    assert data["transfers"] == []
+
+
+def rejoined(session: Session, vault: Vault) -> Member:
+    """Create a member who has left and rejoined the party twice.
+
+    Each of the three membership periods includes one transfer to another unit.
+    """
+    member = join_in(session, vault)
+    transfer_in(session, member, "0114", date(2024, 6, 1))
+    leave_in(session, member, date(2024, 7, 1))
+    for number, day in ((1, date(2024, 7, 1)), (2, date(2025, 2, 1))):
+        past = PastMembership(
+            member_id=member.id,
+            number=number,
+            unit=member.joined_unit,
+            source=member.source,
+            joined_on=member.joined_on,
+            left_unit=member.unit,
+            left_on=member.left_on,
+            reason=member.leave_reason,
+        )
+        session.add(past)
+        member.previous_left_on, member.status = member.left_on, "member"
+        member.unit = member.joined_unit = "1281"
+        member.joined_on, member.source = day, "union"
+        member.left_on = member.leave_reason = member.moved_on = None
+        session.flush()
+        if number == 1:
+            transfer_in(session, member, "1280", date(2024, 8, 1))
+            leave_in(session, member, date(2025, 1, 1), "own_request")
+    transfer_in(session, member, "1282", date(2025, 3, 1))
+    return member
+
+
+def test_merge_publishes_one_event_per_membership(database: Database, vault: Vault) -> None:
+    with database.transaction() as session:
+        into, mistake = join_in(session, vault), rejoined(session, vault)
+        merge_in(session, vault, mistake.id, into.id)
+
+    names = ("unit", "joined_on", "source", "previous_left_on", "left_unit", "left_on", "reason")
+    assert [tuple(data.get(name) for name in names) for data in merged(database)] == [
+        ("1280", "2024-05-06", "digital", None, "0114", "2024-07-01", "unpaid"),
+        ("1281", "2024-07-01", "union", "2024-07-01", "1280", "2025-01-01", "own_request"),
+        ("1281", "2025-02-01", "union", "2025-01-01", None, None, None),
+    ]
+    moves = [[each["to_unit"] for each in data["transfers"]] for data in merged(database)]
+    assert moves == [["0114"], ["1280"], ["1282"]]
+
+
+def test_duplicate_cannot_be_merged_again_into_different_member(
+    database: Database, vault: Vault
+) -> None:
+    with database.transaction() as session:
+        mistake, into, other = (join_in(session, vault) for _ in range(3))
+        merge_in(session, vault, mistake.id, into.id)
+
+    with database.transaction() as session:
+        assert merge_in(session, vault, mistake.id, into.id) is False
+    for wrong in (other.id, mistake.id, uuid4()):
+        with pytest.raises(Conflict), database.transaction() as session:
+            merge_in(session, vault, mistake.id, wrong)
+
+    assert len(merged(database)) == 1
+
+
+def test_merge_into_self_or_unknown_member_is_rejected(session: Session, vault: Vault) -> None:
+    mistake = join_in(session, vault)
+
+    for wrong in (mistake.id, uuid4()):
+        with pytest.raises(Invalid) as refused:
+            merge_in(session, vault, mistake.id, wrong)
+        assert set(refused.value.errors) == {"into"}
+    with pytest.raises(NotFound):
+        merge_in(session, vault, uuid4(), mistake.id)
+    assert mistake.status == "member"
+
+
+@pytest.mark.parametrize("gone", ["erased", "merged"])
+def test_merge_rejects_erased_or_already_merged_members(
+    session: Session, vault: Vault, gone: str
+) -> None:
+    one, other = join_in(session, vault), join_in(session, vault)
+    one.status = gone
+
+    for pair in ((one, other), (other, one)):
+        with pytest.raises(Conflict):
+            merge_in(session, vault, pair[0].id, pair[1].id)
+    assert (one.status, other.status) == (gone, "member")
+
+
+def test_merge_requires_access_to_both_members(session: Session, vault: Vault) -> None:
+    here, there = join_in(session, vault), join_in(session, vault, unit="0114")
+
+    def reach(unit: str) -> None:
+        if unit != "1280":
+            raise Forbidden
+
+    for pair in ((here, there), (there, here)):
+        with pytest.raises(Forbidden):
+            merge_in(session, vault, pair[0].id, pair[1].id, reach)
+    assert (here.status, there.status) == ("member", "member")
+
+
+@pytest.mark.parametrize(
+    ("city", "expected"), [(None, ["Provgatan 1", "Lund"]), ("Ystad", [None, "Ystad"])]
+)
+def test_merge_never_mixes_two_postal_addresses(
+    session: Session, vault: Vault, city: str | None, expected: list[str | None]
+) -> None:
+    mistake = join_in(session, vault, street="Provgatan 1", city="Lund")
+    into = join_in(session, vault, city=city)
+
+    merge_in(session, vault, mistake.id, into.id)
+
+    personal = personal_data_of(session, vault, into)
+    assert [personal["street"], personal["city"]] == expected
+
+
+def test_merge_copies_missing_details_from_duplicate(session: Session, vault: Vault) -> None:
+    prospect = uuid4()
+    mistake = join_in(
+        session,
+        vault,
+        name="Åsa Oberg",
+        personal_number=NUMBER,
+        union=UNION,
+        affiliations=["ssu"],
+        interests=["skola", "klimat"],
+        competences=["ekonomi"],
+        recruited_by="m-7",
+    )
+    mistake.prospect_id = prospect
+    lacking = {"phone": None, "birth_date": None}
+    into = join_in(session, vault, name="Åsa Öberg", interests=["klimat", "arbete"], **lacking)
+    before, own = personal_data_of(session, vault, mistake), personal_data_of(session, vault, into)
+    mistake.paid_until, into.paid_until = date(2027, 1, 1), date(2026, 1, 1)
+
+    merge_in(session, vault, mistake.id, into.id)
+
+    copied_fields = ("phone", "personal_number", "birth_date", "union", "affiliations")
+    assert personal_data_of(session, vault, into) == own | {
+        name: before[name] for name in copied_fields
+    }
+    assert (into.interests, into.competences) == (["klimat", "arbete", "skola"], ["ekonomi"])
+    assert (into.recruited_by, into.prospect_id) == ("m-7", prospect)
+    assert into.paid_until == date(2027, 1, 1)
+    assert (into.joined_on, into.unit, into.source) == (date(2024, 5, 6), "1280", "digital")
+
+
+def test_merge_clears_personal_data_of_duplicate(session: Session, vault: Vault) -> None:
+    mistake = join_in(session, vault, interests=["skola"], competences=["ekonomi"])
+    into = join_in(session, vault)
+
+    merge_in(session, vault, mistake.id, into.id)
+    session.flush()
+    session.refresh(mistake)
+
+    assert (mistake.personal, mistake.interests, mistake.recruited_by) == (b"", [], None)
+    assert mistake.competences == []
+
+
+def test_registration_stays_idempotent_after_merge(database: Database, vault: Vault) -> None:
+    request = join_request()
+    with database.transaction() as session:
+        tree = lock_tree(session)
+        joined, _ = members_joins.join(session, tree, request, vault)
+        into = join_in(session, vault)
+        merge_in(session, vault, joined.id, into.id)
+
+    with database.transaction() as session:
+        again, new = members_joins.join(session, lock_tree(session), request, vault)
+
+    assert (again.status, new) == ("merged", False)
+
+
+def test_surviving_member_inherits_personal_number_of_duplicate(
+    session: Session, vault: Vault
+) -> None:
+    mistake, into = join_in(session, vault, personal_number=NUMBER), join_in(session, vault)
+    mistaken = personal_data_of(session, vault, mistake)
+
+    merge_in(session, vault, mistake.id, into.id)
+
+    with pytest.raises(Duplicate) as refused:
+        join_in(session, vault, personal_number=NUMBER)
+    assert refused.value.member_id == into.id
+    # The duplicate's name and email are free again, because the surviving member has different
+    # ones.
+    join_in(session, vault, name=mistaken["name"], email=mistaken["email"])
+
+
+def test_merge_fails_if_combined_details_match_third_member(
+    database: Database, vault: Vault
+) -> None:
+    with database.transaction() as session:
+        third = join_in(session, vault, name="Anna Andersson", phone="+4681234567")
+        into = join_in(session, vault, name="Anna Andersson", phone=None)
+        mistake = join_in(session, vault, phone="+4681234567")
+
+    with pytest.raises(Duplicate) as refused, database.transaction() as session:
+        merge_in(session, vault, mistake.id, into.id)
+
+    assert refused.value.member_id == third.id
+    with database.read_only() as session:
+        assert get_row(session, Member, mistake.id).status == "member"
+    assert merged(database) == []
+
+
+def test_reassignment_hooks_are_called_once_per_merge(
+    session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    calls: list[tuple[UUID, UUID]] = []
+
+    def follow(_: Session, from_id: UUID, into_id: UUID) -> None:
+        calls.append((from_id, into_id))
+
+    monkeypatch.setattr("services.membership.register.merges.REASSIGN_FUNCTIONS", (follow,))
+    mistake, into = join_in(session, vault), join_in(session, vault)
+
+    merge_in(session, vault, mistake.id, into.id)
+    merge_in(session, vault, mistake.id, into.id)
+
+    assert calls == [(mistake.id, into.id)]
+
+
+def test_new_member_can_be_merged_into_former_member(database: Database, vault: Vault) -> None:
+    with database.transaction() as session:
+        before = join_in(session, vault)
+        leave_in(session, before, date(2024, 9, 1))
+        anew = join_in(session, vault, joined_on=clock.today(), personal_number=NUMBER)
+        merge_in(session, vault, anew.id, before.id)
+
+    with database.read_only() as session:
+        assert get_row(session, Member, before.id).status == "left"
+    (data,) = merged(database)
+    assert (data["member_id"], data["joined_on"]) == (str(anew.id), clock.today().isoformat())
+
+
+def test_search_indexes_of_duplicate_are_cleared_on_merge(session: Session, vault: Vault) -> None:
+    mistake, into = join_in(session, vault), join_in(session, vault)
+    merge_in(session, vault, mistake.id, into.id)
+    session.flush()
+
+    stored = get_row(session, Member, mistake.id)
+    assert {getattr(stored, name) for name in LIKELY_INDEXES} == {None}
+    assert stored.name_email_mark is not None

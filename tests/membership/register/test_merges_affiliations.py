@@ -1,0 +1,26 @@
+"""Tests for merging two members when only one of them has affiliations."""
+
+import pytest
+
+from infra.database import Database
+from infra.database.queries import get_row
+from services.membership.member_record.member import Member
+from services.membership.member_record.queries import decrypt_member
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.register.joins import join
+from services.membership.register.merges import merge_members
+from tests.membership.factories.members import join_request
+
+
+@pytest.mark.parametrize("known", [(["ssu"], None), (None, ["ssu"])], ids=["mistake", "other"])
+def test_merge_keeps_affiliations_of_either_member(
+    database: Database, vault: Vault, known: tuple[list[str] | None, ...]
+) -> None:
+    with database.transaction() as session:
+        tree = lock_tree(session)
+        mistake, into = (
+            join(session, tree, join_request(affiliations=each), vault)[0].id for each in known
+        )
+        merge_members(session, vault, mistake, into, lambda _: None)
+        assert decrypt_member(vault, get_row(session, Member, into))["affiliations"] == ["ssu"]

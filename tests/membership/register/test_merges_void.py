@@ -1,0 +1,173 @@
+"""Tests for undoing a mistaken merge of two different people."""
+
+from datetime import date, timedelta
+from uuid import UUID
+
+import pytest
+
+from infra import clock
+from infra.database import Database
+from infra.database.queries import get_row
+from infra.errors import Conflict
+from services.membership.member_record.member import Member, MemberPatch
+from services.membership.member_record.queries import decrypt_member
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.posts.assignments import lock_open_assignments
+from services.membership.posts.mentorships import lock_open_mentorships
+from services.membership.posts.models import Assignment
+from services.membership.privacy.erasure import erase_member
+from services.membership.register.merges import (
+    MergeDetails,
+    delete_old_details,
+    merge_members,
+    void_merge,
+)
+from services.membership.register.updates import update_member
+from tests.membership.factories.assignments import (
+    assignment_request,
+    create_assignment,
+    create_mentorship,
+    mentorship_request,
+    seed_mentor,
+)
+from tests.membership.factories.members import clear_outbox, leave, published_events, seed_member
+
+
+def merge(database: Database, vault: Vault, member_id: UUID, into_id: UUID) -> None:
+    with database.transaction() as session:
+        merge_members(session, vault, member_id, into_id, lambda _: None)
+    clear_outbox(database)
+
+
+def void(database: Database, vault: Vault, member_id: UUID) -> bool:
+    """Void a merge. Returns False if the member was not merged."""
+    with database.transaction() as session:
+        return void_merge(session, lock_tree(session), vault, member_id, lambda _: None)[1]
+
+
+def state(database: Database, vault: Vault, member_id: UUID) -> dict[str, object]:
+    with database.read_only() as session:
+        row = get_row(session, Member, member_id)
+        names = (
+            "status",
+            "unit",
+            "joined_on",
+            "interests",
+            "recruited_by",
+            "paid_until",
+            "protected",
+        )
+        return {name: getattr(row, name) for name in names} | decrypt_member(vault, row)
+
+
+def test_voiding_merge_restores_details_and_assignments(database: Database, vault: Vault) -> None:
+    anna = seed_member(database, vault, interests=["skola"], recruited_by="m-1", protected=True)
+    bo = seed_member(database, vault, phone=None, interests=["vård"])
+    task = assignment_request(anna)
+    create_assignment(database, task)
+    before = [state(database, vault, each) for each in (anna, bo)]
+    merge(database, vault, anna, bo)
+
+    assert void(database, vault, anna)
+    assert not void(database, vault, anna)
+
+    assert [state(database, vault, each) for each in (anna, bo)] == before
+    with database.transaction() as session:
+        assert [each.id for each in lock_open_assignments(session, anna)] == [task.id]
+    names = [name for name, _ in published_events(database)]
+    assert names == ["merge_voided", "member_joined", "assignment_voided", "assignment_started"]
+
+
+def test_voiding_merge_reopens_assignments_even_if_target_has_left(
+    database: Database, vault: Vault
+) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    task = assignment_request(anna)
+    create_assignment(database, task)
+    merge(database, vault, anna, bo)
+    leave(database, bo, clock.today())
+
+    void(database, vault, anna)
+
+    with database.transaction() as session:
+        assert [each.id for each in lock_open_assignments(session, anna)] == [task.id]
+
+
+def test_assignment_is_marked_first_after_merge_is_voided(database: Database, vault: Vault) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    create_assignment(database, assignment_request(anna))
+    merge(database, vault, anna, bo)
+    later, _ = create_assignment(database, assignment_request(bo, role="mentor"))
+    assert not later.first
+
+    void(database, vault, anna)
+
+    with database.read_only() as session:
+        assert get_row(session, Assignment, later.id).first
+
+
+def test_voiding_merge_keeps_later_changes(database: Database, vault: Vault) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    merge(database, vault, anna, bo)
+    with database.transaction() as session:
+        update_member(session, bo, MemberPatch(phone="+46701234567"), vault)
+
+    void(database, vault, anna)
+
+    assert state(database, vault, bo)["phone"] == "+46701234567"
+
+
+def test_merge_cannot_be_voided_after_30_days(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    merge(database, vault, anna, bo)
+    today: date = clock.today()
+    monkeypatch.setattr(clock, "today", lambda: today + timedelta(days=31))
+    with database.transaction() as session:
+        delete_old_details(session)
+
+    with pytest.raises(Conflict, match="30 days"):
+        void(database, vault, anna)
+
+
+def test_chained_merges_must_be_voided_in_reverse_order(database: Database, vault: Vault) -> None:
+    anna, bo, cilla = (seed_member(database, vault) for _ in range(3))
+    merge(database, vault, anna, bo)
+    merge(database, vault, bo, cilla)
+
+    with pytest.raises(Conflict, match="Void that merge first"):
+        void(database, vault, anna)
+
+    assert void(database, vault, bo)
+    assert void(database, vault, anna)
+
+
+def test_merge_cannot_be_voided_after_target_is_erased(database: Database, vault: Vault) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    merge(database, vault, anna, bo)
+    leave(database, bo, clock.today())
+
+    with database.transaction() as session:
+        erase_member(session, bo, lambda _: True)
+        assert session.get(MergeDetails, anna) is None
+    with pytest.raises(Conflict):
+        void(database, vault, anna)
+
+
+def test_merging_into_former_member_ends_open_assignments(database: Database, vault: Vault) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    create_assignment(database, assignment_request(anna))
+    create_mentorship(database, mentorship_request(seed_mentor(database, vault), anna))
+    leave(database, bo, clock.today())
+
+    def count_open(member_id: UUID) -> tuple[int, int]:
+        with database.transaction() as session:
+            assignments = lock_open_assignments(session, member_id)
+            return len(assignments), len(lock_open_mentorships(session, member_id))
+
+    merge(database, vault, anna, bo)
+    assert count_open(bo) == (0, 0)
+    void(database, vault, anna)
+    assert count_open(anna) == (1, 1)

@@ -1,0 +1,155 @@
+"""Tests for transferring members between units."""
+
+from datetime import date, timedelta
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Conflict, Invalid, NotFound
+from services.membership.member_record.member import Member, Transfer
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
+from services.membership.register.joins import join
+from tests.membership.factories.members import (
+    clear_published,
+    join_request,
+    leave,
+    published_events,
+    transfer,
+)
+
+DAY = date(2024, 8, 1)
+
+
+@pytest.fixture
+def member(database: Database, vault: Vault) -> Member:
+    """A member of the Malmö branch who joined in May 2024."""
+    with database.transaction() as session:
+        created, _ = join(session, lock_tree(session), join_request(), vault)
+        clear_published(session)
+    return created
+
+
+def test_transfer_event_names_old_and_new_unit(database: Database, member: Member) -> None:
+    moved, new = transfer(database, member.id, "0114", DAY)
+
+    data = {"member_id": str(member.id), "from_unit": "1280", "to_unit": "0114"}
+    assert new
+    assert (moved.unit, moved.status, moved.joined_on) == ("0114", "member", date(2024, 5, 6))
+    assert published_events(database) == [("member_transferred", {**data, "on": "2024-08-01"})]
+
+
+def test_transfer_is_idempotent(database: Database, member: Member) -> None:
+    transfer(database, member.id, "0114", DAY)
+
+    assert transfer(database, member.id, "0114", DAY)[1] is False
+    assert len(published_events(database)) == 1
+
+
+def test_replayed_old_transfer_does_not_move_member_back(
+    database: Database, member: Member
+) -> None:
+    transfer(database, member.id, "0114", DAY)
+    transfer(database, member.id, "0115", DAY)
+    leave(database, member.id, DAY, "unpaid")
+
+    repeated, new = transfer(database, member.id, "0114", DAY)
+
+    assert (repeated.unit, repeated.status, new) == ("0115", "left", False)
+
+
+def test_every_transfer_is_stored(database: Database, member: Member) -> None:
+    transfer(database, member.id, "0114", DAY)
+    transfer(database, member.id, "1280", DAY + timedelta(days=9))
+
+    with database.read_only() as session:
+        transfers = session.scalars(select(Transfer).order_by(Transfer.id)).all()
+    assert [(row.from_unit, row.to_unit) for row in transfers] == [
+        ("1280", "0114"),
+        ("0114", "1280"),
+    ]
+
+
+def test_registration_stays_idempotent_after_transfer(database: Database, vault: Vault) -> None:
+    request = join_request()
+    with database.transaction() as session:
+        created, _ = join(session, lock_tree(session), request, vault)
+    transfer(database, created.id, "0114", DAY)
+
+    with database.transaction() as session:
+        again, new = join(session, lock_tree(session), request, vault)
+
+    assert (again.unit, new) == ("0114", False)
+
+
+def test_transfer_to_current_unit_conflicts(database: Database, member: Member) -> None:
+    with pytest.raises(Conflict):
+        transfer(database, member.id, "1280", DAY)
+
+
+def test_former_member_cannot_be_transferred(database: Database, member: Member) -> None:
+    leave(database, member.id, DAY, "unpaid")
+
+    with pytest.raises(Conflict):
+        transfer(database, member.id, "0114", DAY)
+
+
+@pytest.mark.parametrize("unit", ["nowhere", "SE", "skane"])
+def test_transfer_to_unknown_or_non_local_unit_is_rejected(
+    database: Database, member: Member, unit: str
+) -> None:
+    with pytest.raises(Invalid) as refused:
+        transfer(database, member.id, unit, DAY)
+
+    assert set(refused.value.errors) == {"unit"}
+
+
+def test_transfer_to_closed_unit_is_rejected(database: Database, member: Member) -> None:
+    with database.transaction() as session:
+        request = UnitPatch(on=DAY, open=False, name=None, parent=None)
+        change_unit(session, lock_tree(session), "0114", request)
+
+    with pytest.raises(Invalid):
+        transfer(database, member.id, "0114", DAY)
+
+
+@pytest.mark.parametrize("on", [date(2024, 5, 5), clock.today() + timedelta(days=1)])
+def test_transfer_date_must_be_between_join_date_and_today(
+    database: Database, member: Member, on: date
+) -> None:
+    with pytest.raises(Invalid) as refused:
+        transfer(database, member.id, "0114", on)
+
+    assert set(refused.value.errors) == {"on"}
+    assert published_events(database) == []
+
+
+def test_transfer_or_departure_cannot_predate_last_transfer(
+    database: Database, member: Member
+) -> None:
+    transfer(database, member.id, "0114", DAY)
+
+    with pytest.raises(Invalid) as moving:
+        transfer(database, member.id, "0115", DAY - timedelta(days=1))
+    with pytest.raises(Invalid) as leaving:
+        leave(database, member.id, DAY - timedelta(days=1), "unpaid")
+
+    assert set(moving.value.errors) == {"on"}
+    assert set(leaving.value.errors) == {"left_on"}
+
+
+def test_departure_after_transfer_is_published_with_new_unit(
+    database: Database, member: Member
+) -> None:
+    transfer(database, member.id, "0114", DAY)
+    leave(database, member.id, DAY, "unpaid")
+
+    assert published_events(database)[-1][1]["unit"] == "0114"
+
+
+def test_transferring_unknown_member_raises_not_found(database: Database) -> None:
+    with pytest.raises(NotFound):
+        transfer(database, Member(id=uuid4()).id, "0114", DAY)

@@ -1,0 +1,21 @@
+from infra.database import Database
+from infra.organisation.units import load_tree
+from infra.validation.query_strings import UnitPageQuery
+from services.membership.member_record.vault import Vault
+from services.membership.register.union_contacts import list_union_contacts, set_union_consent
+from tests.membership.factories.mail import choose_calls
+from tests.membership.factories.members import create_member
+
+
+def test_member_who_wants_no_calls_has_no_phone(database: Database, vault: Vault) -> None:
+    silent = create_member(database, vault, phone="+46701740605")
+    willing = create_member(database, vault, phone="+46701740606")
+    choose_calls(database, silent.id, 1)
+
+    with database.transaction() as session:
+        for member in (silent, willing):
+            set_union_consent(session, member, agreed=True)
+        page = list_union_contacts(session, vault, load_tree(session), UnitPageQuery(unit="1280"))
+
+    phones = {each.member_id: each.phone for each in page.items}
+    assert phones == {silent.id: None, willing.id: "+46701740606"}

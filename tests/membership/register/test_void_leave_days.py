@@ -1,0 +1,41 @@
+from datetime import date
+
+from infra.database import Database
+from infra.database.queries import get_row
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.posts.assignments import start_assignment
+from services.membership.register.corrections import void_leave
+from services.membership.register.joins import join
+from services.membership.register.memberships import (
+    LeaveRequest,
+    RejoinRequest,
+    end_membership,
+    rejoin_member,
+)
+from tests.membership.factories.assignments import assignment_request
+from tests.membership.factories.members import clear_published, join_request, published_events
+
+
+def test_undoing_departure_does_not_affect_assignments_of_earlier_membership(
+    database: Database, vault: Vault
+) -> None:
+    with database.transaction() as session:
+        tree = lock_tree(session)
+        member_id = join(session, tree, join_request(joined_on=date(2024, 1, 1)), vault)[0].id
+        start_assignment(session, tree, assignment_request(member_id, started_on=date(2024, 9, 1)))
+        end_membership(session, member_id, LeaveRequest(left_on=date(2024, 2, 1), reason="unpaid"))
+        rejoin = RejoinRequest(unit="1280", joined_on=date(2024, 8, 1), source="digital")
+        rejoin_member(session, tree, member_id, rejoin)
+        end_membership(session, member_id, LeaveRequest(left_on=date(2025, 1, 1), reason="unpaid"))
+        clear_published(session)
+
+        member = get_row(session, Member, member_id)
+        void_leave(session, tree, member, date(2025, 1, 1), lambda unit: None)
+
+    assert {name for name, _ in published_events(database)} == {
+        "membership_voided",
+        "member_joined",
+        "member_left",
+    }

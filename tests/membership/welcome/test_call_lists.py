@@ -1,0 +1,217 @@
+"""Tests who is on which call list, and in what order."""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any, get_args
+from uuid import UUID
+
+import pytest
+
+from infra import clock
+from infra.database import Database
+from infra.organisation.units import load_tree
+from services.membership.joining.prospects.asks import RecruitmentContact, void_ask
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_record.vault import Vault
+from services.membership.welcome.call_lists import (
+    CallListQuery,
+    ListName,
+    count_people,
+    list_mentors,
+    list_people,
+)
+from services.membership.welcome.calls import MemberCall
+from tests.membership.factories.assignments import (
+    create_mentorship,
+    mentorship_request,
+    seed_mentor,
+)
+from tests.membership.factories.journeys import (
+    handle_obligations,
+    obligation_met,
+    obligation_opened,
+)
+from tests.membership.factories.members import (
+    create_members,
+    paid_request,
+    published_events,
+    seed_member,
+)
+from tests.membership.factories.prospects import ask_prospect, create_prospect, stored_prospect
+from tests.membership.welcome.test_calls import call_member
+
+TODAY = clock.today()
+DAY = timedelta(days=1)
+
+
+def lists(database: Database, unit: str = "SE") -> dict[str, list[UUID]]:
+    """Return the lists that are not empty, read in pages of two and checked against the counts."""
+    people: dict[str, list[UUID]] = {}
+    with database.read_only() as session:
+        tree = load_tree(session)
+        for name in get_args(ListName):
+            query = CallListQuery(unit=unit, list=name, limit=2)
+            page = list_people(session, tree, query)
+            people[name] = [*page.items]
+            while page.next:
+                page = list_people(session, tree, replace(query, cursor=page.next))
+                people[name] += page.items
+        counts = count_people(session, tree, unit)
+    assert vars(counts) == {name: len(ids) for name, ids in people.items()}
+    return {name: ids for name, ids in people.items() if ids}
+
+
+def prospect(
+    database: Database, vault: Vault, days_ago: int, wish: str | None = None, **changes: Any
+) -> UUID:
+    consent_at = clock.now() - days_ago * DAY
+    row = create_prospect(database, vault, consent_at=consent_at, phone=None, email=None, **changes)
+    with database.transaction() as session:
+        session.get_one(Prospect, row.id).wish = wish
+    return row.id
+
+
+def void(database: Database, ask: RecruitmentContact) -> None:
+    with database.transaction() as session:
+        stored = session.get_one(RecruitmentContact, ask.id)
+        void_ask(session, session.get_one(Prospect, ask.prospect_id), stored)
+
+
+def test_newest_unanswered_wish_to_join_is_first(any_database: Database, vault: Vault) -> None:
+    wishes = [(1, "join"), (4, "join"), (20, "join"), (8, "come"), (30, None), (2, "know_more")]
+    ids = [prospect(any_database, vault, days, wish, unit="2403") for days, wish in wishes]
+    ask_prospect(any_database, ids[2], TODAY - 5 * DAY)
+    prospect(any_database, vault, 0, "join", unit="2404")
+
+    assert lists(any_database, "2403") == {
+        "prospects": ids,
+        "requests": [ids[index] for index in (0, 5, 1, 3)],
+    }
+
+
+@pytest.mark.parametrize(("answer", "days"), [("later", 7), (None, 2)])
+def test_called_prospect_returns_after_a_pause(
+    database: Database, vault: Vault, answer: str | None, days: int
+) -> None:
+    due, paused, wrote_again = (prospect(database, vault, 40) for _ in range(3))
+    ask_prospect(database, due, TODAY - days * DAY, answer=answer)
+    for each in (paused, wrote_again):
+        ask_prospect(database, each, TODAY - (days - 1) * DAY, answer=answer)
+    with database.transaction() as session:
+        session.get_one(Prospect, wrote_again).heard_on = TODAY
+
+    people = lists(database)
+    assert (set(people["prospects"]), people["done"]) == ({due, wrote_again}, [paused])
+
+
+@pytest.mark.parametrize("earlier", [0, 1])
+def test_voided_ask_restores_the_prospect_exactly(
+    database: Database, vault: Vault, earlier: int
+) -> None:
+    def columns() -> dict[str, object]:
+        row = stored_prospect(database, prospect_id)
+        return {column.key: getattr(row, column.key) for column in Prospect.__table__.columns}
+
+    prospect_id = prospect(database, vault, 40)
+    for _ in range(earlier):
+        ask_prospect(database, prospect_id, TODAY - 20 * DAY, answer="later")
+    before = columns()
+    ask, _ = ask_prospect(database, prospect_id, TODAY, answer="declined")
+    assert lists(database) == {"done": [prospect_id]}
+
+    void(database, ask)
+    void(database, ask)
+
+    assert columns() == before
+    assert lists(database) == {"prospects": [prospect_id]}
+    assert [name for name, _ in published_events(database)].count("prospect_ask_voided") == 1
+
+
+@pytest.mark.parametrize(("answer", "days"), [("will_pay", 14), ("later", 7), ("no_reply", 2)])
+def test_called_member_returns_after_a_pause(
+    database: Database, vault: Vault, answer: str, days: int
+) -> None:
+    due, paused, _ = create_members(database, vault, *map(paid_request, (3, 3, 31)))
+    call_member(database, due, answer, days_ago=days)
+    call_member(database, paused, answer, days_ago=days - 1)
+
+    assert lists(database) == {"fees": [due], "done": [paused]}
+
+
+def test_voided_call_lets_the_earlier_answer_apply(any_database: Database, vault: Vault) -> None:
+    (member,) = create_members(any_database, vault, paid_request(3, unit="2409"))
+    calls = [call_member(any_database, member, each) for each in ("wants_to_leave", "will_pay")]
+
+    for name in ("done", "leaving"):
+        assert lists(any_database, "2409") == {name: [member]}
+        with any_database.transaction() as session:
+            session.get_one(MemberCall, calls.pop().id).voided = True
+    assert lists(any_database, "2409") == {"fees": [member]}
+
+
+def test_newcomer_is_listed_until_all_training_is_offered(database: Database, vault: Vault) -> None:
+    late, half, offered, called = (
+        seed_member(database, vault, joined_on=TODAY - 40 * DAY) for _ in range(4)
+    )
+    unknown_to_training = seed_member(database, vault, joined_on=TODAY)
+    handle_obligations(
+        database,
+        obligation_opened(late, due_on=TODAY - DAY),
+        obligation_opened(called, due_on=TODAY),
+        obligation_opened(half, "member_education", due_on=TODAY + DAY),
+        obligation_met(obligation_opened(half), TODAY),
+        obligation_met(obligation_opened(offered), TODAY - DAY),
+    )
+    call_member(database, called, "no_reply")
+
+    assert lists(database) == {
+        "newcomers": [unknown_to_training, late, half],
+        "done": [called, offered],
+    }
+
+
+def test_newcomer_without_offer_is_listed_for_one_year(database: Database, vault: Vault) -> None:
+    owed, veteran = (seed_member(database, vault, joined_on=TODAY - n * DAY) for n in (300, 400))
+    handle_obligations(database, obligation_opened(owed), obligation_opened(veteran))
+
+    assert lists(database) == {"newcomers": [owed]}
+
+
+def test_fees_are_listed_by_expiry_up_to_30_days_ahead(database: Database, vault: Vault) -> None:
+    requests = (paid_request(days) for days in (7, -90, 30, 31, None, 0))
+    soon, past, last, _, _, today = create_members(database, vault, *requests)
+
+    assert lists(database) == {"fees": [past, today, soon, last]}
+
+
+def test_newcomer_is_listed_until_a_call_reaches_them(any_database: Database, vault: Vault) -> None:
+    newest, unanswered, reached, oldest, _ = (
+        seed_member(any_database, vault, unit="2417", joined_on=TODAY - days * DAY)
+        for days in (1, 20, 21, 30, 31)
+    )
+    handle_obligations(any_database, obligation_met(obligation_opened(newest), TODAY))
+    call_member(any_database, unanswered, "no_reply", days_ago=20)
+    call_member(any_database, reached, "reached", days_ago=20)
+
+    assert lists(any_database, "2417") == {"newcomers": [newest, unanswered, oldest]}
+
+
+def test_mentor_without_a_mentee_is_first(any_database: Database, vault: Vault) -> None:
+    busy, free = (seed_mentor(any_database, vault) for _ in range(2))
+    create_mentorship(any_database, mentorship_request(busy, seed_member(any_database, vault)))
+
+    with any_database.read_only() as session:
+        mentors = list_mentors(session, ["1280"])
+        assert [(each.member_id, each.mentees) for each in mentors] == [(free, 0), (busy, 1)]
+        assert list_mentors(session, ["1281"]) == []
+
+
+def test_voided_ask_lets_a_backdated_refusal_apply(database: Database, vault: Vault) -> None:
+    prospect_id = prospect(database, vault, 40)
+    mistake, _ = ask_prospect(database, prospect_id, TODAY, answer="later")
+    ask_prospect(database, prospect_id, TODAY - DAY, answer="declined")
+
+    void(database, mistake)
+
+    stored = stored_prospect(database, prospect_id)
+    assert (stored.status, stored.declined_on) == ("declined", TODAY - DAY)

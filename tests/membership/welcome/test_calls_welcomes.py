@@ -1,0 +1,138 @@
+"""Tests which calls welcome a member. `test_register.py` mixes calls with all other changes."""
+
+from collections import Counter
+from datetime import date, timedelta
+from uuid import UUID, uuid4
+
+import pytest
+
+from infra import clock, context
+from infra.database import Database
+from infra.organisation.units import load_tree
+from infra.security.caller import Person
+from services.membership.member_record.member import Member
+from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import MemberView
+from services.membership.privacy.erasure import erase_member
+from services.membership.register.corrections import CorrectionRequest, correct_membership
+from services.membership.register.memberships import (
+    LeaveRequest,
+    RejoinRequest,
+    end_membership,
+    rejoin_member,
+)
+from services.membership.register.merges import merge_members, void_merge
+from services.membership.welcome.call_lists import describe_people
+from services.membership.welcome.calls import void_call
+from services.membership.welcome.onboarding import WelcomeCall, describe_journey
+from tests.membership.factories.members import published_events, seed_member
+from tests.membership.factories.prospects import ask_prospect, create_prospect
+from tests.membership.welcome.test_calls import call_member
+
+
+def ago(days: int) -> date:
+    return clock.today() - timedelta(days=days)
+
+
+def welcomes(database: Database) -> list[tuple[UUID, str, date]]:
+    """Return the published welcomes that have not been voided."""
+    counts: Counter[tuple[UUID, str, date]] = Counter()
+    for name, data in published_events(database):
+        if name in ("member_welcomed", "welcome_voided"):
+            key = UUID(data["member_id"]), data["unit"], date.fromisoformat(data["joined_on"])
+            counts[key] += 1 if name == "member_welcomed" else -1
+            assert counts[key] >= 0
+    return list(counts.elements())
+
+
+@pytest.mark.parametrize(
+    ("source", "days", "count"), [("digital", 7, 1), ("digital", 8, 0), ("import", 0, 0)]
+)
+def test_call_within_seven_days_welcomes_unless_imported(
+    database: Database, vault: Vault, source: str, days: int, count: int
+) -> None:
+    call_member(database, seed_member(database, vault, joined_on=ago(days), source=source), "later")
+    assert len(welcomes(database)) == count
+
+
+def test_welcome_is_voided_with_its_last_call(database: Database, vault: Vault) -> None:
+    member = seed_member(database, vault, joined_on=ago(3))
+    first, second = (call_member(database, member, each) for each in ("no_reply", "reached"))
+
+    for call, count in ((first, 1), (second, 0), (second, 0)):
+        with database.transaction() as session:
+            void_call(session, call.id, lambda _: None)
+        assert len(welcomes(database)) == count
+
+
+def test_welcome_follows_a_corrected_join(database: Database, vault: Vault) -> None:
+    member = seed_member(database, vault, joined_on=ago(9))
+    call_member(database, member, "reached")
+
+    for days, expected in ((7, [(member, "1281", ago(7))]), (8, [])):
+        with database.transaction() as session:
+            request = CorrectionRequest(unit="1281", joined_on=ago(days))
+            stored = session.get_one(Member, member)
+            correct_membership(session, load_tree(session), stored, request)
+        assert welcomes(database) == expected
+
+
+def test_welcome_follows_a_merge_and_its_undo(database: Database, vault: Vault) -> None:
+    duplicate = seed_member(database, vault, joined_on=ago(1))
+    target = seed_member(database, vault, joined_on=ago(2), unit="1281")
+    call_member(database, duplicate, "reached")
+
+    with database.transaction() as session:
+        merge_members(session, vault, duplicate, target, lambda _: None)
+    assert welcomes(database) == [(target, "1281", ago(2))]
+    with database.transaction() as session:
+        void_merge(session, load_tree(session), vault, duplicate, lambda _: None)
+    assert welcomes(database) == [(duplicate, "1280", ago(1))]
+
+
+def test_backdated_rejoin_is_welcomed_and_survives_erasure(
+    database: Database, vault: Vault
+) -> None:
+    member = seed_member(database, vault, joined_on=ago(90))
+    call_member(database, member, "reached")
+
+    with database.transaction() as session:
+        end_membership(session, member, LeaveRequest(left_on=ago(50), reason="unpaid"))
+        request = RejoinRequest(unit="1281", joined_on=ago(2), source="digital")
+        rejoin_member(session, load_tree(session), member, request)
+        end_membership(session, member, LeaveRequest(left_on=ago(0), reason="own_request"))
+        erase_member(session, member, reaches_all)
+
+    assert welcomes(database) == [(member, "1281", ago(2))]
+
+
+def test_journey_tells_first_call_from_first_conversation(database: Database, vault: Vault) -> None:
+    member = seed_member(database, vault, joined_on=ago(9))
+    mistake = call_member(database, member, "reached", days_ago=9)
+    for answer, days in (("reached", 1), ("no_reply", 6), ("later", 4), ("will_pay", 0)):
+        call_member(database, member, answer, days)
+
+    with database.transaction() as session:
+        void_call(session, mistake.id, lambda _: None)
+        step = describe_journey(session, session.get_one(Member, member)).welcome_call
+
+    assert step == WelcomeCall(due_on=ago(2), called_on=ago(6), completed_on=ago(1))
+
+
+@pytest.mark.parametrize(("unit", "name"), [("1280", "Vera Ringare"), ("skane", None)])
+def test_protected_caller_is_named_only_in_own_unit(
+    database: Database, vault: Vault, unit: str, name: str | None
+) -> None:
+    officer = seed_member(database, vault, name="Vera Ringare", protected=True)
+    member, prospect = seed_member(database, vault), create_prospect(database, vault).id
+    person = Person(member_id=officer, session_id=uuid4(), posts=("welcome_officer",))
+    with context.working_on(context.NOTHING.of(str(officer), "1280", person)):
+        call_member(database, member, "reached")
+        ask_prospect(database, prospect, clock.today())
+
+    with context.working_on(context.NOTHING.of("reader", unit)), database.transaction() as session:
+        view = MemberView(session, "reader", "Ringa", vault, whole=False)
+        people = describe_people(view, load_tree(session), unit, [member, prospect], "list")
+
+    assert [each.call and each.call.caller_name for each in people] == [name, name]

@@ -1,0 +1,182 @@
+"""Tests the path from curious to active, and how many new members stay."""
+
+from dataclasses import asdict
+from datetime import UTC, date, datetime
+from uuid import UUID, uuid4
+
+import pytest
+
+from infra import clock
+from infra.database import Database
+from infra.database.queries import get_row
+from infra.organisation.units import load_tree
+from services.membership.joining.prospects.models import WITHDRAWN, Prospect
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.posts.models import Assignment
+from services.membership.register.joins import join_all
+from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.welcome.calls import MemberCall
+from services.membership.welcome.curious_to_active import PathResponse, describe_path
+from services.membership.welcome.onboarding import CompletedTraining
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import create_member, join_request, leave, transfer
+from tests.membership.factories.officers import acting
+from tests.membership.factories.prospects import create_prospect
+
+JOINED = date(2024, 5, 6)
+LATER = date(2024, 9, 1)
+ANNIVERSARY = date(2025, 5, 6)
+
+
+@pytest.fixture(autouse=True)
+def _today(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
+
+
+def path(database: Database, year: int = 2024, unit: str = "SE") -> PathResponse:
+    with database.read_only() as session:
+        return describe_path(session, load_tree(session), unit, year)
+
+
+def steps(database: Database, year: int = 2024, unit: str = "SE") -> list[int]:
+    return list(asdict(path(database, year, unit).steps).values())
+
+
+def stayed(database: Database, year: int, unit: str = "SE") -> list[tuple[int, int]]:
+    """Return (stayed, members) after one year and after two."""
+    return [(each.stayed, each.members) for each in path(database, year, unit).retention]
+
+
+def take_steps(
+    database: Database, member_id: UUID, day: date, *, answer: str = "reached", undone: bool = False
+) -> None:
+    task, _ = create_assignment(database, assignment_request(member_id, started_on=day))
+    with database.transaction() as session:
+        get_row(session, Assignment, task.id).voided = undone
+        call = {"called_on": day, "answer": answer, "recorded_at": clock.now(), "voided": undone}
+        session.add(MemberCall(id=uuid4(), member_id=member_id, who="test", **call))
+        for kind in ("member_education", "activity"):
+            done = {"kind": kind, "completed_on": day, "count": 0 if undone else 1}
+            session.add(CompletedTraining(member_id=member_id, **done))
+
+
+def rejoin(database: Database, member_id: UUID, day: date, unit: str = "1280") -> None:
+    with database.transaction() as session:
+        again = RejoinRequest(unit=unit, joined_on=day, source="digital")
+        rejoin_member(session, lock_tree(session), member_id, again)
+
+
+def test_steps_count_each_new_member_once_in_first_year(
+    any_database: Database, vault: Vault
+) -> None:
+    keen, unreached, late, mistaken = (
+        create_member(any_database, vault, joined_on=JOINED).id for _ in range(4)
+    )
+    take_steps(any_database, keen, JOINED)
+    take_steps(any_database, keen, LATER)
+    take_steps(any_database, unreached, date(2025, 5, 5), answer="no_reply")
+    take_steps(any_database, late, ANNIVERSARY)
+    take_steps(any_database, mistaken, LATER, undone=True)
+    leave(any_database, late, date(2025, 6, 1))
+
+    assert steps(any_database) == [4, 4, 1, 2, 2, 2]
+    assert steps(any_database, 2025) == [0] * 6
+    assert stayed(any_database, 2025) == [(4, 4), (0, 0)]
+    assert stayed(any_database, 2026) == [(0, 0), (3, 4)]
+
+
+def test_prospect_who_joins_is_interested_once(database: Database, vault: Vault) -> None:
+    consent = datetime(2024, 3, 1, 12, tzinfo=UTC)
+    joins, joins_later, withdraws, _ = (
+        create_prospect(database, vault, consent_at=consent, email=f"{n}@example.se", phone=None).id
+        for n in range(4)
+    )
+    create_member(database, vault, joined_on=JOINED, prospect_id=joins)
+    create_member(database, vault, joined_on=ANNIVERSARY, prospect_id=joins_later)
+    create_member(database, vault, joined_on=JOINED)
+    with database.transaction() as session:
+        get_row(session, Prospect, withdraws).status = WITHDRAWN
+
+    assert steps(database)[:2] == [4, 2]
+    assert steps(database, 2025)[:2] == [1, 1]
+    assert steps(database, unit="0184")[:2] == [0, 0]
+
+
+@pytest.mark.parametrize(
+    ("joined_on", "left_on", "count"),
+    [
+        (JOINED, JOINED, 0),
+        (JOINED, ANNIVERSARY, 0),
+        (JOINED, date(2025, 5, 7), 1),
+        (date(2024, 2, 29), date(2025, 2, 28), 0),
+        (date(2024, 2, 29), date(2025, 3, 1), 1),
+    ],
+)
+def test_staying_means_being_member_on_anniversary(
+    database: Database, vault: Vault, joined_on: date, left_on: date, count: int
+) -> None:
+    leave(database, create_member(database, vault, joined_on=joined_on).id, left_on)
+
+    assert stayed(database, 2025)[0] == (count, 1)
+
+
+def test_retention_waits_for_anniversary(database: Database, vault: Vault) -> None:
+    create_member(database, vault, joined_on=date(2025, 11, 23))
+    create_member(database, vault, joined_on=date(2025, 11, 24))
+    early = create_member(database, vault, joined_on=date(2025, 12, 1))
+    leave(database, early.id, date(2026, 1, 1))
+
+    assert stayed(database, 2026)[0] == (1, 1)
+
+
+def test_imported_members_are_left_out_whatever_their_source(
+    database: Database, vault: Vault
+) -> None:
+    create_member(database, vault, joined_on=JOINED, source="import")
+    with database.transaction() as session:
+        row = join_request(joined_on=JOINED, source="digital")
+        join_all(session, lock_tree(session), [row], vault, way="import")
+
+    assert (path(database).imported, steps(database)) == (2, [0] * 6)
+    assert stayed(database, 2025) == [(0, 0), (0, 0)]
+
+
+def test_member_counts_where_they_joined(database: Database, vault: Vault) -> None:
+    member = create_member(database, vault, joined_on=JOINED)
+    transfer(database, member.id, "0184", LATER)
+
+    assert [steps(database, unit=unit)[1] for unit in ("1280", "skane", "0184")] == [1, 1, 0]
+    assert stayed(database, 2025, "1280")[0] == (1, 1)
+
+
+def test_rejoin_is_new_only_in_a_later_year(database: Database, vault: Vault) -> None:
+    member = create_member(database, vault, joined_on=JOINED)
+    leave(database, member.id, LATER)
+    rejoin(database, member.id, date(2024, 10, 1))
+    assert steps(database)[1] == 1
+
+    leave(database, member.id, date(2024, 11, 1))
+    rejoin(database, member.id, ANNIVERSARY, "0184")
+
+    assert (steps(database)[1], steps(database, 2025, "0184")[1]) == (1, 1)
+    assert stayed(database, 2026) == [(1, 1), (0, 1)]
+
+
+def test_merged_duplicate_does_not_count(database: Database, vault: Vault) -> None:
+    erased, merged = (create_member(database, vault, joined_on=JOINED) for _ in range(2))
+    with database.transaction() as session:
+        get_row(session, Member, merged.id).status = "merged"
+        get_row(session, Member, erased.id).status = "erased"
+
+    assert steps(database)[1] == 1
+
+
+def test_protected_identity_counts_only_for_own_unit(database: Database, vault: Vault) -> None:
+    create_member(database, vault, joined_on=JOINED, protected=True)
+
+    for reader, count in (("1280", 1), ("skane", 0)):
+        with acting(uuid4(), reader, "chair"):
+            assert steps(database, unit="1280")[:2] == [count, count]
+            assert stayed(database, 2025, "1280")[0] == (count, count)

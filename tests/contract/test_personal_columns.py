@@ -297,7 +297,7 @@ def keys_in(value: object) -> Iterator[str]:
 
 
 def test_readable_export_has_words_for_every_section_and_field(store: Store) -> None:
-    source = (PROJECT / "web/members/export/words.js").read_text("utf-8")
+    source = (PROJECT / "web/subjects/members/words.js").read_text("utf-8")
     words = re.findall(r"^  (\w+): \[", source.partition("const WORDS")[0], re.MULTILINE)
     exports = [store.export(each, person_in(each)) for each in store.columns.values()]
     keys = {key for key in keys_in(exports) if not key.endswith("_id")}

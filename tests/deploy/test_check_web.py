@@ -39,7 +39,7 @@ FILES = {
     "texts/en.js": ENGLISH,
     "a/page.js": PAGE,
     "a/untidy.js": "export const a =  1\n",
-    "ute/worker.js": "export const title = document.title;\n",
+    "screens/volunteer/worker.js": "export const title = document.title;\n",
     "lib/versions.json": '{"a": {"sha256": {"changed.js": "0"}}}',
     "lib/a/changed.js": "",
 }

@@ -42,7 +42,7 @@ def test_only_pages_with_the_map_may_load_tiles(embedded: System) -> None:
     tiles = embedded.running["access"].env["SAMTAL_MAP_TILES"].partition("/{z}")[0]
     for path in ("/doors", f"/doors/areas/{uuid4()}"):
         assert images(path) == f"img-src 'self' {tiles} data:"
-    for path in ("/plan", "/ute", "/web/doors/page.js"):
+    for path in ("/plan", "/ute", "/web/screens/campaign/page.js"):
         assert images(path) == "img-src 'self' data:"
 
 

@@ -10,7 +10,7 @@ from tests.web.conftest import DESK, check, wait_until_loaded
 
 SCREEN = """async () => {
   const web = (name) => import(new URL(`../${name}.js`, document.scripts[0].src));
-  const names = ["api/client", "frame/drawing", "frame/frame", "parts/form", "parts/html",
+  const names = ["api/client", "parts/drawing", "frame/frame", "parts/form", "parts/html",
     "parts/dialog", "parts/layout", "parts/table", "texts/formats"];
   Object.assign(window, ...(await Promise.all(names.map(web))));
   const people = ["Örjan", "Åsa", "Zara", ...Array.from({ length: 57 }, (_, n) => `Ada ${n}`)];

@@ -29,7 +29,7 @@ UNIT, EVENING_UNIT = "1282", "1292"
 """Landskrona and Ängelholm, which no other test reports from."""
 
 HAS_ASKED = """async () => {
-  const { readState } = await import("/web/ute/queue.js");
+  const { readState } = await import("/web/evening/queue.js");
   return (await readState("today")).hasAsked;
 }"""
 FAULTS: dict[str, Callable[[Proxy], None]] = {

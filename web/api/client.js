@@ -6,12 +6,21 @@
  */
 
 /** @import { Call, Extras, Item, Options, Path } from "./types.js" */
-import { confirmIdentity } from "../frame/confirmation.js";
 import { toStored } from "./demo.js";
 import { ApiError, readAll, readJson, request, unreachable } from "./requests.js";
 import { requestAsPerson } from "./token.js";
 
 /** @typedef {Extras & { path?: object, query?: object, body?: unknown }} AnyOptions */
+
+let confirmIdentity = async () => false;
+
+/**
+ * Sets the dialog that asks for the passkey again. It returns whether the user confirmed.
+ * @param {() => Promise<boolean>} ask
+ */
+export function setConfirmation(ask) {
+  confirmIdentity = ask;
+}
 
 /**
  * Returns the address of an operation. Empty query values are left out.

@@ -1,15 +1,15 @@
 /** The bar above every screen of the demo: the progress, and the switch to another role. */
 
-/** @import { Session } from "../frame/types.js" */
-import { loadStyles, redraw } from "../frame/drawing.js";
-import { loadOrganisation } from "../frame/organisation.js";
 import { openDialog } from "../parts/dialog.js";
+/** @import { Session } from "../types.js" */
+import { loadStyles, redraw } from "../parts/drawing.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { bar, tag } from "../parts/layout.js";
 import { reloadAll } from "../parts/loading.js";
+import { loadOrganisation } from "../parts/organisation.js";
+import { t } from "../texts/demo/index.js";
 import { chooseRole, demo, describeProgress, describeRole, followDemo } from "./roles.js";
-import { t } from "./texts/index.js";
 
 /** Loading a screen's data more often would slow the demo down. */
 const RELOAD_STEP = 0.2;

@@ -1,9 +1,9 @@
 /** The demo's roles and its progress, for the start page and for the frame. */
 
 import { newId, send } from "../api/requests.js";
-import { forgetPerson } from "../frame/sign_out.js";
+import { forgetPerson } from "../api/sign_out.js";
+import { t } from "../texts/demo/index.js";
 import { formatShare } from "../texts/formats.js";
-import { t } from "./texts/index.js";
 
 /** @typedef {Access["Trial"] & {key: string, title: string, about: string}} Role */
 
@@ -99,7 +99,10 @@ export async function chooseRole({ key, role, unit }, address = "/") {
  * @param {string} unit
  */
 async function signIn(role, unit) {
-  const [{ deleteAll }, { sendQueue }] = await Promise.all([import("../ute/queue.js"), import("../ute/deliveries.js")]);
+  const [{ deleteAll }, { sendQueue }] = await Promise.all([
+    import("../evening/queue.js"),
+    import("../evening/deliveries.js"),
+  ]);
   // The volunteer's last reports need the session that is about to end.
   await sendQueue(() => {}).catch(() => {});
   /** @type {Access["TrialResponse"]} */

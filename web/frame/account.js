@@ -1,16 +1,17 @@
 /** The person in the menu: their name and posts, and the way to other posts. */
 
-/** @import { Content, Post, Session } from "./types.js" */
 import { get } from "../api/client.js";
+import { openUnits, rememberPost, signOut } from "../api/session.js";
 import { openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { button, rows, tag } from "../parts/layout.js";
 import { load } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
+/** @import { Content, Post, Session } from "../types.js" */
+import { roleName } from "../subjects/posts/own_posts.js";
 import { language, switchLanguage } from "../texts/language.js";
-import { isTextKey, t } from "../texts/text.js";
-import { openUnits, rememberPost, signOut } from "./session.js";
+import { t } from "../texts/text.js";
 
 /** @typedef {() => Promise<unknown>} Close Closes the dialog around a button, which would hide a failure. */
 
@@ -22,12 +23,6 @@ export const languageButton = () => html`
 /** @param {Close} close */
 export const signOutButton = (close = async () => {}) => html`
   <button class="entry" @click=${() => close().then(() => act(signOut))}>${icon("log-out")}${t("frame.sign_out")}</button>`;
-
-/** @param {string} role */
-export function roleName(role) {
-  const key = `role.${role}`;
-  return isTextKey(key) ? t(key) : role;
-}
 
 /** @type {(session: Session, unit: string) => Post[]} */
 const postsIn = ({ posts }, unit) => posts.filter((post) => post.is_open && post.unit === unit);
@@ -50,19 +45,6 @@ function choosePost(session) {
     return { title: roleNames(posts), about, end: unit === session.unit.code ? tag(t("frame.current_post")) : choose };
   });
   return openDialog(t("frame.switch_post"), () => rows(entries));
-}
-
-/** Says why some of the person's posts give no access, and what to do. @param {Session} session */
-export function lockedPosts({ posts, method }) {
-  const locked = posts.filter((post) => !post.is_open);
-  if (!locked.length) return nothing;
-  const names = locked.map((post) => `${roleName(post.role)}, ${post.unit_name}`).join("; ");
-  const signIn = `/start?again&next=${encodeURIComponent(location.pathname + location.search)}`;
-  return html`<div class="ds-alert" data-color="info"><div class="stack">
-    <p><b>${t("locked.title", { count: locked.length, posts: names })}</b></p>
-    <p>${t(method === "code" ? "locked.by_code" : "locked.by_reach")}</p>
-    ${method === "code" ? html`<div class="buttons">${button(t("locked.sign_in"), signIn, { variant: "primary" })}</div>` : nothing}
-  </div></div>`;
 }
 
 /**

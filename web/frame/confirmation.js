@@ -1,15 +1,15 @@
 /** Asks a person to prove who they are again, before an export, an erasure or the like. */
 
-/** @import { Content } from "./types.js" */
+/** @import { Content } from "../types.js" */
 import { signInWithPasskey } from "../api/passkeys.js";
 import { ApiError } from "../api/requests.js";
 import { renewGrant } from "../api/token.js";
 import { openDialog } from "../parts/dialog.js";
+import { redraw } from "../parts/drawing.js";
 import { describeError } from "../parts/errors.js";
 import { html, nothing } from "../parts/html.js";
 import { button } from "../parts/layout.js";
 import { t } from "../texts/text.js";
-import { redraw } from "./drawing.js";
 
 /** @type {Promise<boolean> | null} */
 let pending = null;

@@ -1,20 +1,20 @@
 /** What surrounds a screen: the menu for officers or for members, or a plain header for everybody else. */
 
-/** @import { Content, OfficerRoute, Session, Unit } from "./types.js" */
+import { canOpen, IS_DEMO } from "../api/session.js";
+import { addressOf, isKept } from "../parts/address.js";
+/** @import { Content, OfficerRoute, Session, Unit } from "../types.js" */
 import { dialogs, openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { tabs } from "../parts/layout.js";
 import { load, whenLoaded } from "../parts/loading.js";
 import { notice } from "../parts/notice.js";
+import { mark, nameIn, organisation } from "../parts/organisation.js";
 import { pickUnit } from "../parts/pickers.js";
 import { ROUTES } from "../routes.js";
 import { formatNumber } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { accountMenu, languageButton, signOutButton } from "./account.js";
-import { addressOf, isKept } from "./address.js";
-import { mark, nameIn, organisation } from "./organisation.js";
-import { canOpen, IS_DEMO } from "./session.js";
 
 const GROUPS = /** @type {const} */ ([undefined, "people", "activity", "organisation"]);
 

@@ -1,18 +1,20 @@
 /** Starts the application: finds the address's screen, opens the session, and draws the frame. */
 
-/** @import { Content, OfficerRoute, PublicContext, PublicRoute, Session } from "./types.js" */
+import { setConfirmation } from "../api/client.js";
 import { ApiError } from "../api/requests.js";
+import { canOpen, getUnit, goToStart, openSession } from "../api/session.js";
+import { cleanPath, findRoute, isKept, keepUnit, readQuery } from "../parts/address.js";
+import { show } from "../parts/drawing.js";
 import { describeError } from "../parts/errors.js";
 import { html } from "../parts/html.js";
 import { button, deadEnd } from "../parts/layout.js";
+import { loadOrganisation } from "../parts/organisation.js";
 import { ROUTES } from "../routes.js";
+import { lockedPosts } from "../subjects/posts/own_posts.js";
 import { t } from "../texts/text.js";
-import { lockedPosts } from "./account.js";
-import { cleanPath, findRoute, isKept, keepUnit, readQuery } from "./address.js";
-import { show } from "./drawing.js";
+/** @import { Content, OfficerRoute, PublicContext, PublicRoute, Session } from "../types.js" */
+import { confirmIdentity } from "./confirmation.js";
 import { memberFrame, officerFrame, publicFrame } from "./frame.js";
-import { loadOrganisation } from "./organisation.js";
-import { canOpen, getUnit, goToStart, openSession } from "./session.js";
 
 const RETRY_MS = 10_000;
 
@@ -97,6 +99,7 @@ function ignoreSecondClick(event) {
   event.stopPropagation();
 }
 
+setConfirmation(confirmIdentity);
 document.body.replaceChildren();
 addEventListener("click", ignoreSecondClick, { capture: true });
 // After signing out, "Back" must not show names.

@@ -1,8 +1,8 @@
 /** Dialogs. An open dialog is a step in the history, so "Back" closes it and stays on the page. */
 
-/** @import { Content } from "../frame/types.js" */
-import { redraw } from "../frame/drawing.js";
 import { t } from "../texts/text.js";
+/** @import { Content } from "../types.js" */
+import { redraw } from "./drawing.js";
 import { html, repeat } from "./html.js";
 import { button } from "./layout.js";
 

@@ -1,6 +1,6 @@
 /** A form's fields, their values and their errors. */
 
-/** @import { Content } from "../frame/types.js" */
+/** @import { Content } from "../types.js" */
 import { formatDay } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { Invalid } from "./errors.js";

@@ -1,12 +1,12 @@
 /** The form. It shows the browser's and the API's errors at their fields, and keeps its input when it is rejected. */
 
-/** @import { Content } from "../frame/types.js" */
+/** @import { Content } from "../types.js" */
 /** @import { Explain } from "./errors.js" */
 /** @import { Outcome } from "./notice.js" */
 import { ApiError, Unreachable } from "../api/requests.js";
-import { redraw } from "../frame/drawing.js";
 import { t } from "../texts/text.js";
 import { openDialog } from "./dialog.js";
+import { redraw } from "./drawing.js";
 import { describeFailedChange, Invalid } from "./errors.js";
 import { checkFields, Fields, Values } from "./fields.js";
 import { html, nothing } from "./html.js";

@@ -1,6 +1,6 @@
 /** Lucide's icons. To use another one, add its name to `scripts/vendor`. */
 
-/** @import { IconName } from "../frame/types.js" */
+/** @import { IconName } from "../types.js" */
 import icons from "../lib/lucide/icons.js";
 import { html } from "./html.js";
 

@@ -1,6 +1,6 @@
 /** The small pieces that screens are made of. */
 
-/** @import { Content, IconName } from "../frame/types.js" */
+/** @import { Content, IconName } from "../types.js" */
 import { formatDate, formatNumber, formatPhone, thisYear } from "../texts/formats.js";
 import { t } from "../texts/text.js";
 import { html, keyed, nothing } from "./html.js";

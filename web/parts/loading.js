@@ -1,10 +1,10 @@
 /** A screen's data. Each part loads and fails by itself, so a service that is down blanks only its own part. */
 
-/** @import { Content } from "../frame/types.js" */
+/** @import { Content } from "../types.js" */
 import { isAboutSession, Unreachable } from "../api/requests.js";
-import { redraw } from "../frame/drawing.js";
-import { leaveEndedSession } from "../frame/session.js";
+import { leaveEndedSession } from "../api/session.js";
 import { t } from "../texts/text.js";
+import { redraw } from "./drawing.js";
 import { describeError } from "./errors.js";
 import { html, nothing } from "./html.js";
 

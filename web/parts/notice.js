@@ -1,11 +1,11 @@
 /** Changes, and the notice that reports them and offers to undo them. */
 
-/** @import { Content } from "../frame/types.js" */
-/** @import { Question } from "./dialog.js" */
-/** @import { Explain } from "./errors.js" */
-import { redraw } from "../frame/drawing.js";
 import { t } from "../texts/text.js";
 import { confirm } from "./dialog.js";
+/** @import { Content } from "../types.js" */
+/** @import { Question } from "./dialog.js" */
+/** @import { Explain } from "./errors.js" */
+import { redraw } from "./drawing.js";
 import { describeFailedChange } from "./errors.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";

@@ -1,10 +1,10 @@
 /** Dialogs that find a unit or a person. Each returns the choice, or undefined if it is closed. */
 
-/** @import { Content, Unit } from "../frame/types.js" */
+/** @import { Content, Unit } from "../types.js" */
 import { get, post } from "../api/client.js";
-import { redraw } from "../frame/drawing.js";
 import { t } from "../texts/text.js";
 import { openDialog } from "./dialog.js";
+import { redraw } from "./drawing.js";
 import { describeError } from "./errors.js";
 import { html, nothing } from "./html.js";
 

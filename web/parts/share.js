@@ -1,8 +1,8 @@
 /** A link to give to somebody: as a code for their camera, and as text to copy. */
 
-import { redraw } from "../frame/drawing.js";
 import { generate } from "../lib/lean-qr/nano.mjs";
 import { t } from "../texts/text.js";
+import { redraw } from "./drawing.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
 

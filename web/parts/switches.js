@@ -1,6 +1,6 @@
 /** Switches that save at once. */
 
-/** @import { Content } from "../frame/types.js" */
+/** @import { Content } from "../types.js" */
 import { html } from "./html.js";
 
 /**

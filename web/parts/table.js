@@ -1,9 +1,9 @@
 /** The table. It pages, sorts and selects, and becomes cards on a phone. */
 
-/** @import { Content } from "../frame/types.js" */
-import { redraw } from "../frame/drawing.js";
 import { compareTexts, formatNumber } from "../texts/formats.js";
 import { t } from "../texts/text.js";
+/** @import { Content } from "../types.js" */
+import { redraw } from "./drawing.js";
 import { html, nothing, repeat } from "./html.js";
 import { button } from "./layout.js";
 

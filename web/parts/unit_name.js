@@ -1,6 +1,6 @@
 import { get } from "../api/client.js";
-import { redraw } from "../frame/drawing.js";
-import { getUnit } from "../frame/session.js";
+import { getUnit } from "../api/session.js";
+import { redraw } from "./drawing.js";
 
 /** Stands for a name that is loading, so that no heading or link is empty. */
 const LOADING = "…";

@@ -38,7 +38,8 @@ CONTENT_TYPES = {
     ".woff2": "font/woff2",
 }
 FOLDER = Path(__file__).resolve().parents[3] / "web"
-WORKER = "ute/worker.js"
+WORKER = "screens/volunteer/worker.js"
+FRAMELESS_PAGES = {"/ute": "screens/volunteer/page.html", "/start": "screens/sign_in/page.html"}
 DEMO_TAG = b'<meta name="demo" content="true">'
 PRELOADED = re.compile(r"(api|frame|parts|lib/lit-html|lib/lucide)/.*\.js|routes\.js")
 """The modules that every screen needs. Browsers would otherwise find them level by level."""
@@ -76,20 +77,26 @@ def find_file(name: str, *, is_demo: bool = False) -> Raw:
 
 
 def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> Raw:
-    """Return the page for an address. Its first part names a folder in `web/`.
+    """Return the page for an address that starts like a route in `web/routes.js`.
 
     Any other address gets the frame with status 404. The frame then shows a way home.
     """
-    folder = path.removeprefix("/").partition("/")[0]
-    if path in ("/ute", "/start"):
-        return read_files(is_demo)[f"{folder}/page.html"]
-    if path == "/" or f"{folder}/page.js" in read_files(is_demo):
-        return _build_frame(tiles if folder.lower() == "doors" else None, is_demo)
+    if path in FRAMELESS_PAGES:
+        return read_files(is_demo)[FRAMELESS_PAGES[path]]
+    prefix = path.removeprefix("/").partition("/")[0]
+    if path == "/" or prefix in _route_prefixes(is_demo):
+        return _build_frame(tiles if prefix == "doors" else None, is_demo)
     return replace(_build_frame(None, is_demo), status=404, tag=None)
 
 
 def text_of(file: Raw) -> str:
     return cast("bytes", file.body).decode()
+
+
+@cache
+def _route_prefixes(is_demo: bool) -> frozenset[str]:
+    """Return the first segment of every route's path."""
+    return frozenset(re.findall(r'path: "/([\w-]+)', text_of(read_files(is_demo)["routes.js"])))
 
 
 def _version_of(files: Iterable[Raw]) -> str:
@@ -104,7 +111,7 @@ def _current_version(is_demo: bool) -> str:
 def _build_worker(files: dict[str, Raw]) -> Raw:
     """Build the service worker of `/ute`. Its version changes with the files that it caches."""
     source = text_of(files[WORKER])
-    names = {WORKER, "ute/page.html", *re.findall(r'"/web/([^"]+)"', source)}
+    names = {WORKER, FRAMELESS_PAGES["/ute"], *re.findall(r'"/web/([^"]+)"', source)}
     version = _version_of(files[name] for name in sorted(names))
     headers = {**HEADERS, "Service-Worker-Allowed": "/ute"}
     return Raw.tagged(source.replace("{version}", version).encode(), CONTENT_TYPES[".js"], headers)

@@ -10,7 +10,7 @@ SAME_IN_ENGLISH = {"administration", "design", "eu", "film", "integration", "it"
 def test_only_the_demo_serves_its_files() -> None:
     real, demo = read_files(), read_files(is_demo=True)
     assert not [name for name in real if name.startswith("demo/")]
-    for page in ("frame/page.html", "start/page.html", "ute/page.html"):
+    for page in ("frame/page.html", "screens/sign_in/page.html", "screens/volunteer/page.html"):
         assert ['name="demo"' in text_of(files[page]) for files in (real, demo)] == [False, True]
     assert real[WORKER].tag != demo[WORKER].tag
 

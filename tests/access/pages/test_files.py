@@ -10,7 +10,7 @@ from infra.config import SERVICES
 from services.access.pages.files import WORKER, read_files
 from tests.conftest import System
 
-UTE = "ute/page.html"
+UTE = "screens/volunteer/page.html"
 IMPORT = re.compile(r'(?:^import [^;]*?|await import\(|^ *import\()"(\.[^"]+)"', re.MULTILINE)
 
 
@@ -59,7 +59,7 @@ def test_the_page_for_volunteers_has_at_most_60_kb() -> None:
 
 
 def test_worker_has_a_version_and_controls_one_page(embedded: System) -> None:
-    worker = requests.get(f"{embedded.url('access')}/web/ute/worker.js", timeout=90)
+    worker = requests.get(f"{embedded.url('access')}/web/screens/volunteer/worker.js", timeout=90)
     assert worker.headers["Service-Worker-Allowed"] == "/ute"
     assert re.search(r'VERSION = "[0-9a-f]{16}"', worker.text)
 

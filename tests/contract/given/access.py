@@ -193,5 +193,5 @@ EXAMPLES = {
         lambda _: {"role": "volunteer", "unit": "1293"}, replay="differs"
     ),
     "access GET /unit-tree/{code}": Example(path={"code": lambda given: given.district}),
-    "access GET /web/{name}": Example(path={"name": lambda _: "start/page.js"}),
+    "access GET /web/{name}": Example(path={"name": lambda _: "routes.js"}),
 }

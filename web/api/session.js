@@ -1,0 +1,166 @@
+/** Who uses the page: a person who has signed in, or the reader of a token in the address. */
+
+/** @import { Grant } from "./token.js" */
+/** @import { OfficerRoute, Session, Unit } from "../types.js" */
+import { get } from "./client.js";
+import { ApiError, isAboutSession, send } from "./requests.js";
+import { forgetPerson, signOuts } from "./sign_out.js";
+import { claimsOf, getToken, pinGrant, renewGrant, times, useToken } from "./token.js";
+
+export { IS_DEMO } from "./demo.js";
+
+export const PARTY = "SE";
+
+const WATCH_INTERVAL_MS = 10_000;
+const AT_WORK_MS = 5 * 60_000;
+
+/** The unit of a member without an open post. @type {Unit} */
+const NO_UNIT = { code: "", name: "", kind: "branch" };
+
+/** @type {Grant | null} */
+let pinned = null;
+
+/** @param {string} code */
+export const getUnit = (code) => get("/access/unit-tree/{code}", { path: { code } });
+
+/** Moves the token of `samtal goals --link` out of the address, so that it is not copied with it. */
+function takeToken() {
+  const token = new URLSearchParams(location.hash.slice(1)).get("token");
+  if (token === null) return;
+  history.replaceState(null, "", location.pathname + location.search);
+  sessionStorage.setItem("token", token.replace(/[^\w-]+$/, ""));
+}
+
+/** @returns {Promise<Session | null>} */
+async function readerSession() {
+  const token = sessionStorage.getItem("token");
+  if (!token) return null;
+  try {
+    useToken(token);
+    return {
+      unit: await getUnit(claimsOf(token).unit),
+      scopes: ["metrics:read"],
+      subject: "",
+      posts: [],
+      method: null,
+    };
+  } catch (error) {
+    if (!(error instanceof ApiError || error instanceof SyntaxError || error instanceof DOMException)) throw error;
+    sessionStorage.removeItem("token");
+    return null;
+  }
+}
+
+/** @type {(grant: Grant) => Session} */
+function sessionOf({ token, member_id: subject, method, posts, unit: code }) {
+  const post = posts.find((each) => each.unit === code);
+  const unit = post ? { code: post.unit, name: post.unit_name, kind: post.unit_kind } : NO_UNIT;
+  return { unit, scopes: claimsOf(token).scope.split(" "), subject, posts, method };
+}
+
+/** The units in which the person has an open post. @param {Pick<Session, "posts">} session */
+export const openUnits = ({ posts }) => [...new Set(posts.filter((post) => post.is_open).map((post) => post.unit))];
+
+/** The tab keeps its posts, and a new tab starts with the last ones chosen. @param {string} unit */
+export function rememberPost(unit) {
+  for (const storage of [sessionStorage, localStorage]) storage.setItem("post", unit);
+}
+
+/**
+ * Returns a grant that opens the screen and reaches the unit. If no post does, it is for the same posts as `first`.
+ * @param {Grant} first
+ * @param {OfficerRoute} route
+ * @param {string | null} code
+ */
+async function chooseGrant(first, route, code) {
+  const units = openUnits(first);
+  if (units.length < 2) return first;
+  const unit = code && code !== first.unit ? await getUnit(code).catch(() => null) : null;
+  const reaching = unit ? [unit.code, ...unit.ancestors].filter((each) => units.includes(each)) : units;
+  if (reaching.some((each) => each === first.unit) && canOpen(sessionOf(first), route)) return first;
+  for (const other of reaching.filter((each) => each !== first.unit)) {
+    const grant = await renewGrant(other);
+    if (canOpen(sessionOf(grant), route)) return grant;
+  }
+  return renewGrant(first.unit);
+}
+
+/**
+ * Returns the session for a screen and the unit in its address, or null if there is none.
+ * The person's own session comes first, since anybody can send a link with a token.
+ * @param {OfficerRoute} route
+ * @param {string | null} code
+ * @returns {Promise<Session | null>}
+ */
+export async function openSession(route, code) {
+  takeToken();
+  try {
+    const first = await renewGrant(sessionStorage.getItem("post") ?? localStorage.getItem("post"));
+    pinned = await chooseGrant(first, route, code);
+  } catch (error) {
+    if (isAboutSession(error, 401)) return readerSession();
+    throw error;
+  }
+  pinGrant(pinned);
+  sessionStorage.setItem("post", pinned.unit ?? "");
+  return sessionOf(pinned);
+}
+
+/**
+ * @param {Session} session
+ * @param {OfficerRoute} route
+ */
+export const canOpen = (session, route) =>
+  session.scopes.includes(route.scope) && (!route.isPartyWide || session.unit.code === PARTY);
+
+/** A token does not name the scopes that a broader one includes. @type {Record<string, string[]>} */
+const INCLUDED_IN = {
+  "membership:contacts": ["membership:personal"],
+  "membership:welcome": ["membership:write"],
+  "membership:join": ["membership:welcome", "membership:write"],
+  "training:offer": ["training:write"],
+  "mail:invite": ["mail:send"],
+};
+
+/**
+ * Whether the services accept the session for a scope. The menu uses only the scopes that a post names.
+ * @param {string[]} scopes
+ * @param {string} scope
+ */
+export const hasScope = (scopes, scope) => scopes.some((held) => held === scope || INCLUDED_IN[scope]?.includes(held));
+
+/** Opens the page for signing in, which leads back here. */
+export function goToStart() {
+  const here = location.pathname + location.search;
+  location.replace(`/start${here === "/" ? "" : `?next=${encodeURIComponent(here)}`}${location.hash}`);
+}
+
+/** Leaves a page whose session has ended. An open form stays while its user can sign in again in another tab. */
+export function leaveEndedSession() {
+  const isAttended = pinned?.is_own_device || Date.now() - times.activeAt < AT_WORK_MS;
+  if (!(isAttended && document.querySelector("dialog form"))) goToStart();
+}
+
+/** Renews the token even if the screen asks for nothing, so that names leave the screen when the session ends. */
+async function watchSession() {
+  if (!pinned) return;
+  await getToken().catch((error) => {
+    if (isAboutSession(error, 401) || Date.now() > times.endsAt) leaveEndedSession();
+  });
+}
+
+setInterval(watchSession, WATCH_INTERVAL_MS);
+document.addEventListener("visibilitychange", watchSession);
+
+signOuts.onmessage = () => pinned && location.replace("/start");
+
+/** Ends the session, in all the browser's tabs. The caller then leaves the page. */
+export async function forgetSession() {
+  await send("/access/sign-out", {});
+  forgetPerson();
+}
+
+export async function signOut() {
+  await forgetSession();
+  location.replace("/start");
+}

@@ -1,0 +1,31 @@
+/** Opens an evening at the doors on this device. */
+
+import { t } from "../texts/start/index.js";
+import { id } from "./link.js";
+import { readQueue, readState, saveState } from "./queue.js";
+
+/**
+ * Opens a session on this device, and then `/ute`. Returns a notice if the last evening's reports are in the way.
+ * @param {(deviceId: string) => Promise<Access["SessionResponse"]>} open
+ * @param {Access["SessionResponse"] | null} evening The session that this device has already.
+ * @returns {Promise<{text: string}>}
+ */
+export async function enterEvening(open, evening) {
+  const count = evening ? await sendFirst() : 0;
+  if (count) return { text: t("problem.send_first", { count, unit: evening?.unit_name ?? "" }) };
+  await saveState("device", id);
+  const before = await readState("session");
+  const session = await open(id);
+  await saveState("session", { ...session, difference: 0 });
+  // It may name an area of the last unit.
+  if (before?.unit !== session.unit) await saveState("today", null);
+  location.replace("/ute");
+  return new Promise(() => {});
+}
+
+/** Sends the reports of the last session, which need its token. Returns how many are left. */
+async function sendFirst() {
+  const { sendQueue } = await import("./deliveries.js");
+  await sendQueue(() => {});
+  return (await readQueue()).filter((entry) => !entry.problem).length;
+}

@@ -1,0 +1,30 @@
+/** The link with which this page was opened. The services are asked about it while the rest of the page loads. */
+
+import { ApiError, newId, renewToken, send } from "../api/requests.js";
+import { readState } from "./queue.js";
+
+// Chat apps and mail programs escape `=`, and take punctuation after a link as a part of it.
+export const key = location.hash.match(/^#k(?:=|%3D)([\w-]*)/i)?.[1];
+
+/** By this id, the server knows the device again after its cookie was lost. */
+export const id = (await readState("device")) ?? newId();
+
+/**
+ * What the link gives, if there is one, and the session of this device.
+ * @returns {Promise<[Access["LinkPreview"] | null, Access["SessionResponse"] | null]>}
+ */
+export const readLink = () =>
+  Promise.all([key === undefined ? null : send("/access/links/preview", { key, id }), renewToken().catch(noSession)]);
+
+/**
+ * None, if the server says so. Without an answer, the device may still have one.
+ * @param {unknown} error
+ */
+function noSession(error) {
+  if (error instanceof ApiError) return null;
+  throw error;
+}
+
+export const firstAnswer = readLink();
+// The page handles the error, as soon as it has loaded.
+firstAnswer.catch(() => {});

@@ -1,0 +1,94 @@
+/** `/guides`: what each post, task and campaign method involves. Head office writes them. */
+
+/** @import { Context, Screen } from "../../types.js" */
+import { getAll, put } from "../../api/client.js";
+import { PARTY } from "../../api/session.js";
+import { addressOf } from "../../parts/address.js";
+import { article } from "../../parts/article.js";
+import { openForm } from "../../parts/form.js";
+import { html } from "../../parts/html.js";
+import { button, card, page, rows, tag } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { compareTexts, formatDay } from "../../texts/formats.js";
+import { language } from "../../texts/language.js";
+import { t } from "../../texts/text.js";
+
+/** @typedef {Campaign["GuideResponse"]} Guide */
+
+const METHODS = ["door_knocking", "listen", "petition", "social_media", "mobilise"];
+
+/** @param {Guide} guide */
+const titleOf = (guide) => (language === "sv" ? guide.title : guide.title_en);
+
+/** @param {Guide} guide */
+function changeGuide({ word, title, text, title_en, text_en }) {
+  /** @param {Campaign["GuideRequest"]} body */
+  const save = (body) => put("/campaign/guides/{word}", { path: { word }, body });
+  const short = { maxLength: 200, invalid: t("meetings.impersonal") };
+  const long = { ...short, maxLength: 10_000, rows: 9, hint: t("guides.format") };
+  return openForm({
+    title: t("guides.change"),
+    isWide: true,
+    fields: (fields) => html`
+      <p class="soft">${t("guides.change_about")}</p>
+      ${fields.input("title", t("guides.title_sv"), { ...short, value: title })}
+      ${fields.textarea("text", t("guides.text_sv"), { ...long, value: text })}
+      ${fields.input("title_en", t("guides.title_en"), { ...short, value: title_en })}
+      ${fields.textarea("text_en", t("guides.text_en"), { ...long, value: text_en })}`,
+    async save(values) {
+      const english = { title_en: values.text("title_en"), text_en: values.text("text_en") };
+      await save({ title: values.text("title"), text: values.text("text"), ...english });
+      return { done: t("guides.saved"), undo: () => save({ title, text, title_en, text_en }) };
+    },
+  });
+}
+
+/**
+ * @param {Context} context
+ * @param {Guide} guide
+ */
+function guidePage({ session }, guide) {
+  const canChange = session.unit.code === PARTY && session.scopes.includes("campaign:write");
+  return page(
+    {
+      title: titleOf(guide),
+      subtitle: t("guides.changed_on", { day: formatDay(guide.changed_at) }),
+      back: { label: t("guides.title"), address: addressOf("/guides") },
+      actions: canChange && button(t("guides.change"), () => changeGuide(guide), { icon: "pencil" }),
+    },
+    html`<div class="reading anywhere">${card({}, article(language === "sv" ? guide.text : guide.text_en))}</div>`,
+  );
+}
+
+/**
+ * The guides of the reader's own posts come first.
+ * @param {Context} context
+ * @param {Guide[]} guides
+ */
+function guideLists({ session }, guides) {
+  const isOwn = (/** @type {Guide} */ guide) => session.posts.some((post) => post.role === guide.word);
+  const sorted = [...guides].sort(
+    (a, b) => Number(isOwn(b)) - Number(isOwn(a)) || compareTexts(titleOf(a), titleOf(b)),
+  );
+  /** @param {Guide} guide */
+  const row = (guide) => ({
+    title: html`<a href=${addressOf("/guides", { guide: guide.word })}>${titleOf(guide)}</a>`,
+    end: isOwn(guide) && tag(t("guides.own"), "info"),
+  });
+  const methods = sorted.filter(({ word }) => METHODS.includes(word));
+  const posts = sorted.filter((guide) => !methods.includes(guide));
+  return html`<div class="split">
+    ${card({ title: t("guides.posts", { count: posts.length }) }, rows(posts.map(row)))}
+    ${card({ title: t("guides.methods", { count: methods.length }) }, rows(methods.map(row)))}</div>`;
+}
+
+/** @type {Screen} */
+export default function guidesScreen(context) {
+  const guides = load(() => getAll("/campaign/guides", {}));
+  return () => {
+    const chosen = guides.value?.find(({ word }) => word === context.query.get("guide"));
+    if (chosen) return guidePage(context, chosen);
+    const lists = part(guides, (all) => guideLists(context, all));
+    return page({ title: t("guides.title"), subtitle: t("guides.about") }, lists);
+  };
+}

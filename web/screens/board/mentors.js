@@ -1,0 +1,116 @@
+/** `/posts/mentors`: the mentors, and their mentees. */
+
+/** @import { ApiError } from "../../api/requests.js" */
+/** @import { Screen } from "../../types.js" */
+/** @import { Column } from "../../parts/table.js" */
+/** @import { Place } from "../../subjects/posts/holders.js" */
+import { get, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { button, tag } from "../../parts/layout.js";
+import { act, askAndAct } from "../../parts/notice.js";
+import { pickMember } from "../../parts/pickers.js";
+import { dayCell, PURPOSES, personLink, shown, withUnit } from "../../subjects/posts/cells.js";
+import { today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { addTo, endButton } from "./assignments.js";
+import { listsScreen, pagedList } from "./sections.js";
+
+/** @typedef {Membership["ListedMentor"]} Mentor */
+/** @typedef {Membership["ListedMentorship"]} Mentorship */
+
+const purpose = PURPOSES.mentors;
+
+/** @type {Screen} */
+export default function mentors(context) {
+  const { unit } = context;
+  const actions = button(t("tasks.add.mentor"), () => addTo("mentor", unit, purpose), {
+    variant: "primary",
+    icon: "plus",
+  });
+  return listsScreen(context, "mentors", [
+    { name: "mentors", open: () => mentorList(unit), actions },
+    { name: "mentorships", open: () => menteeList(unit), actions },
+  ]);
+}
+
+/** @param {Mentor} mentor */
+const menteesCell = ({ mentees: count }) =>
+  count ? t("calls.mentees", { count }) : tag(t("calls.mentor_free"), "success");
+
+/** @param {Mentor} mentor */
+const mentorButtons = (mentor) => [
+  button(t("mentors.add_mentee"), () => addMentee(mentor), { variant: "tertiary", about: shown(mentor.name) }),
+  endButton({ id: mentor.id, role: "mentor" }, mentor.name),
+];
+
+/** @param {Place} unit */
+const mentorList = (unit) =>
+  pagedList("mentors", (paging) => get("/membership/mentors", { query: { unit: unit.code, ...paging }, purpose }), [
+    { label: t("role.mentor"), cell: (each) => withUnit(personLink(each.member_id, each.name), each.unit, unit) },
+    { label: t("tasks.list.mentorships"), cell: menteesCell },
+    { label: t("tasks.since"), cell: (each) => dayCell(each.started_on) },
+    { cell: mentorButtons },
+  ]);
+
+/** @type {(unit: Place) => Column<Mentorship>[]} */
+const menteeColumns = (unit) => [
+  {
+    label: t("mentors.mentee"),
+    cell: (each) => withUnit(personLink(each.mentee_id, each.mentee_name), each.unit, unit),
+  },
+  { label: t("role.mentor"), cell: (each) => personLink(each.mentor_id, each.mentor_name) },
+  { label: t("tasks.since"), cell: (each) => dayCell(each.started_on) },
+  {
+    cell: (each) =>
+      button(t("posts.end"), () => askToEnd(each), { variant: "tertiary", about: shown(each.mentee_name) }),
+  },
+];
+
+/** @param {Place} unit */
+const menteeList = (unit) =>
+  pagedList(
+    "mentorships",
+    (paging) => get("/membership/mentorships", { query: { unit: unit.code, open: true, ...paging }, purpose }),
+    menteeColumns(unit),
+  );
+
+/**
+ * @param {string} mentorship_id
+ * @param {string} ended_on
+ */
+const end = (mentorship_id, ended_on) =>
+  post("/membership/mentorships/{mentorship_id}/end", { path: { mentorship_id }, body: { ended_on } });
+
+/** @param {ApiError} error */
+function explainRefusal({ status, errors }) {
+  if (errors.mentor_id) return t("mentors.refused.mentor");
+  if (errors.mentee_id) return t("posts.refused.not_member");
+  return status === 409 ? t("mentors.refused.has_mentor") : undefined;
+}
+
+/** @param {Mentor} mentor */
+async function addMentee({ member_id: mentor_id, unit, name }) {
+  const mentee = await pickMember(t("mentors.mentee_of", { name: shown(name) }), { unit, purpose });
+  if (!mentee) return;
+  const body = { id: newId(), mentor_id, mentee_id: mentee.id, unit: mentee.unit, started_on: today() };
+  await act(async () => {
+    await post("/membership/mentorships", { body });
+    const done = t("mentors.started", { mentor: shown(name), mentee: shown(mentee.contact.name) });
+    // A mentorship that ends on its first day counts on no day.
+    return { done, undo: () => end(body.id, body.started_on) };
+  }, explainRefusal);
+}
+
+/** @param {Mentorship} mentorship */
+function askToEnd({ id, mentor_name, mentee_name }) {
+  const words = { mentor: shown(mentor_name), mentee: shown(mentee_name) };
+  const question = {
+    title: t("mentors.end_title"),
+    consequence: t("mentors.end_about", words),
+    action: t("posts.end"),
+  };
+  return askAndAct(question, async () => {
+    await end(id, today());
+    return { done: t("mentors.ended", words) };
+  });
+}

@@ -1,0 +1,158 @@
+/** `/posts/nominations`: mandates that end, who will stand, and who is elected today. */
+
+/** @import { Screen } from "../../types.js" */
+/** @import { Resource } from "../../parts/loading.js" */
+/** @import { Column } from "../../parts/table.js" */
+/** @import { Place } from "../../subjects/posts/holders.js" */
+/** @import { ListView } from "./sections.js" */
+import { get } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { addressWith } from "../../parts/address.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, facts } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
+import { formatNumber, formatShare, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { addTo, chooseMember, endButton, start } from "./assignments.js";
+import { listsScreen, pagedList } from "./sections.js";
+import { addWilling, willingColumns } from "./willing.js";
+
+/** @typedef {Membership["NominationsResponse"]} Summary */
+/** @typedef {Membership["Mandate"] | Membership["ListedAssignment"]} Mandate */
+
+const purpose = PURPOSES.nominations;
+const SPHERES = /** @type {const} */ (["party", "public"]);
+const GROUPS = /** @type {const} */ (["women", "young", "union"]);
+
+/** @type {Screen} */
+export default function nominations(context) {
+  const { unit, query } = context;
+  const summary = load(() => get("/membership/nominations", { query: { unit: unit.code, limit: 1 } }));
+  const look = /** @type {const} */ ({ variant: "primary", icon: "plus" });
+  const elect = button(t("nominations.elect"), () => recordElection(unit), look);
+  const propose = button(t("tasks.add.posts"), () => addWilling(unit, "posts", purpose), look);
+  const seat = button(t("tasks.add.nominating_committee"), () => addTo("nominating_committee", unit, purpose), look);
+  return listsScreen(
+    context,
+    "nominations",
+    [
+      { name: "ending_mandates", open: () => endingMandates(unit), actions: elect },
+      { name: "candidates", open: () => candidates(unit, query.get("competence"), summary), actions: propose },
+      { name: "elected_posts", open: () => electedPosts(unit), actions: elect },
+      { name: "committee", open: () => committee(unit), actions: seat },
+    ],
+    () => card({ title: t("nominations.holders") }, part(summary, holderFacts)),
+  );
+}
+
+/** @param {Summary} summary */
+function holderFacts({ holders }) {
+  /** @type {[string, string | null][]} */
+  const shares = GROUPS.map((group) => {
+    const share = holders[group];
+    return [t(`nominations.share.${group}`), share === null ? null : formatShare(share)];
+  });
+  return html`${facts([[t("nominations.people"), formatNumber(holders.members)], ...shares])}
+    ${shares.some(([, share]) => share === null) ? html`<p class="soft">${t("nominations.suppressed")}</p>` : nothing}`;
+}
+
+/** @param {Mandate} mandate */
+const nameOf = (mandate) => ("role" in mandate ? mandate.contact?.name : mandate.name);
+
+/** @type {(unit: Place) => Column<Mandate>[]} */
+const mandateColumns = (unit) => [
+  { label: t("posts.who"), cell: (each) => personLink(each.member_id, nameOf(each)) },
+  { label: t("posts.post"), cell: (each) => withUnit(each.title, each.unit, unit) },
+  { label: t("nominations.sphere"), cell: ({ sphere }) => sphere && t(`nominations.sphere.${sphere}`) },
+  { label: t("nominations.until"), cell: (each) => dayCell(each.mandate_until) },
+  { cell: (each) => endButton({ ...each, role: "elected_post" }, nameOf(each)) },
+];
+
+/** @param {Place} unit */
+const endingMandates = (unit) =>
+  pagedList(
+    "ending_mandates",
+    (paging) => get("/membership/nominations", { query: { unit: unit.code, ...paging }, purpose }),
+    mandateColumns(unit),
+  );
+
+/**
+ * @param {Place} unit
+ * @param {"elected_post" | "nominating_committee"} role
+ * @param {{limit: number, cursor: string | undefined}} paging
+ */
+const readRole = (unit, role, paging) =>
+  get("/membership/assignments", { query: { unit: unit.code, role, open: true, ...paging }, purpose });
+
+/** @param {Place} unit */
+const electedPosts = (unit) =>
+  pagedList("elected_posts", (paging) => readRole(unit, "elected_post", paging), mandateColumns(unit));
+
+/** @type {(unit: Place) => Column<Membership["ListedAssignment"]>[]} */
+const committeeColumns = (unit) => [
+  { label: t("posts.who"), cell: (each) => withUnit(personLink(each.member_id, nameOf(each)), each.unit, unit) },
+  { label: t("tasks.since"), cell: (each) => dayCell(each.started_on) },
+  { cell: (each) => endButton(each, nameOf(each)) },
+];
+
+/** @param {Place} unit */
+const committee = (unit) =>
+  pagedList("committee", (paging) => readRole(unit, "nominating_committee", paging), committeeColumns(unit));
+
+/**
+ * @param {Place} unit
+ * @param {string | null} competence
+ * @param {Resource<Summary>} summary
+ * @returns {ListView}
+ */
+function candidates(unit, competence, summary) {
+  const words = load(() => readWords("competence"));
+  const filter = { unit: unit.code, posts: true, competence: competence ?? undefined };
+  const list = pagedList(
+    "candidates",
+    (paging) => get("/membership/willing-members", { query: { ...filter, ...paging }, purpose }),
+    willingColumns(unit),
+  );
+  /** @type {(word: string | null, label: string) => unknown} */
+  const link = (word, label) =>
+    word === competence
+      ? html`<b aria-current="true">${label}</b>`
+      : html`<a href=${addressWith({ competence: word })}>${label}</a>`;
+  return (total) => {
+    const groups = summary.value?.candidates ?? [];
+    const links = groups.map((each) =>
+      link(each.competence, `${labelsOf([each.competence], words.value)} (${each.members})`),
+    );
+    const bar = html`<nav class="toolbar competences" aria-label=${t("tasks.competences")}>
+      ${link(null, t("nominations.all"))}${links}</nav>`;
+    const count = competence ? groups.find((each) => each.competence === competence)?.members : total;
+    return html`${groups.length || competence ? bar : nothing}${list(count)}`;
+  };
+}
+
+/** @param {Place} unit */
+async function recordElection(unit) {
+  const member = await chooseMember(t("nominations.elect"), unit, purpose);
+  if (!member) return;
+  const { name } = member.contact;
+  const seat = /** @type {const} */ ({ id: newId(), member_id: member.id, unit: unit.code, role: "elected_post" });
+  const spheres = SPHERES.map((value) => ({ value, label: t(`nominations.sphere.${value}`) }));
+  const title = { maxLength: 80, hint: t("nominations.title_hint"), invalid: t("tasks.no_contact") };
+  await openForm({
+    title: t("nominations.elect_title", { name: shown(name) }),
+    fields: (f) => html`
+      ${f.input("title", t("posts.post"), title)}
+      ${f.choices("sphere", t("nominations.sphere"), spheres, { value: "party" })}
+      ${f.input("started_on", t("nominations.from"), { type: "date", value: today(), min: member.joined_on, max: today() })}
+      ${f.input("mandate_until", t("nominations.until"), { type: "date", isOptional: true, invalid: t("nominations.until_invalid") })}
+      <p class="soft">${t("nominations.no_rights")}</p>`,
+    explain: ({ status }) => (status === 409 ? t("nominations.refused.taken") : undefined),
+    save: (values) => {
+      const sphere = values.text("sphere") === "public" ? "public" : "party";
+      const days = { started_on: values.text("started_on"), mandate_until: values.optional("mandate_until") };
+      return start({ ...seat, title: values.text("title"), sphere, ...days }, name);
+    },
+  });
+}

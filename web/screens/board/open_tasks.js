@@ -1,0 +1,163 @@
+/** Creates, changes and withdraws open tasks, and gives them to members. */
+
+/** @import { ApiError } from "../../api/requests.js" */
+/** @import { Outcome } from "../../parts/notice.js" */
+/** @import { Name } from "../../subjects/posts/cells.js" */
+/** @import { Place } from "../../subjects/posts/holders.js" */
+/** @import { Willing } from "./willing.js" */
+import { get, getAll, patch, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { getUnit } from "../../api/session.js";
+import { difference, openForm } from "../../parts/form.js";
+import { html } from "../../parts/html.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { askAndAct } from "../../parts/notice.js";
+import { personQuery, pick } from "../../parts/pickers.js";
+import { PURPOSES, readWords, shown } from "../../subjects/posts/cells.js";
+import { t } from "../../texts/text.js";
+import { give } from "./assignments.js";
+
+/** @typedef {Membership["OpenTaskResponse"]} Task */
+/** @typedef {{title: string, interests: string[]}} Details */
+/** @typedef {{id: string, name: Name, about: string | null | undefined}} Hit */
+
+const purpose = PURPOSES.tasks;
+
+/** @param {ApiError} error */
+const explain = ({ status }) => (status === 409 ? t("tasks.refused.taken") : undefined);
+
+/** @param {string} task_id */
+const withdraw = (task_id) => post("/membership/tasks/{task_id}/withdraw", { path: { task_id }, body: {} });
+
+/**
+ * @param {string} heading
+ * @param {Details} before
+ * @param {(details: Details) => Promise<Outcome | void>} save
+ */
+function openTaskForm(heading, before, save) {
+  const words = loadOnce(() => readWords("interest"));
+  const title = { value: before.title, maxLength: 80, hint: t("calls.task_hint"), invalid: t("tasks.no_contact") };
+  const interests = {
+    values: before.interests,
+    isOptional: true,
+    hint: t("tasks.interests_hint"),
+    invalid: t("tasks.interests_invalid"),
+  };
+  return openForm({
+    title: heading,
+    isWide: true,
+    fields: (f) => html`
+      ${f.input("title", t("tasks.what"), title)}
+      <div class="task-interests">
+        ${part(words, (choices) => f.choices("interests", t("tasks.interests"), choices, interests))}
+      </div>`,
+    explain,
+    save: (values) =>
+      save({ title: values.text("title"), interests: words.value ? values.all("interests") : before.interests }),
+  });
+}
+
+/** @param {Place} unit */
+export function createTask(unit) {
+  const id = newId();
+  return openTaskForm(t("tasks.new"), { title: "", interests: [] }, async (details) => {
+    await post("/membership/tasks", { body: { id, unit: unit.code, ...details } });
+    return { done: t("tasks.created", { title: details.title }), undo: () => withdraw(id) };
+  });
+}
+
+/** @param {Task} task */
+export function changeTask({ id, title, interests }) {
+  /** @param {Partial<Details>} body */
+  const save = (body) => patch("/membership/tasks/{task_id}", { path: { task_id: id }, body });
+  return openTaskForm(t("tasks.change_title"), { title, interests }, async (details) => {
+    const { changes, earlier } = difference({ title, interests }, details);
+    if (!Object.keys(changes).length) return undefined;
+    await save(changes);
+    return { done: t("tasks.changed"), undo: () => save(earlier) };
+  });
+}
+
+/** @param {Task} task */
+export const withdrawTask = ({ id, title }) =>
+  askAndAct(
+    {
+      title: t("tasks.withdraw_title"),
+      consequence: t("tasks.withdraw_about", { title }),
+      action: t("tasks.withdraw"),
+    },
+    async () => {
+      await withdraw(id);
+      return { done: t("tasks.withdrawn", { title }) };
+    },
+    explain,
+  );
+
+/**
+ * @param {Task} task
+ * @param {string} member_id
+ * @param {Name} name
+ */
+const assign = ({ id, unit, title }, member_id, name) =>
+  give({ member_id, unit, role: "local", task_id: id, title }, name);
+
+/**
+ * Returns the newest members who want a task, those who share an interest with this one first.
+ * @param {Task} task
+ * @returns {Promise<Hit[]>}
+ */
+async function readSuggestions({ unit, member_ids }) {
+  const { items } = await get("/membership/willing-members", { query: { unit, tasks: true, limit: 50 }, purpose });
+  const suits = (/** @type {Willing} */ each) => member_ids.includes(each.member_id);
+  return items
+    .sort((a, b) => Number(suits(b)) - Number(suits(a)))
+    .map((each) => ({ id: each.member_id, name: each.name, about: t(suits(each) ? "tasks.suits" : "tasks.wants") }));
+}
+
+/** @param {Task} task */
+export async function chooseHolder(task) {
+  /** @type {(text: string) => Promise<Hit[] | null>} */
+  const search = async (text) => {
+    if (!text) return readSuggestions(task);
+    const query = personQuery(text);
+    if (!query) return null;
+    const { members } = await post("/membership/members/search", { body: { ...query, unit: task.unit }, purpose });
+    const present = members.filter((member) => !member.left_on);
+    return present.map(({ id, contact }) => ({ id, name: contact.name, about: contact.phone ?? contact.email }));
+  };
+  const hit = await pick({
+    title: t("tasks.give_title", { title: task.title }),
+    label: t("picker.person"),
+    none: t("tasks.nobody"),
+    search,
+    name: ({ name }) => shown(name),
+    about: ({ about }) => about,
+  });
+  if (hit) await assign(task, hit.id, hit.name);
+}
+
+/**
+ * @param {Willing} member
+ * @param {Place} top
+ */
+export async function chooseTask(member, top) {
+  /** @type {Task[] | undefined} */
+  let tasks;
+  async function readTasks() {
+    const { ancestors } = await getUnit(member.unit);
+    const all = await getAll("/membership/open-tasks", { query: { unit: top.code } });
+    return all.filter((task) => task.unit === member.unit || ancestors.includes(task.unit));
+  }
+  const task = await pick({
+    title: t("tasks.choose_title", { name: shown(member.name) }),
+    label: t("tasks.search"),
+    none: t("tasks.no_task"),
+    search: async (text) => {
+      tasks ??= await readTasks();
+      return tasks.filter(({ title }) => title.toLowerCase().includes(text.toLowerCase()));
+    },
+    name: ({ title }) => title,
+    about: ({ interests }) => (interests.some((word) => member.interests.includes(word)) ? t("tasks.suits") : null),
+  });
+  if (task) await assign(task, member.member_id, member.name);
+}

@@ -1,0 +1,145 @@
+/** `/posts`: who holds the posts of a unit, and who chairs the units directly below. */
+
+/** @import { Screen, Session } from "../../types.js" */
+/** @import { Resource } from "../../parts/loading.js" */
+/** @import { Column } from "../../parts/table.js" */
+/** @import { Seat } from "../../subjects/posts/holders.js" */
+import { get } from "../../api/client.js";
+import { IS_DEMO } from "../../api/session.js";
+import { addressOf } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, page, tag } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { Table } from "../../parts/table.js";
+import { appoint } from "../../subjects/posts/appoint.js";
+import { personLink } from "../../subjects/posts/cells.js";
+import { nameOf, readChairSeats, readOwnSeats, readStates } from "../../subjects/posts/holders.js";
+import { formatDay, formatInstant } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { endPost, inviteAgain } from "./changes.js";
+import { abandonedCard } from "./leftovers.js";
+import { sectionTabs } from "./sections.js";
+import tasks from "./tasks.js";
+
+/** @typedef {Resource<Map<string, Access["Holder"]>>} States */
+
+const REFRESH_MS = 3000;
+const COLOURS = /** @type {const} */ ({
+  passkey: "success",
+  invited: "info",
+  waiting: "neutral",
+  no_address: "danger",
+  uninvited: "warning",
+});
+
+/** Only chairs see the officers, so the others get their first tab. @type {Screen} */
+export default (context) => (context.session.scopes.includes("membership:appoint") ? officers : tasks)(context);
+
+/** @type {Screen} */
+function officers({ session, unit }) {
+  const own = load(() => readOwnSeats(unit));
+  const chairs = load(() => readChairSeats(unit.code));
+  const states = load(() => readStates(unit.code));
+  const transport = load(() => get("/mail/transport", {}));
+  const abandoned = abandonedCard(unit.code);
+  const columns = holderColumns(session, states);
+  const ownTable = seatTable(t("posts.own"), [
+    { label: t("posts.post"), cell: ({ role }) => t(`role.${role}`) },
+    ...columns,
+  ]);
+  const chairTable = seatTable(t("posts.below"), [{ label: t("posts.unit"), cell: unitLink }, ...columns]);
+  setInterval(() => {
+    const seats = [...(own.value ?? []), ...(chairs.value ?? [])];
+    const isWaiting = seats.some(({ holder }) => holder && stateOf(holder.id, states)?.state === "waiting");
+    if (isWaiting && !document.hidden) states.reload();
+  }, REFRESH_MS);
+
+  const actions = [
+    button(t("log.title"), addressOf("/posts/log")),
+    button(t("posts.appoint_somebody"), () => appoint(unit), { variant: "primary", icon: "plus" }),
+  ];
+  return () =>
+    page(
+      { title: t("posts.title"), subtitle: unit.name, actions },
+      html`${sectionTabs(session, "officers")}
+        ${transport.value?.is_local_mailbox ? mailboxNotice() : nothing} ${abandoned()}
+        ${states.error ? part(states, () => nothing) : nothing}
+        ${card(
+          { title: t("posts.own") },
+          part(own, (seats) => ownTable.view(seats)),
+        )}
+        ${chairs.error || chairs.value?.length ? chairCard(chairs, chairTable) : nothing}`,
+    );
+}
+
+function mailboxNotice() {
+  const text = IS_DEMO
+    ? html`${t("posts.mailbox_demo")} <a href=${addressOf("/mailbox")}>${t("mailbox.title")}</a>.`
+    : html`${t("posts.mailbox")} <code class="nowrap">samtal mailbox</code>.`;
+  return html`<p class="ds-alert" data-color="info">${text}</p>`;
+}
+
+/**
+ * @param {Resource<Seat[]>} chairs
+ * @param {Table<Seat>} table
+ */
+function chairCard(chairs, table) {
+  const count = chairs.value?.filter((seat) => !seat.holder).length;
+  return card(
+    { title: t("posts.below"), actions: count ? tag(t("posts.vacancies", { count }), "warning") : null },
+    part(chairs, (seats) => table.view(seats)),
+  );
+}
+
+/** @param {Seat} seat */
+const unitLink = ({ unit }) => html`<a href=${addressOf("/posts", { unit: unit.code })}>${unit.name}</a>`;
+
+/**
+ * @param {string} label
+ * @param {Column<Seat>[]} columns
+ */
+const seatTable = (label, columns) =>
+  new Table({ label, columns, key: ({ holder, role, unit }) => holder?.id ?? `${unit.code} ${role}`, empty: nothing });
+
+/**
+ * Access learns of an appointment a moment after the register.
+ * @param {string} id
+ * @param {States} states
+ * @returns {Pick<Access["Holder"], "state" | "invited_until"> | undefined}
+ */
+const stateOf = (id, states) => states.value && (states.value.get(id) ?? { state: "waiting", invited_until: null });
+
+/**
+ * @param {Session} session
+ * @param {States} states
+ * @returns {Column<Seat>[]}
+ */
+function holderColumns(session, states) {
+  /** @param {Seat} seat */
+  function nameCell({ holder }) {
+    if (!holder) return html`<span class="soft">${t("posts.vacant")}</span>`;
+    return html`${personLink(holder.member_id, holder.contact?.name)} ${holder.member_id === session.subject ? tag(t("posts.you")) : nothing}
+      <small class="detail">${t("posts.since", { day: formatDay(holder.started_on) })}</small>`;
+  }
+  /** @param {Seat} seat */
+  function stateCell({ holder }) {
+    const { state, invited_until } = (holder && stateOf(holder.id, states)) ?? {};
+    if (!state) return nothing;
+    const until = invited_until && t("posts.invited_until", { time: formatInstant(invited_until) });
+    const detail = state === "no_address" ? t("posts.needs_address") : state === "invited" && until;
+    return html`${tag(t(`posts.state.${state}`), COLOURS[state])}
+      ${detail ? html`<small class="detail">${detail}</small>` : nothing}`;
+  }
+  /** @param {Seat} seat */
+  function buttons({ role, unit, holder }) {
+    const seat = `${t(`role.${role}`)}, ${unit.name}`;
+    if (!holder) return button(t("posts.appoint"), () => appoint(unit, role), { variant: "tertiary", about: seat });
+    const look = /** @type {const} */ ({ variant: "tertiary", about: `${nameOf(holder)}, ${seat}` });
+    const isOwn = holder.member_id === session.subject;
+    return [
+      isOwn ? nothing : button(t("posts.invite"), () => inviteAgain(holder), look),
+      button(t("posts.end"), () => endPost(holder, unit, isOwn), look),
+    ];
+  }
+  return [{ label: t("posts.who"), cell: nameCell }, { label: t("posts.state"), cell: stateCell }, { cell: buttons }];
+}

@@ -1,0 +1,100 @@
+/** `/posts/tasks`: open tasks, who has one, and who wants one. */
+
+/** @import { Screen } from "../../types.js" */
+/** @import { Assignment } from "./assignments.js" */
+/** @import { Place } from "../../subjects/posts/holders.js" */
+/** @import { Task } from "./open_tasks.js" */
+import { get } from "../../api/client.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, tag } from "../../parts/layout.js";
+import { load } from "../../parts/loading.js";
+import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
+import { t } from "../../texts/text.js";
+import { endButton, evaluate, titleOf } from "./assignments.js";
+import { changeTask, chooseHolder, chooseTask, createTask, withdrawTask } from "./open_tasks.js";
+import { listsScreen, pagedList } from "./sections.js";
+import { addWilling, willingColumns } from "./willing.js";
+
+const purpose = PURPOSES.tasks;
+
+/** @type {Screen} */
+export default function tasks(context) {
+  const { unit } = context;
+  const look = /** @type {const} */ ({ variant: "primary", icon: "plus" });
+  const create = button(t("tasks.new"), () => createTask(unit), look);
+  const add = button(t("tasks.add.tasks"), () => addWilling(unit, "tasks", purpose), look);
+  return listsScreen(context, "tasks", [
+    { name: "open_tasks", open: () => openTasks(unit), actions: create },
+    { name: "willing", open: () => willing(unit), actions: add },
+    { name: "held_tasks", open: () => assignments(unit, true), actions: create },
+    { name: "ended_tasks", open: () => assignments(unit, false), actions: create },
+  ]);
+}
+
+/** @param {Task} task */
+function suitableCell({ member_ids: { length: count }, truncated }) {
+  return count ? tag(t(truncated ? "tasks.suit_many" : "tasks.suit", { count }), "success") : null;
+}
+
+/** @param {Task} task */
+function taskButtons(task) {
+  const look = /** @type {const} */ ({ variant: "tertiary", about: task.title });
+  return [
+    button(t("tasks.give"), () => chooseHolder(task), look),
+    button(t("tasks.change"), () => changeTask(task), look),
+    button(t("tasks.withdraw"), () => withdrawTask(task), look),
+  ];
+}
+
+/** @param {Place} unit */
+function openTasks(unit) {
+  const words = load(() => readWords("interest"));
+  return pagedList("open_tasks", (paging) => get("/membership/open-tasks", { query: { unit: unit.code, ...paging } }), [
+    { label: t("posts.post"), cell: (task) => withUnit(task.title, task.unit, unit) },
+    { label: t("tasks.interests"), cell: (task) => labelsOf(task.interests, words.value) },
+    { label: t("tasks.suitable"), cell: suitableCell },
+    { cell: taskButtons },
+  ]);
+}
+
+/** @param {Place} unit */
+const willing = (unit) =>
+  pagedList(
+    "willing",
+    (paging) => get("/membership/willing-members", { query: { unit: unit.code, tasks: true, ...paging }, purpose }),
+    willingColumns(unit, (each) =>
+      button(t("tasks.choose"), () => chooseTask(each, unit), { variant: "tertiary", about: shown(each.name) }),
+    ),
+  );
+
+/** @param {Assignment} assignment */
+const evaluationCell = ({ grade, experience }) =>
+  grade &&
+  html`${t("meetings.grade_of", { grade })}${experience ? html`<small class="detail anywhere">${experience}</small>` : nothing}`;
+
+/** @param {Assignment} assignment */
+function assignmentButtons(assignment) {
+  const name = assignment.contact?.name;
+  const about = `${titleOf(assignment)}, ${shown(name)}`;
+  return [
+    button(t("tasks.evaluate"), () => evaluate(assignment), { variant: "tertiary", about }),
+    assignment.ended_on ? nothing : endButton(assignment, name),
+  ];
+}
+
+/**
+ * @param {Place} unit
+ * @param {boolean} open
+ */
+const assignments = (unit, open) =>
+  pagedList(
+    open ? "held_tasks" : "ended_tasks",
+    (paging) => get("/membership/assignments", { query: { unit: unit.code, tasks: true, open, ...paging }, purpose }),
+    [
+      { label: t("posts.who"), cell: (each) => personLink(each.member_id, each.contact?.name) },
+      { label: t("posts.post"), cell: (each) => withUnit(titleOf(each), each.unit, unit) },
+      { label: t(open ? "tasks.since" : "tasks.ended_on"), cell: (each) => dayCell(each.ended_on ?? each.started_on) },
+      { label: t("tasks.evaluation"), cell: evaluationCell },
+      { cell: assignmentButtons },
+    ],
+  );

@@ -1,0 +1,129 @@
+/** Agreements on support: the open and the ended ones, and the form for a new one. */
+
+/** @import { Session, Unit } from "../../../types.js" */
+import { getAll, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, empty, tag } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { act, askAndAct } from "../../../parts/notice.js";
+import { Table } from "../../../parts/table.js";
+import { addDays, formatDate, formatDay, today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { followUpTag, unitAddress } from "./needs.js";
+
+/** @typedef {Membership["ListedFollowUp"]} Agreement */
+
+const FOLLOW_UP_DAYS = 30;
+
+/**
+ * @param {string} id
+ * @param {string} day
+ */
+const end = (id, day) =>
+  post("/membership/follow-ups/{follow_up_id}/end", { path: { follow_up_id: id }, body: { ended_on: day } });
+
+/** @param {string} id */
+const reopen = (id) => post("/membership/follow-ups/{follow_up_id}/reopen", { path: { follow_up_id: id }, body: {} });
+
+/** @param {string} id */
+const discard = (id) => post("/membership/follow-ups/{follow_up_id}/void", { path: { follow_up_id: id }, body: {} });
+
+/** @param {Unit} unit */
+export function addAgreement(unit) {
+  const [id, day] = [newId(), today()];
+  return openForm({
+    title: t("units.agree_with", { unit: unit.name }),
+    fields: (fields) => html`
+      ${fields.textarea("text", t("units.what"), { maxLength: 2000, rows: 4, invalid: t("units.what_invalid") })}
+      ${fields.input("until", t("units.follow_up"), { type: "date", min: day, value: addDays(day, FOLLOW_UP_DAYS), invalid: t("units.until_invalid") })}`,
+    save: async (values) => {
+      const body = { id, unit: unit.code, agreed_on: day, text: values.text("text"), until: values.text("until") };
+      await post("/membership/follow-ups", { body });
+      return { done: t("units.agreed"), undo: () => discard(id) };
+    },
+  });
+}
+
+/** Ends an open agreement, or reopens an ended one. @param {Agreement} agreement */
+const toggle = ({ id, ended_on }) =>
+  act(async () => {
+    await (ended_on ? reopen(id) : end(id, today()));
+    return ended_on
+      ? { done: t("units.reopened"), undo: () => end(id, ended_on) }
+      : { done: t("units.ended"), undo: () => reopen(id) };
+  });
+
+/** @param {Agreement} agreement */
+async function askAndDiscard({ id }) {
+  const question = {
+    title: t("units.discard_title"),
+    consequence: t("units.discard_about"),
+    action: t("units.discard"),
+  };
+  await askAndAct(question, async () => {
+    await discard(id);
+    return { done: t("units.discarded") };
+  });
+}
+
+/**
+ * @param {Agreement} agreement
+ * @param {Session} session
+ */
+function actions(agreement, session) {
+  const about = agreement.text?.slice(0, 60) ?? formatDay(agreement.agreed_on);
+  // Only the district can remove what counts towards its commitment.
+  const canDiscard = !agreement.counted_for || agreement.unit !== session.unit.code;
+  const remove = () => askAndDiscard(agreement);
+  return html`
+    ${
+      agreement.ended_on
+        ? button(t("units.reopen"), () => toggle(agreement), { variant: "tertiary", about })
+        : button(t("units.end"), () => toggle(agreement), { icon: "check", about })
+    }
+    ${canDiscard ? button(t("units.discard"), remove, { variant: "tertiary", icon: "trash", isIconOnly: true, about }) : nothing}`;
+}
+
+/** @param {Agreement} agreement */
+const state = ({ ended_on, until }) =>
+  ended_on
+    ? tag(html`<span class="nowrap">${t("units.ended_on", { day: formatDay(ended_on) })}</span>`, "success")
+    : followUpTag(until, t("units.follow_up_on", { day: formatDate(until, { day: "numeric", month: "short" }) }));
+
+/** Orders the open ones first, by the day to follow them up. @param {Agreement} agreement */
+const urgency = (agreement) => (agreement.ended_on ? Number.MAX_SAFE_INTEGER : Date.parse(agreement.until));
+
+/**
+ * Loads the agreements with a unit and the units below it, and returns the function that draws them.
+ * @param {string} unit
+ * @param {Session} session
+ */
+export function agreementList(unit, session) {
+  const agreements = load(async () => {
+    const all = await getAll("/membership/follow-ups", { query: { unit } });
+    return all.sort((first, second) => urgency(first) - urgency(second));
+  });
+  /** @param {Agreement} each */
+  const what = (each) => html`
+    ${each.unit === unit ? nothing : html`<a href=${unitAddress(each.unit)}>${each.unit_name}</a>`}
+    <span class="prose">${each.text ?? "–"}</span>`;
+  /** @type {Table<Agreement>} */
+  const table = new Table({
+    label: t("units.list.agreements"),
+    key: (each) => each.id,
+    empty: empty(t("units.no_agreements")),
+    columns: [
+      { label: t("units.agreement"), cell: what },
+      {
+        label: t("units.agreed_on"),
+        cell: (each) => html`<span class="nowrap">${formatDay(each.agreed_on)}</span>`,
+        sortBy: (each) => each.agreed_on,
+      },
+      { label: t("units.state"), cell: state, sortBy: urgency },
+      { cell: (each) => actions(each, session) },
+    ],
+  });
+  return () => part(agreements, (all) => table.view(all));
+}

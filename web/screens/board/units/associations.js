@@ -1,0 +1,105 @@
+/** A branch's associations are created, renamed and closed here. */
+
+import { getAll, patch, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { addressOf } from "../../../parts/address.js";
+import { openDialog } from "../../../parts/dialog.js";
+import { Invalid } from "../../../parts/errors.js";
+import { openForm } from "../../../parts/form.js";
+import { html } from "../../../parts/html.js";
+import { button } from "../../../parts/layout.js";
+import { askAndAct } from "../../../parts/notice.js";
+import { today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+
+/** @typedef {Membership["NeedResponse"]} Association */
+
+/** @type {(code: string, changes: {name?: string, open?: false}) => Promise<unknown>} */
+const change = (code, changes) =>
+  patch("/membership/units/{code}", { path: { code }, body: { on: today(), ...changes } });
+
+/**
+ * Asks for a name that no other open unit in the branch has, since lists and imports tell them apart by name.
+ * @param {{title: string, branch: string, code: string, name?: string}} association
+ * @param {(name: string) => Promise<import("../../../parts/notice.js").Outcome>} save
+ */
+const askForName = ({ title, branch, code, name }, save) =>
+  openForm({
+    title,
+    fields: (fields) => fields.input("name", t("associations.name"), { value: name, maxLength: 200 }),
+    save: async (values) => {
+      const chosen = values.text("name");
+      const units = await getAll("/membership/units", { query: { parent: branch } });
+      if (units.some((each) => each.open && each.code !== code && each.name.toLowerCase() === chosen.toLowerCase()))
+        throw new Invalid({ name: t("associations.name_taken") });
+      return save(chosen);
+    },
+  });
+
+/** @param {string} branch */
+function create(branch) {
+  const code = `${branch}-${newId().slice(0, 8)}`;
+  return askForName({ title: t("associations.new"), branch, code }, async (name) => {
+    await post("/membership/units", { body: { code, name, kind: "association", parent: branch } });
+    return { done: t("associations.created"), undo: () => change(code, { open: false }) };
+  });
+}
+
+/**
+ * @param {string} branch
+ * @param {Association} association
+ */
+const rename = (branch, { unit: code, name }) =>
+  askForName({ title: t("associations.rename"), branch, code, name }, async (chosen) => {
+    await change(code, { name: chosen });
+    return { done: t("associations.renamed"), undo: () => change(code, { name }) };
+  });
+
+/** @param {Association} association */
+const explainMembers = ({ unit, name, members }) =>
+  openDialog(
+    t("associations.not_empty", { name }),
+    (close) => html`
+      <p>${t("associations.members", { count: members })} ${t("associations.remedy")}</p>
+      <p class="soft">${t("associations.protected")}</p>
+      <div class="buttons">
+        ${button(t("associations.show_members"), addressOf("/members", { unit }), { variant: "primary" })}
+        ${button(t("action.cancel"), () => close())}
+      </div>`,
+  );
+
+/** @param {Association} association */
+function closeDown(association) {
+  if (association.members) return explainMembers(association);
+  const { unit, name } = association;
+  return askAndAct(
+    {
+      title: t("associations.close_title", { name }),
+      consequence: t("associations.close_about"),
+      action: t("associations.close"),
+    },
+    () => change(unit, { open: false }).then(() => ({ done: t("associations.closed") })),
+    (error) =>
+      error.more.members
+        ? `${t("associations.members", { count: Number(error.more.members) })} ${t("associations.remedy")}`
+        : undefined,
+  );
+}
+
+/**
+ * @param {string} branch
+ * @param {"primary" | "secondary"} variant
+ */
+export const createButton = (branch, variant) =>
+  button(t("associations.new"), () => create(branch), { variant, icon: "plus" });
+
+/**
+ * @param {string} branch
+ * @param {Association} association
+ */
+export function associationButtons(branch, association) {
+  const look = /** @type {const} */ ({ variant: "tertiary", isIconOnly: true, about: association.name });
+  return html`
+    ${button(t("associations.rename"), () => rename(branch, association), { ...look, icon: "pencil" })}
+    ${button(t("associations.close"), () => closeDown(association), { ...look, icon: "trash" })}`;
+}

@@ -1,0 +1,91 @@
+/** The table of units, with the reasons why they need support. */
+
+import { get } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { html } from "../../../parts/html.js";
+import { empty, tag } from "../../../parts/layout.js";
+import { load } from "../../../parts/loading.js";
+import { Table } from "../../../parts/table.js";
+import { formatDay, formatNumber, today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { associationButtons } from "./associations.js";
+import { undoneCell } from "./undone.js";
+
+/** @typedef {Membership["NeedResponse"]} Need */
+
+/** Loads the units one level down, the greatest need first. @param {string} unit */
+export const loadNeeds = (unit) =>
+  load(async () => (await get("/membership/support-needs", { query: { unit } })).items);
+
+/** @param {string} code */
+export const unitAddress = (code) => addressOf(`/units/${code}`);
+
+/** @param {Need} need */
+const changeOf = (need) => need.members - need.members_a_year_ago;
+
+/** `+3` or `−2` members in a year. @param {Need} need */
+export const formatChange = (need) => `${changeOf(need) > 0 ? "+" : ""}${formatNumber(changeOf(need))}`;
+
+/** @param {Need} need */
+export const lastActive = (need) => (need.heard_on ? formatDay(need.heard_on) : t("units.never_active"));
+
+/** @param {Need} need */
+export function reasons(need) {
+  if (!need.members) return html`<div class="buttons">${tag(t("units.no_members"), "neutral")}</div>`;
+  const [vacancy, ...more] = need.vacancies;
+  const vacancies = more.length
+    ? t("units.vacancies", { count: need.vacancies.length })
+    : vacancy && t("units.vacancy", { post: t(`role.${vacancy}`).toLowerCase() });
+  const tags = [
+    need.silent && tag(t("units.silent"), "danger"),
+    vacancies && tag(vacancies, "warning"),
+    changeOf(need) < 0 && tag(t("units.shrinking"), "warning"),
+  ].filter(Boolean);
+  return html`<div class="buttons">${tags.length ? tags : tag(t("units.well"), "success")}</div>`;
+}
+
+/** The day to look at an agreement again. It stands out once it has come. @param {string} day */
+export const followUpTag = (day, text = formatDay(day)) =>
+  tag(html`<span class="nowrap">${text}</span>`, day <= today() ? "warning" : "info");
+
+/**
+ * @param {string} emptyText
+ * @param {{code: string, kind: string}} parent The units below a branch are associations, which can be changed here.
+ * @param {import("./undone.js").Undone} undone
+ * @returns {Table<Need>}
+ */
+export const needTable = (emptyText, parent, undone) =>
+  new Table({
+    label: t("units.title"),
+    key: (need) => need.unit,
+    empty: empty(emptyText),
+    columns: [
+      {
+        label: t("units.unit"),
+        cell: (need) => html`<a href=${unitAddress(need.unit)}>${need.name}</a>`,
+        sortBy: (need) => need.name,
+      },
+      { label: t("units.state"), cell: reasons, sortBy: (need) => -need.need },
+      { label: t("units.undone"), cell: (need) => undoneCell(undone, need.unit) },
+      {
+        label: t("units.members"),
+        cell: (need) => formatNumber(need.members),
+        sortBy: (need) => need.members,
+        isNumber: true,
+      },
+      { label: t("units.change"), cell: formatChange, sortBy: changeOf, isNumber: true },
+      {
+        label: t("units.last_active"),
+        cell: (need) => html`<span class="nowrap">${lastActive(need)}</span>`,
+        sortBy: (need) => need.heard_on ?? "",
+      },
+      {
+        label: t("units.follow_up"),
+        cell: (need) => need.follow_up_on && followUpTag(need.follow_up_on),
+        sortBy: (need) => need.follow_up_on,
+      },
+      ...(parent.kind === "branch"
+        ? [{ cell: (/** @type {Need} */ need) => associationButtons(parent.code, need) }]
+        : []),
+    ],
+  });

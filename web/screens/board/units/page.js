@@ -1,0 +1,61 @@
+/** `/units`: the units below, which of them need support, and what was agreed with them. */
+
+/** @import { Screen } from "../../../types.js" */
+import { addressWith } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { card, page, tabs } from "../../../parts/layout.js";
+import { part } from "../../../parts/loading.js";
+import { breakDownButton } from "../../../subjects/goals/target_links.js";
+import { t } from "../../../texts/text.js";
+import { agreementList } from "./agreements.js";
+import { createButton } from "./associations.js";
+import { loadNeeds, needTable } from "./needs.js";
+import { loadUndone, undoneNotice } from "./undone.js";
+
+const LISTS = /** @type {const} */ (["all", "support", "undone", "agreements"]);
+
+/** @type {Screen} */
+export default function units({ session, unit, query }) {
+  const list = LISTS.find((each) => each === query.get("list")) ?? "all";
+  const needs = loadNeeds(unit.code);
+  const undone = loadUndone(unit.code);
+  const listed = () => ({
+    all: needs.value,
+    support: needs.value?.filter((each) => each.need > 0),
+    undone: undone.value && needs.value?.filter((each) => undone.value?.things.get(each.unit)?.length),
+    agreements: undefined,
+  });
+  const isBranch = unit.kind === "branch";
+  const none = isBranch ? "associations.none" : "units.none";
+  const table = needTable(
+    t(list === "all" ? none : list === "undone" ? "units.nothing_undone" : "units.all_well"),
+    unit,
+    undone,
+  );
+  function unitTable() {
+    const shown = listed()[list];
+    // Without all facts, an empty list must not say that nothing is undone.
+    const isUnknown = list === "undone" && !shown?.length && undone.value?.missing.length;
+    return html`${undoneNotice(undone)}${shown && !isUnknown ? table.view(shown) : nothing}`;
+  }
+  const breakDown = () => breakDownButton(unit.code, isBranch ? "secondary" : "primary");
+  const content = list === "agreements" ? agreementList(unit.code, session) : () => part(needs, unitTable);
+
+  const entries = () =>
+    LISTS.map((each) => ({
+      label: t(`units.list.${each}`),
+      address: addressWith({ list: each === "all" ? null : each }),
+      isCurrent: each === list,
+      count: listed()[each]?.length,
+    }));
+
+  return () =>
+    page(
+      {
+        title: t("units.title"),
+        subtitle: list === "agreements" ? unit.name : t("units.about", { unit: unit.name }),
+        actions: html`${needs.value?.length ? breakDown() : nothing}${isBranch ? createButton(unit.code, "primary") : nothing}`,
+      },
+      card({}, html`${tabs(t("units.title"), entries())}${content()}`),
+    );
+}

@@ -1,0 +1,132 @@
+/** `/units/{code}`: one unit's main goals, state, officers, agreements and the units below it. */
+
+/** @import { Screen } from "../../../types.js" */
+import { get, getAll } from "../../../api/client.js";
+import { ApiError } from "../../../api/requests.js";
+import { getUnit } from "../../../api/session.js";
+import { addressOf } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, deadEnd, empty, facts, page, phoneLink, rows, tag } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { mainGoals } from "../../../subjects/goals/goal_card.js";
+import { breakDownButton } from "../../../subjects/goals/target_links.js";
+import { formatNumber } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { addAgreement, agreementList } from "./agreements.js";
+import { createButton } from "./associations.js";
+import { formatChange, lastActive, loadNeeds, needTable, reasons, unitAddress } from "./needs.js";
+import { loadUndone, undoneCard, undoneNotice } from "./undone.js";
+
+const POSTS = /** @type {const} */ (["chair", "welcome_officer", "programme_officer", "union_leader"]);
+const PURPOSE = "Stöd till enheten";
+
+/** Returns the holders of the unit's own posts, with their contact details. @param {string} unit */
+async function getOfficers(unit) {
+  const lists = POSTS.map(async (role) => {
+    const query = { unit, role, own: true, open: true };
+    const holders = await getAll("/membership/assignments", { query, purpose: PURPOSE });
+    return holders.map(({ contact }) => ({ role, contact }));
+  });
+  return (await Promise.all(lists)).flat();
+}
+
+/**
+ * @param {Awaited<ReturnType<typeof getOfficers>>} officers
+ * @param {Membership["NeedResponse"]["vacancies"]} vacancies
+ */
+function posts(officers, vacancies) {
+  const entries = [
+    ...officers.map(({ role, contact }) => ({
+      title: contact?.name ?? "–",
+      about: t(`role.${role}`),
+      end: contact?.phone ? phoneLink(contact.phone) : html`<span class="soft">${t("units.no_number")}</span>`,
+    })),
+    ...vacancies.map((role) => ({ title: t(`role.${role}`), end: tag(t("units.vacant"), "warning") })),
+  ];
+  return entries.length ? rows(entries) : empty(t("units.no_officers"));
+}
+
+/** @param {Membership["NeedResponse"]} need */
+const state = (need) => html`
+  ${reasons(need)}
+  ${facts([
+    [t("units.members"), formatNumber(need.members)],
+    [t("units.change"), formatChange(need)],
+    [t("units.last_active"), lastActive(need)],
+  ])}`;
+
+/**
+ * Leads to the unit above, unless the list of units shows this one.
+ * @param {Access["PlacedUnit"]} placed
+ * @param {string} chosen The unit that is chosen in the menu.
+ */
+const wayBack = ({ ancestors: [parent, ...higher], parent_name }, chosen) =>
+  parent && parent_name && higher.includes(chosen)
+    ? { label: parent_name, address: unitAddress(parent) }
+    : { label: t("units.title"), address: addressOf("/units") };
+
+/** Loads the units below, and returns the function that draws them. A branch can get its first here. @param {string} code */
+function belowCard(code) {
+  const below = loadNeeds(code);
+  const undone = loadUndone(code);
+  const breakDown = () => breakDownButton(code, "secondary");
+  /** @type {ReturnType<typeof needTable> | undefined} */
+  let table;
+  return (/** @type {Access["PlacedUnit"]} */ shown) => {
+    const isBranch = shown.kind === "branch";
+    if (!isBranch && below.value?.length === 0) return nothing;
+    table ??= needTable(t("associations.none"), shown, undone);
+    const actions = html`${below.value?.length ? breakDown() : nothing}${isBranch ? createButton(code, "secondary") : nothing}`;
+    return card(
+      { title: t("units.below"), actions },
+      part(below, (all) => html`${undoneNotice(undone)}${table?.view(all)}`),
+    );
+  };
+}
+
+/**
+ * Loads what the page shows below its heading, and returns the function that draws it.
+ * @param {string} code
+ * @param {Parameters<Screen>[0]["session"]} session
+ */
+function details(code, session) {
+  const board = load(() => get("/metrics/goals", { query: { unit: code } }));
+  const need = load(() => get("/membership/units/{code}/support-need", { path: { code } }));
+  const officers = load(() => getOfficers(code));
+  const agreements = agreementList(code, session);
+  const undone = undoneCard(code);
+  const unitsBelow = belowCard(code);
+  return (/** @type {Access["PlacedUnit"]} */ shown) => html`
+    ${part(board, mainGoals)}
+    <div class="columns">
+      ${card({ title: t("units.state") }, part(need, state))}
+      ${card(
+        { title: t("units.officers") },
+        part(officers, (all) => posts(all, need.value?.vacancies ?? [])),
+      )}
+    </div>
+    ${undone()}
+    ${card({ title: t("units.list.agreements") }, agreements())}
+    ${unitsBelow(shown)}`;
+}
+
+/** @type {Screen} */
+export default function unit({ session, unit: chosen, path }) {
+  const code = path.code ?? "";
+  const placed = load(() => getUnit(code));
+  const content = details(code, session);
+
+  /** @param {Access["PlacedUnit"]} shown */
+  function view(shown) {
+    if (![code, ...shown.ancestors].includes(session.unit.code)) return deadEnd(t("frame.no_access"));
+    const kind = t(`unit.${shown.kind}`);
+    const actions = html`
+      ${button(t("units.all_goals"), addressOf("/goals", { unit: code }))}
+      ${button(t("units.agree"), () => addAgreement(shown), { variant: "primary", icon: "plus" })}`;
+    const subtitle = shown.parent_name ? t("units.within", { kind, parent: shown.parent_name }) : kind;
+    return page({ title: shown.name, subtitle, back: wayBack(shown, chosen.code), actions }, content(shown));
+  }
+
+  return () =>
+    placed.error instanceof ApiError ? deadEnd(t("frame.not_found"), t("frame.not_found_about")) : part(placed, view);
+}

@@ -1,0 +1,88 @@
+/** Members who have said that they want a task, or will stand for election. */
+
+/** @import { Column } from "../../parts/table.js" */
+/** @import { Name } from "../../subjects/posts/cells.js" */
+/** @import { Place } from "../../subjects/posts/holders.js" */
+import { get, put } from "../../api/client.js";
+import { Invalid } from "../../parts/errors.js";
+import { openForm } from "../../parts/form.js";
+import { button } from "../../parts/layout.js";
+import { load, loadOnce, part } from "../../parts/loading.js";
+import { dayCell, labelsOf, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
+import { instantOf, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { chooseMember } from "./assignments.js";
+
+/** @typedef {Membership["WillingMember"]} Willing */
+/** @typedef {"tasks" | "posts"} Wish */
+
+const WISHES = /** @type {const} */ (["tasks", "posts"]);
+
+/**
+ * @param {Place} unit
+ * @param {(member: Willing) => unknown} [firstButton]
+ * @returns {Column<Willing>[]}
+ */
+export function willingColumns(unit, firstButton) {
+  const [interests, competences] = [load(() => readWords("interest")), load(() => readWords("competence"))];
+  /** @param {Willing} member */
+  const change = (member) =>
+    button(t("tasks.change"), () => openWishes(member, member.name), {
+      variant: "tertiary",
+      about: shown(member.name),
+    });
+  return [
+    { label: t("posts.who"), cell: (each) => withUnit(personLink(each.member_id, each.name), each.unit, unit) },
+    { label: t("tasks.interests"), cell: (each) => labelsOf(each.interests, interests.value) },
+    { label: t("tasks.competences"), cell: (each) => labelsOf(each.competences, competences.value) },
+    { label: t("tasks.holds"), cell: ({ assignments: count }) => (count ? t("tasks.held", { count }) : null) },
+    { label: t("tasks.agreed_on"), cell: (each) => dayCell(each.consent_at) },
+    { cell: (each) => [firstButton?.(each), change(each)] },
+  ];
+}
+
+/**
+ * @param {Place} unit
+ * @param {Wish} wish
+ * @param {string} purpose
+ */
+export async function addWilling(unit, wish, purpose) {
+  const member = await chooseMember(t(`tasks.add.${wish}`), unit, purpose);
+  if (member) await openWishes({ member_id: member.id, unit: member.unit }, member.contact.name, wish);
+}
+
+/**
+ * @param {{member_id: string, unit: string}} member
+ * @param {Name} name
+ * @param {Wish} [added]
+ */
+function openWishes({ member_id, unit }, name, added) {
+  // A browser's clock can be ahead of the register's, which refuses a consent from the future.
+  const consent_at = instantOf(today());
+  const stored = loadOnce(async () => {
+    const [member] = (await get("/membership/willing-members", { query: { unit, member_id } })).items;
+    return {
+      tasks: member?.tasks ?? false,
+      posts: member?.posts ?? false,
+      consent_at: member?.consent_at ?? consent_at,
+    };
+  });
+  /** @param {Membership["WillingnessRequest"]} body */
+  const save = (body) => put("/membership/members/{member_id}/willingness", { path: { member_id }, body });
+  const choices = WISHES.map((value) => ({ value, label: t(`tasks.wish.${value}`) }));
+  return openForm({
+    title: shown(name),
+    fields: (f) =>
+      part(stored, (before) => {
+        const values = WISHES.filter((wish) => before[wish] || wish === added);
+        return f.choices("wishes", t("tasks.wishes"), choices, { values, hint: t("tasks.wishes_hint") });
+      }),
+    save: async (values) => {
+      const before = stored.value;
+      if (!before) throw new Invalid({ wishes: t("error.not_saved") });
+      const wishes = values.all("wishes");
+      await save({ tasks: wishes.includes("tasks"), posts: wishes.includes("posts"), consent_at });
+      return { done: t("tasks.wishes_saved", { name: shown(name) }), undo: () => save(before) };
+    },
+  });
+}

@@ -1,0 +1,177 @@
+/** The dialog that ticks who came, and corrects that afterwards. */
+
+/** @import { Fields, Values } from "../../parts/fields.js" */
+/** @import { Meeting } from "../../subjects/meetings/meeting_form.js" */
+import { get, post } from "../../api/client.js";
+import { openDialog } from "../../parts/dialog.js";
+import { loadStyles, redraw } from "../../parts/drawing.js";
+import { describeError } from "../../parts/errors.js";
+import { Form } from "../../parts/form.js";
+import { html, nothing, repeat } from "../../parts/html.js";
+import { button } from "../../parts/layout.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { formatLongDay } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { postVoid } from "./outcomes.js";
+import { findMembers, idsOf, readParticipants } from "./people.js";
+
+await loadStyles(new URL("meetings.css", import.meta.url));
+
+const TYPING_PAUSE_MS = 200;
+const MAX_HITS = 8;
+const MAX_GUESTS = 100_000;
+
+/** @typedef {{id: string, isMember: boolean, name: string, about: string, came: boolean, isTicked: boolean}} Row */
+
+class Sheet {
+  /** @type {{hits?: Awaited<ReturnType<typeof findMembers>>, error?: unknown}} */
+  #search = {};
+  #timer = 0;
+
+  /**
+   * @param {Campaign["ActivityResponse"]} meeting
+   * @param {Awaited<ReturnType<typeof readParticipants>>} people
+   */
+  constructor(meeting, people) {
+    this.meeting = meeting;
+    this.isHeld = meeting.status === "held";
+    /** @type {Row[]} */
+    this.rows = people.map(({ signup, ...each }) => {
+      const status = signup?.status;
+      const place = status && t(status === "waiting" ? "meetings.in_queue" : "meetings.has_signed_up");
+      const about = [place, !each.isMember && t("meetings.prospect")].filter(Boolean).join(" · ");
+      return { ...each, about, isTicked: this.isHeld ? each.came : each.isMember && status === "signed_up" };
+    });
+    const recorded = idsOf(people.filter((each) => each.came));
+    /** Members who came, and have been erased since. */
+    this.erased = meeting.members - recorded.members.length;
+    this.guests = Math.max(0, meeting.guests - recorded.prospects.length);
+    this.form = new Form({ fields: (fields) => this.#fields(fields), save: (values) => this.#save(values) });
+  }
+
+  get #count() {
+    return this.erased + this.rows.filter((row) => row.isTicked).length + this.guests;
+  }
+
+  /** @param {() => Promise<unknown>} close */
+  view(close) {
+    this.form.options.submit = t("meetings.save_count", { count: this.#count });
+    return html`${this.#searchView()}${this.form.view(close)}`;
+  }
+
+  /** @param {HTMLInputElement} input */
+  async #find(input) {
+    const text = input.value;
+    const result = await findMembers(text.trim()).then(
+      (hits) => ({ hits }),
+      (error) => ({ error }),
+    );
+    if (input.value === text) this.#search = result;
+    redraw();
+  }
+
+  /** @param {{id: string, name: string}} member */
+  #add({ id, name }) {
+    const row = this.rows.find((each) => each.id === id);
+    if (row) row.isTicked = true;
+    else this.rows.unshift({ id, name, isMember: true, about: "", came: false, isTicked: true });
+    this.#search = {};
+    const input = /** @type {HTMLInputElement} */ (document.getElementById("add-member"));
+    input.value = "";
+    input.focus();
+    redraw();
+  }
+
+  #searchView() {
+    const { hits, error } = this.#search;
+    const onInput = (/** @type {Event & {target: HTMLInputElement}} */ { target }) => {
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(() => this.#find(target), TYPING_PAUSE_MS);
+    };
+    const found = hits && (hits.length > MAX_HITS ? t("picker.more") : t("picker.hits", { count: hits.length }));
+    const buttons = hits?.slice(0, MAX_HITS).map(
+      (hit) => html`<li><button type="button" @click=${() => this.#add(hit)}>
+        <b>${hit.name}</b> <span class="soft">${hit.unit_name}</span></button></li>`,
+    );
+    return html`<div>
+      <label class="ds-field"><span class="ds-label">${t("meetings.add_member")}</span>
+        <input class="ds-input" id="add-member" type="search" autocomplete="off" maxlength="100" @input=${onInput}></label>
+      <p class="soft" role="status">${error ? describeError(error) : found}</p>
+      <ul class="hits">${buttons}</ul></div>`;
+  }
+
+  /** @param {Row} row */
+  #tickBox(row) {
+    const toggle = () => {
+      row.isTicked = !row.isTicked;
+      redraw();
+    };
+    return html`<li><label><input class="ds-input" type="checkbox" .checked=${row.isTicked} @change=${toggle}>
+      <span><b>${row.name}</b><small class="detail">${row.about}</small></span></label></li>`;
+  }
+
+  /** @param {Fields} fields */
+  #fields(fields) {
+    const onChange = (/** @type {string} */ value) => {
+      this.guests = Math.max(0, Math.floor(Number(value)));
+      redraw();
+    };
+    /** @type {(label: string, icon: "plus" | "minus", change: number) => unknown} */
+    const step = (label, icon, change) => {
+      const onClick = () => {
+        const input = /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("guests")));
+        input.value = String(Math.max(0, this.guests + change));
+        onChange(input.value);
+      };
+      return button(label, onClick, { icon, isIconOnly: true, isRepeatable: true });
+    };
+    const count = { type: "number", min: 0, max: MAX_GUESTS };
+    const signatures = { ...count, max: 10_000_000, isOptional: true, value: this.meeting.signatures };
+    const ticks = repeat(
+      this.rows,
+      (row) => row.id,
+      (row) => this.#tickBox(row),
+    );
+    return html`
+      ${this.rows.length ? html`<ul class="ticks">${ticks}</ul>` : html`<p class="soft">${t("meetings.add_first")}</p>`}
+      <div class="stepper">
+        ${fields.input("guests", t("meetings.guests"), { ...count, value: this.guests, onChange })}
+        ${step(t("meetings.fewer_guests"), "minus", -1)}${step(t("meetings.more_guests"), "plus", 1)}
+      </div>
+      ${this.meeting.kind === "petition" ? fields.input("signatures", t("meetings.signatures"), signatures) : nothing}`;
+  }
+
+  /** @param {Values} values */
+  async #save(values) {
+    const { id, guests: earlier, signatures } = this.meeting;
+    const path = { activity_id: id };
+    /** @param {Campaign["AttendanceRequest"]} body */
+    const send = (body) => post("/campaign/activities/{activity_id}/attendance", { path, body });
+    // Undoing a second report would delete the first one too.
+    if (!this.isHeld && (await get("/campaign/activities/{activity_id}", { path })).status === "held")
+      return { done: t("meetings.already_reported") };
+    const added = this.rows.filter((row) => row.isTicked && !row.came);
+    const removed = this.rows.filter((row) => !row.isTicked && row.came);
+    const guests = this.guests + this.rows.filter((row) => row.isTicked && !row.isMember).length;
+    const signed = values.optional("signatures") ? values.number("signatures") : null;
+    const saved = await send({ ...idsOf(added), absent: removed.map((row) => row.id), guests, signatures: signed });
+    const back = { ...idsOf(removed), absent: added.map((row) => row.id), guests: earlier, signatures };
+    return {
+      done: t("meetings.reported", { count: saved.members + saved.guests }),
+      undo: () => (this.isHeld ? send(back) : postVoid(this.meeting)),
+    };
+  }
+}
+
+/** @param {Meeting} meeting */
+export function reportAttendance({ id, title, starts_at }) {
+  const sheet = loadOnce(async () => {
+    const meeting = get("/campaign/activities/{activity_id}", { path: { activity_id: id } });
+    return new Sheet(...(await Promise.all([meeting, readParticipants(id)])));
+  });
+  return openDialog(
+    t("meetings.who_came"),
+    (close) => html`<p class="soft">${title}, ${formatLongDay(starts_at)}</p>
+      ${part(sheet, (loaded) => loaded.view(close))}`,
+  );
+}

@@ -1,0 +1,61 @@
+/** Addresses with which a calendar program follows a unit's open meetings and its wheel. */
+
+/** @import { Unit } from "../../types.js" */
+import { getAll, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, rows } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { act, askAndAct } from "../../parts/notice.js";
+import { copyableLink } from "../../parts/share.js";
+import { formatInstant } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+/** The service shows an address only once. @type {Map<string, string>} */
+const addresses = new Map();
+
+/** @param {string} id */
+const postRevoke = (id) => post("/campaign/calendars/{calendar_id}/revoke", { path: { calendar_id: id }, body: {} });
+
+/** @param {Unit} unit */
+async function create(unit) {
+  const id = newId();
+  const { address } = await post("/campaign/units/{code}/calendar", { path: { code: unit.code }, body: { id } });
+  addresses.set(id, `${location.origin}${address}`);
+  return { done: t("meetings.calendar_created"), undo: () => postRevoke(id) };
+}
+
+/** @param {string} id */
+async function revoke(id) {
+  const action = t("meetings.calendar_revoke");
+  await askAndAct({ title: `${action}?`, consequence: t("meetings.calendar_revoke_about"), action }, async () => {
+    await postRevoke(id);
+    return { done: t("meetings.calendar_revoked") };
+  });
+}
+
+/** @param {Campaign["CalendarKeyResponse"]} key */
+function row({ id, made_at }) {
+  const address = addresses.get(id);
+  const title = t("meetings.calendar_address", { time: formatInstant(made_at) });
+  return {
+    title,
+    about: address && html`${t("meetings.calendar_once")}${copyableLink(address)}`,
+    end: button(t("meetings.calendar_revoke"), () => revoke(id), { variant: "tertiary", about: title }),
+  };
+}
+
+/** Starts to load the unit's addresses, and returns the function that draws them. @param {Unit} unit */
+export function calendarCard(unit) {
+  const keys = load(async () => {
+    const all = await getAll("/campaign/calendars", { query: { unit: unit.code } });
+    return all.filter((key) => key.unit === unit.code && !key.revoked_at);
+  });
+  const actions = button(t("meetings.calendar_create"), () => act(() => create(unit)), { icon: "calendar-days" });
+  return () =>
+    card(
+      { title: t("meetings.calendar"), actions },
+      html`<p class="soft">${t("meetings.calendar_about")}</p>
+        ${part(keys, (active) => (active.length ? rows(active.map(row)) : nothing))}`,
+    );
+}

@@ -1,0 +1,60 @@
+/** Campaign knows people only by id, so their names come from the register. */
+
+import { get, getAll, post } from "../../api/client.js";
+import { t } from "../../texts/text.js";
+
+/** People can read this in their access log, so it is Swedish in both languages. */
+const PURPOSE = "Anmälan och närvaro vid möte";
+const NAMES_PER_REQUEST = 500;
+
+/** @typedef {{id: string, isMember: boolean}} Person */
+
+/** @typedef {Person & {came: boolean, signup?: Campaign["SignupResponse"]}} Participant */
+
+/** @param {Person[]} people */
+export const idsOf = (people) => ({
+  members: people.filter((each) => each.isMember).map((each) => each.id),
+  prospects: people.filter((each) => !each.isMember).map((each) => each.id),
+});
+
+/**
+ * Adds the names. People whom the reader may not see are numbered, so that they can be told apart.
+ * @template {Person} T
+ * @param {T[]} people
+ */
+async function withNames(people) {
+  /** @type {Map<string, string>} */
+  const names = new Map();
+  for (let first = 0; first < people.length; first += NAMES_PER_REQUEST) {
+    const body = idsOf(people.slice(first, first + NAMES_PER_REQUEST));
+    const { items } = await post("/membership/names/search", { body, purpose: PURPOSE });
+    for (const { id, name } of items) names.set(id, name);
+  }
+  let number = 0;
+  return people.map((each) => ({ ...each, name: names.get(each.id) ?? t("meetings.no_name", { number: ++number }) }));
+}
+
+/** Returns who has signed up, in their order, and then the others who came. @param {string} activity_id */
+export async function readParticipants(activity_id) {
+  const [{ members, prospects }, signups] = await Promise.all([
+    get("/campaign/activities/{activity_id}/attendance", { path: { activity_id } }),
+    getAll("/campaign/activities/{activity_id}/signups", { path: { activity_id } }),
+  ]);
+  /** @type {Map<string, Participant>} */
+  const people = new Map();
+  for (const signup of signups) {
+    const id = signup.member_id ?? signup.prospect_id;
+    if (id && signup.status !== "cancelled")
+      people.set(id, { id, isMember: id === signup.member_id, came: false, signup });
+  }
+  for (const id of members) people.set(id, { ...people.get(id), id, isMember: true, came: true });
+  for (const id of prospects) people.set(id, { ...people.get(id), id, isMember: false, came: true });
+  return withNames([...people.values()]);
+}
+
+/** Finds current members by name. Returns null for too few letters. @param {string} name */
+export async function findMembers(name) {
+  if (name.length < 2) return null;
+  const { items } = await post("/membership/member-list/search", { body: { name }, purpose: PURPOSE });
+  return items.filter((member) => !member.left_on);
+}

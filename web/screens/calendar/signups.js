@@ -1,0 +1,94 @@
+/** Who has signed up for a meeting, and who waits for a seat. */
+
+/** @import { Meeting } from "../../subjects/meetings/meeting_form.js" */
+/** @import { Participant } from "./people.js" */
+/** @import { Resource } from "../../parts/loading.js" */
+import { post } from "../../api/client.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, rows } from "../../parts/layout.js";
+import { part } from "../../parts/loading.js";
+import { act, askAndAct } from "../../parts/notice.js";
+import { pick } from "../../parts/pickers.js";
+import { t } from "../../texts/text.js";
+import { findMembers } from "./people.js";
+
+/** @param {Campaign["SignupResponse"]} signup */
+const postCancel = ({ activity_id, id }) =>
+  post("/campaign/activities/{activity_id}/signups/{signup_id}/cancel", {
+    path: { activity_id, signup_id: id },
+    body: {},
+  });
+
+/** @param {Meeting} meeting */
+async function add(meeting) {
+  const member = await pick({
+    title: t("meetings.sign_up"),
+    label: t("meetings.member_name"),
+    search: findMembers,
+    name: (each) => each.name,
+    about: (each) => each.unit_name,
+  });
+  if (!member) return;
+  const request = { path: { activity_id: meeting.id }, body: { member_id: member.id } };
+  await act(
+    async () => {
+      const signup = await post("/campaign/activities/{activity_id}/signups", request);
+      const done = t(signup.status === "waiting" ? "meetings.is_waiting" : "meetings.is_signed_up", {
+        name: member.name,
+      });
+      return { done, undo: () => postCancel(signup) };
+    },
+    ({ status }) => (status === 409 ? t("meetings.signup_refused") : undefined),
+  );
+}
+
+/** @typedef {{name: string, isMember: boolean, signup: Campaign["SignupResponse"]}} Entry */
+
+/** @param {Entry} entry */
+function cancel({ name, signup }) {
+  const action = t("meetings.cancel_signup");
+  return askAndAct(
+    { title: `${action}?`, consequence: t("meetings.cancel_signup_about", { name }), action },
+    async () => {
+      await postCancel(signup);
+      return { done: t("meetings.signup_cancelled") };
+    },
+  );
+}
+
+/**
+ * @param {Meeting} meeting
+ * @param {Entry[]} entries
+ * @param {boolean} canChange
+ */
+function lists(meeting, entries, canChange) {
+  if (!entries.length) return empty(t("meetings.no_signups"));
+  const row = (/** @type {Entry} */ entry) => {
+    const isRemote = meeting.mode === "hybrid" && entry.signup.remote;
+    const about = [!entry.isMember && t("meetings.prospect"), isRemote && t("meetings.mode.remote")];
+    const look = /** @type {const} */ ({ variant: "tertiary", about: entry.name });
+    return {
+      title: entry.name,
+      about: about.filter(Boolean).join(" · "),
+      end: canChange && button(t("meetings.cancel_signup"), () => cancel(entry), look),
+    };
+  };
+  const waiting = entries.filter(({ signup }) => signup.status === "waiting");
+  const queue = html`<h3>${t("meetings.waiting", { count: waiting.length })}</h3>${rows(waiting.map(row))}`;
+  return html`${rows(entries.filter((each) => !waiting.includes(each)).map(row))}${waiting.length ? queue : nothing}`;
+}
+
+/**
+ * @param {Meeting} meeting
+ * @param {Resource<(Participant & {name: string})[]>} people
+ * @param {boolean} canChange
+ */
+export function signupsCard(meeting, people, canChange) {
+  const count = meeting.signed_up_members + meeting.signed_up_prospects;
+  const actions = canChange && button(t("meetings.sign_up"), () => add(meeting), { icon: "plus" });
+  const content = part(people, (all) => {
+    const entries = all.flatMap(({ signup, ...person }) => (signup ? { ...person, signup } : []));
+    return lists(meeting, entries, canChange);
+  });
+  return card({ title: t("meetings.signups", { count }), actions }, content);
+}

@@ -1,0 +1,119 @@
+/** A template's material, and the forms that write and review it. */
+
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+import { post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { addressOf } from "../../../parts/address.js";
+import { article } from "../../../parts/article.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { leaveFor } from "../../../parts/notice.js";
+import { kinds } from "../../../subjects/meetings/details.js";
+import { compareTexts, today } from "../../../texts/formats.js";
+import { language } from "../../../texts/language.js";
+import { t } from "../../../texts/text.js";
+import { gradeChoices } from "../outcomes.js";
+
+/** @typedef {Campaign["TemplateWhole"]} Template */
+
+/** Material may end with its English version, under this heading. */
+const IN_ENGLISH = /^#+ In English$/m;
+
+/** @param {Pick<Template, "material" | "links">} template */
+export function materialOf({ material, links = [] }) {
+  if (!material && !links.length) return html`<p class="soft">${t("meetings.template.no_material")}</p>`;
+  const [swedish = "", english] = material?.split(IN_ENGLISH) ?? [];
+  const parts = ((language === "en" && english) || swedish).split(/^#+ (.+)$/m);
+  return html`
+    ${parts.map((text, index) => (index % 2 ? html`<h3>${text}</h3>` : html`<div class="anywhere">${article(text)}</div>`))}
+    ${links.map(({ title, url }) => html`<p><a href=${url} rel="noreferrer">${title}</a></p>`)}`;
+}
+
+/**
+ * @param {Fields} fields
+ * @param {Partial<Template>} template
+ */
+function contentFields(fields, { title, material, links = [] }) {
+  const invalid = t("meetings.impersonal");
+  const text = { invalid, isOptional: true, rows: 10, maxLength: 20_000, value: material };
+  const value = links.map((link) => `${link.title} ${link.url}`).join("\n");
+  const hint = t("meetings.template.links_hint");
+  return html`
+    ${fields.input("title", t("meetings.template.name"), { invalid, maxLength: 200, value: title })}
+    ${fields.textarea("material", t("meetings.material"), text)}
+    ${fields.textarea("links", t("meetings.template.links"), { isOptional: true, rows: 2, value, hint, invalid: t("meetings.invalid_link") })}`;
+}
+
+/** @param {Values} values */
+function contentOf(values) {
+  const lines = values.text("links").split("\n");
+  const links = lines
+    .filter((line) => line.trim())
+    .map((line) => {
+      const words = line.trim().split(/\s+/);
+      const url = words.pop() ?? "";
+      return { title: words.join(" ") || url.slice(0, 200), url };
+    });
+  return { title: values.text("title"), material: values.optional("material"), links };
+}
+
+/** @param {string} unit */
+export function addTemplate(unit) {
+  const id = newId();
+  return openForm({
+    title: t("meetings.template.new"),
+    fields: (fields) => {
+      const choices = kinds.value?.map(({ word, label }) => ({ value: word, label }));
+      choices?.sort((a, b) => compareTexts(a.label, b.label));
+      const kind = choices && fields.select("kind", t("meetings.kind"), choices, { value: "theme_meeting" });
+      return html`${contentFields(fields, {})}${kind ?? nothing}`;
+    },
+    async save(values) {
+      await post("/campaign/templates", { body: { id, unit, kind: values.optional("kind"), ...contentOf(values) } });
+      await leaveFor(addressOf(`/meetings/templates/${id}`), t("meetings.template.saved"));
+    },
+  });
+}
+
+/** @param {Template} template */
+export function changeTemplate(template) {
+  const id = newId();
+  const { title, material = null, links = [] } = template;
+  /** @param {Campaign["VersionRequest"]} body */
+  const save = (body) =>
+    post("/campaign/templates/{template_id}/versions", { path: { template_id: template.id }, body });
+  return openForm({
+    title: t("meetings.template.change"),
+    fields: (fields) => contentFields(fields, template),
+    async save(values) {
+      await save({ id, ...contentOf(values) });
+      return { done: t("meetings.template.saved"), undo: () => save({ title, material, links }) };
+    },
+  });
+}
+
+/**
+ * @param {Template} template
+ * @param {string} unit
+ */
+export function reviewTemplate({ id }, unit) {
+  const text = { isOptional: true, maxLength: 2000, invalid: t("meetings.impersonal") };
+  return openForm({
+    title: t("meetings.template.review"),
+    fields: (fields) => html`
+      <p class="soft">${t("meetings.template.review_about")}</p>
+      ${fields.choices("grade", t("meetings.how"), gradeChoices())}
+      ${fields.input("tried_on", t("meetings.template.tried_on"), { type: "date", value: today(), min: "2015-01-01", max: today() })}
+      ${fields.textarea("text", t("meetings.template.advice"), text)}`,
+    async save(values) {
+      const body = {
+        unit,
+        grade: values.number("grade"),
+        tried_on: values.text("tried_on"),
+        text: values.optional("text"),
+      };
+      await post("/campaign/templates/{template_id}/reviews", { path: { template_id: id }, body });
+      return { done: t("meetings.template.reviewed") };
+    },
+  });
+}

@@ -1,0 +1,70 @@
+/** The templates that a unit can use. */
+
+/** @import { Screen } from "../../../types.js" */
+import { getAll, post } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, empty, page } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { Table } from "../../../parts/table.js";
+import { unitName } from "../../../parts/unit_name.js";
+import { gradeOf, kindOf } from "../../../subjects/meetings/details.js";
+import { planFromTemplate } from "../../../subjects/meetings/meeting_form.js";
+import { compareTexts } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { addTemplate } from "./material.js";
+
+/** `sprakkafe` for "Språkkafé". @param {string} label */
+const wordOf = (label) =>
+  (
+    label
+      .toLowerCase()
+      .normalize("NFD")
+      .replace(/\p{M}/gu, "")
+      .match(/[a-z]+/g) ?? []
+  ).join("_");
+
+function addKind() {
+  const name = { maxLength: 40, apiNames: ["word"], hint: t("meetings.kind_about") };
+  return openForm({
+    title: t("meetings.new_kind"),
+    fields: (fields) => fields.input("label", t("meetings.template.name"), name),
+    async save(values) {
+      const label = values.text("label");
+      await post("/campaign/activity-kinds", { body: { word: wordOf(label), label } });
+      return { done: t("meetings.kind_added") };
+    },
+    explain: ({ status }) => (status === 409 ? t("meetings.kind_exists") : undefined),
+  });
+}
+
+/** @type {Screen} */
+export default function templatesScreen({ unit }) {
+  const templates = load(async () => {
+    const all = await getAll("/campaign/templates", { query: { unit: unit.code } });
+    return all.sort((a, b) => compareTexts(a.title, b.title));
+  });
+  /** @type {Table<Campaign["TemplateListed"]>} */
+  const table = new Table({
+    label: t("meetings.templates"),
+    key: (each) => each.id,
+    columns: [
+      {
+        label: t("meetings.template"),
+        cell: (each) => html`<a href=${addressOf(`/meetings/templates/${each.id}`)}>${each.title}</a>`,
+        sortBy: (each) => each.title,
+      },
+      { label: t("meetings.kind"), cell: (each) => kindOf(each), sortBy: (each) => kindOf(each) },
+      { label: t("meetings.template.owner"), cell: (each) => unitName(each.unit) },
+      { label: t("meetings.grade"), cell: (each) => gradeOf(each), sortBy: (each) => each.grade, isNumber: true },
+      { cell: (each) => button(t("meetings.template.use"), () => planFromTemplate(unit, each), { about: each.title }) },
+    ],
+    empty: empty(t("meetings.template.none")),
+  });
+  const actions = html`${unit.kind === "party" ? button(t("meetings.new_kind"), addKind) : nothing}
+    ${button(t("meetings.template.new"), () => addTemplate(unit.code), { variant: "primary", icon: "plus" })}`;
+  const back = { label: t("meetings.title"), address: addressOf("/meetings") };
+  const list = () => part(templates, (all) => table.view(all));
+  return () => page({ title: t("meetings.templates"), subtitle: unit.name, back, actions }, card({}, list()));
+}

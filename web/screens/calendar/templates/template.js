@@ -1,0 +1,74 @@
+/** One template: its material, and what the units that tried it say. */
+
+/** @import { Screen, Unit } from "../../../types.js" */
+/** @import { Template } from "./material.js" */
+import { get, getAll, post } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, empty, page, rows, tag } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { act } from "../../../parts/notice.js";
+import { unitName } from "../../../parts/unit_name.js";
+import { gradeOf } from "../../../subjects/meetings/details.js";
+import { planFromTemplate } from "../../../subjects/meetings/meeting_form.js";
+import { formatDay } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { changeTemplate, materialOf, reviewTemplate } from "./material.js";
+
+/** @param {Template} template */
+async function toggleSharing({ id, shared_at }) {
+  const request = { path: { template_id: id }, body: {} };
+  const share = () => post("/campaign/templates/{template_id}/share", request);
+  const unshare = () => post("/campaign/templates/{template_id}/unshare", request);
+  await (shared_at ? unshare() : share());
+  return {
+    done: t(shared_at ? "meetings.template.unshared" : "meetings.template.shared"),
+    undo: shared_at ? share : unshare,
+  };
+}
+
+/**
+ * @param {Template} template
+ * @param {Unit} unit
+ */
+function actionsOf(template, unit) {
+  const sharing = t(template.shared_at ? "meetings.template.unshare" : "meetings.template.share");
+  // All units see the party's templates anyway.
+  const canShare = unit.kind !== "party";
+  const own = html`${canShare ? button(sharing, () => act(() => toggleSharing(template)), { variant: "tertiary" }) : nothing}
+    ${button(t("meetings.change"), () => changeTemplate(template), { icon: "pencil" })}`;
+  return html`${template.unit === unit.code ? own : nothing}
+    ${button(t("meetings.plan"), () => planFromTemplate(unit, template), { variant: "primary", icon: "plus" })}`;
+}
+
+/** @param {Campaign["ReviewResponse"][]} reviews */
+function reviewList(reviews) {
+  if (!reviews.length) return empty(t("meetings.template.no_reviews"));
+  return rows(
+    reviews.map((each) => ({
+      title: unitName(each.unit),
+      about: [formatDay(each.tried_on), each.text].filter(Boolean).join(" · "),
+      end: tag(gradeOf(each)),
+    })),
+  );
+}
+
+/** @type {Screen} */
+export default function templateScreen({ path: { id = "" }, unit }) {
+  const path = { template_id: id.toLowerCase() };
+  const template = load(() => get("/campaign/templates/{template_id}", { path, query: {} }));
+  const reviews = load(() => getAll("/campaign/templates/{template_id}/reviews", { path }));
+  const back = { label: t("meetings.templates"), address: addressOf("/meetings/templates") };
+  /** @param {Template} loaded */
+  const cards = (loaded) => {
+    const title = t("meetings.template.reviews", { count: loaded.reviews });
+    const actions = button(t("meetings.template.review"), () => reviewTemplate(loaded, unit.code));
+    return html`<div class="split">${card({ title: t("meetings.material") }, materialOf(loaded))}
+      ${card({ title, actions }, part(reviews, reviewList))}</div>`;
+  };
+  return () => {
+    const { value } = template;
+    const heading = value && { title: value.title, subtitle: unitName(value.unit), actions: actionsOf(value, unit) };
+    return page({ title: t("meetings.template"), ...heading, back }, part(template, cards));
+  };
+}

@@ -1,0 +1,91 @@
+/** `/applications`: people who have confirmed the form for joining, and wait for a registrar. */
+
+/** @import { Screen } from "../../../types.js" */
+import { get, post } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { confirm } from "../../../parts/dialog.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, empty, mailLink, page, phoneLink, tag } from "../../../parts/layout.js";
+import { loadPages, part } from "../../../parts/loading.js";
+import { act } from "../../../parts/notice.js";
+import { Table } from "../../../parts/table.js";
+import { formatDay } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { posterButton } from "../poster.js";
+
+/** @typedef {Membership["ApplicationResponse"]} Application */
+
+const PURPOSE = "Pröva ansökningar om medlemskap";
+const PAGE_ROWS = 25;
+
+/**
+ * @param {Application} application
+ * @param {"approve" | "decline"} decision
+ */
+async function decide({ id, applicant, unit_name }, decision) {
+  const name = applicant?.name ?? "";
+  const isAgreed = await confirm({
+    title: t(`applications.${decision}_title`, { name }),
+    consequence: t(`applications.${decision}_about`, { unit: unit_name }),
+    action: t(`applications.${decision}`),
+    isDestructive: decision === "decline",
+  });
+  if (!isAgreed) return;
+  await act(async () => {
+    await post(`/membership/applications/{application_id}/${decision}`, { path: { application_id: id }, body: {} });
+    return { done: t(`applications.${decision}_done`, { name }) };
+  });
+}
+
+/** @param {Application} application */
+function who({ applicant }) {
+  const known = applicant?.known;
+  const match =
+    known && html`<a href=${addressOf(`/members/${known.member_id}`)}>${t(`applications.${known.relation}`)}</a>`;
+  return html`<b>${applicant?.name}</b> ${applicant?.protected ? tag(t("applications.protected"), "warning") : nothing}
+    ${match ? html`<small class="detail">${match}</small>` : nothing}`;
+}
+
+/** @param {Application} application */
+const contact = ({ applicant }) =>
+  applicant && html`${mailLink(applicant.email)}${applicant.phone ? html`<br>${phoneLink(applicant.phone)}` : nothing}`;
+
+/** @param {Application} application */
+function actions(application) {
+  const about = application.applicant?.name ?? "";
+  return html`
+    ${button(t("applications.approve"), () => decide(application, "approve"), { about })}
+    ${button(t("applications.decline"), () => decide(application, "decline"), { variant: "tertiary", about })}`;
+}
+
+/** @type {Screen} */
+export default function applications({ unit }) {
+  /** @type {number | undefined} */
+  let total;
+  const waiting = loadPages(async (cursor) => {
+    const query = { unit: unit.code, cursor, limit: PAGE_ROWS };
+    const response = await get("/membership/applications", { query, purpose: PURPOSE });
+    total = response.total;
+    return response;
+  });
+  /** @type {Table<Application>} */
+  const table = new Table({
+    label: t("applications.title"),
+    key: (application) => application.id,
+    empty: empty(t("applications.none")),
+    columns: [
+      { label: t("meet.name"), cell: who },
+      { label: t("applications.contact"), cell: contact },
+      { label: t("meet.municipality"), cell: (application) => application.unit_name },
+      { label: t("applications.sent"), cell: (application) => formatDay(application.sent_on) },
+      { cell: actions },
+    ],
+  });
+  const heading = {
+    title: t("applications.title"),
+    subtitle: t("applications.about", { unit: unit.name }),
+    actions: posterButton(unit),
+  };
+  const list = () => part(waiting, ({ items, more }) => table.view(items, { total, more }));
+  return () => page(heading, html`${card({}, list())}<p class="soft">${t("applications.kept")}</p>`);
+}

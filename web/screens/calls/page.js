@@ -1,0 +1,119 @@
+/** Whom to call, and what came of it. */
+
+/** @import { Content, Screen, Session, Unit } from "../../types.js" */
+/** @import { Column } from "../../parts/table.js" */
+/** @import { Person } from "../../subjects/calls/cells.js" */
+import { get } from "../../api/client.js";
+import { addressWith } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, page, tabs } from "../../parts/layout.js";
+import { load, loadPages, part } from "../../parts/loading.js";
+import { Table } from "../../parts/table.js";
+import { COLUMNS, contactCell, nameOf, PURPOSES } from "../../subjects/calls/cells.js";
+import { openPerson } from "../../subjects/calls/person.js";
+import { t } from "../../texts/text.js";
+import { readCounts, waiting } from "./counts.js";
+import { posterButton } from "./poster.js";
+import { Search } from "./search.js";
+import { spamScreen } from "./spam.js";
+
+const PAGE_ROWS = 50;
+const LISTS = /** @type {const} */ (["prospects", "newcomers", "fees", "leaving", "done"]);
+/** @typedef {typeof LISTS[number]} List */
+
+const OWN_COLUMNS = {
+  prospects: [COLUMNS.wishes, COLUMNS.since],
+  newcomers: [COLUMNS.joined, COLUMNS.toDo, COLUMNS.task],
+  fees: [COLUMNS.fee],
+  leaving: [COLUMNS.fee],
+  done: [COLUMNS.status, COLUMNS.task],
+};
+
+/** @param {Unit} unit */
+const whoColumns = ({ kind }) =>
+  kind === "party" || kind === "district" ? [COLUMNS.name, COLUMNS.branch] : [COLUMNS.name];
+
+/**
+ * @param {{unit: Unit, session: Session, list: List, label: string, none: Content}} options
+ * @returns {Table<Person>}
+ */
+function peopleTable({ unit, session, list, label, none }) {
+  const action = t(list === "done" || list === "leaving" ? "calls.open" : "calls.what_happened");
+  /** @type {Column<Person>[]} */
+  const who = whoColumns(unit);
+  // After a tap on the number, the question is waiting when the call ends.
+  const dial = (/** @type {Person} */ person) => (/** @type {Event} */ event) =>
+    event.target instanceof HTMLAnchorElement && openPerson(person, session);
+  /** @type {Column<Person>[]} */
+  const columns = [
+    ...who,
+    { ...COLUMNS.contact, cell: (person) => html`<span @click=${dial(person)}>${contactCell(person)}</span>` },
+    // There is no room for both the branch and the day of joining.
+    ...OWN_COLUMNS[list].filter((column) => column !== COLUMNS.joined || !who.includes(COLUMNS.branch)),
+    COLUMNS.latest,
+    {
+      cell: (person) =>
+        button(action, () => openPerson(person, session), { variant: "tertiary", about: nameOf(person) }),
+    },
+  ];
+  return new Table({ label, key: (person) => person.id, columns, empty: none });
+}
+
+/**
+ * @param {List | null} current
+ * @param {Membership["CallCounts"] | undefined} counts
+ */
+function listTabs(current, counts) {
+  const shown = LISTS.filter((list) => list !== "leaving" || list === current || counts?.leaving);
+  const tab = (/** @type {List} */ list) => ({
+    label: t(`calls.list.${list}`),
+    address: addressWith({ list }),
+    isCurrent: list === current,
+    count: counts?.[list],
+  });
+  return tabs(t("calls.lists"), shown.map(tab));
+}
+
+/**
+ * @param {Unit} unit
+ * @param {List} list
+ */
+function emptyList(unit, list) {
+  const address = unit.kind === "branch" ? `/mot-oss/${unit.code}` : "/mot-oss";
+  return empty(t(`calls.empty.${list}`), list === "prospects" ? button(t("calls.public_page"), address) : nothing);
+}
+
+/** @type {Screen} */
+export default function calls({ session, unit, query }) {
+  if (query.get("list") === "requests") return spamScreen(unit, whoColumns(unit));
+  const list = LISTS.find((name) => name === query.get("list")) ?? "prospects";
+  const people = loadPages((cursor) =>
+    get("/membership/call-list", {
+      query: { unit: unit.code, list, limit: PAGE_ROWS, cursor },
+      purpose: PURPOSES[list],
+    }),
+  );
+  const counts = load(() => readCounts(unit));
+  const search = new Search(unit);
+  const common = { unit, session };
+  const table = peopleTable({ ...common, list, label: t(`calls.list.${list}`), none: emptyList(unit, list) });
+  const none = empty(t("calls.search_none", { unit: unit.name }));
+  const hits = peopleTable({ ...common, list: "done", label: t("calls.hits"), none });
+  const about = list === "done" || list === "leaving" ? html`<p class="soft">${t(`calls.about.${list}`)}</p>` : nothing;
+  const rows = () =>
+    part(
+      people,
+      ({ items, more }) =>
+        html`${items.length ? about : nothing}${table.view(items, { more, total: counts.value?.[list] })}`,
+    );
+
+  return () => {
+    const { value } = counts;
+    const subtitle = value ? t("calls.subtitle", { count: waiting(value), unit: unit.name }) : unit.name;
+    const spam = button(t("calls.spam"), addressWith({ list: "requests" }), { icon: "trash", variant: "tertiary" });
+    const content = html`${listTabs(search.text ? null : list, value)}${search.box()}${search.text ? search.results(hits) : rows()}`;
+    const foot = html`<div class="heading">
+      <p class="soft">${t("calls.logged")}</p>${list === "prospects" && value?.requests ? spam : nothing}</div>`;
+    return page({ title: t("calls.title"), subtitle, actions: posterButton(unit) }, html`${card({}, content)}${foot}`);
+  };
+}

@@ -1,0 +1,177 @@
+/** The form for a new or changed area: its name, its doors, and its border on a map. */
+
+/** @import { Fields, Values } from "../../parts/fields.js" */
+/** @import { Area } from "./status.js" */
+import { get, getAll, patch, post, remove } from "../../api/client.js";
+import { ApiError, newId } from "../../api/requests.js";
+import { redraw } from "../../parts/drawing.js";
+import { Invalid } from "../../parts/errors.js";
+import { difference, openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button } from "../../parts/layout.js";
+import { t } from "../../texts/text.js";
+import { readEntrance, writeDoors } from "./floors.js";
+
+const hasMap = document.querySelector("meta[name=map-tiles]") !== null;
+
+/**
+ * Opens the form for a new area of the unit, or for changing `area`.
+ * @param {string} unit
+ * @param {Area} [area]
+ */
+export function openAreaForm(unit, area) {
+  const draft = new Draft(unit, area);
+  return openForm({
+    title: area ? t("doors.change_title", { name: area.name }) : t("doors.new_area"),
+    isWide: true,
+    submit: t("doors.save_area"),
+    fields: (fields) => draft.view(fields),
+    save: (values) => draft.save(values).catch((error) => draft.explain(error)),
+  });
+}
+
+class Draft {
+  id = newId();
+  /** The map, while it is shown. @type {typeof import("./map.js") | null} */
+  map = null;
+  hasMapFailed = false;
+
+  /**
+   * @param {string} unit
+   * @param {Area} [area]
+   */
+  constructor(unit, area) {
+    this.unit = unit;
+    this.area = area;
+    this.entranceCount = area?.entrances.length || 1;
+    /** Whether the doors are only a number, without addresses. */
+    this.isNumber = area?.entrances.length === 0;
+  }
+
+  /** @param {Partial<Draft>} changes */
+  update(changes) {
+    Object.assign(this, changes);
+    redraw();
+  }
+
+  /** @param {Fields} f */
+  view(f) {
+    const { area, isNumber } = this;
+    const name = { value: area?.name, maxLength: 200, hint: t("doors.name_hint"), invalid: t("doors.invalid_text") };
+    const households = { type: "number", min: 1, max: 100_000, value: area?.households };
+    const mode = { value: area?.mode === "visits", hint: t("doors.by_door_hint") };
+    return html`
+      ${f.input("name", t("doors.name"), name)}
+      ${isNumber ? f.input("households", t("doors.households"), households) : this.indexes().map((index) => this.entranceFields(f, index))}
+      ${isNumber ? nothing : html`<p class="soft">${t("doors.per_floor_hint")}</p>`}
+      <div class="buttons">${this.doorButtons()}</div>
+      ${isNumber ? nothing : f.checkbox("mode", t("doors.by_door"), mode)}
+      ${hasMap ? this.borderField(f) : nothing}`;
+  }
+
+  indexes = () => [...Array(this.entranceCount).keys()];
+
+  /**
+   * @param {Fields} f
+   * @param {number} index
+   */
+  entranceFields(f, index) {
+    const { label, floors, ...doors } = this.area?.entrances[index] ?? {};
+    const count = { type: "number", min: 1, max: 50 };
+    return html`<div class="entrance" role="group" aria-label=${t("doors.entrance_number", { number: index + 1 })}>
+      ${f.input(`entrances.${index}.label`, t("doors.address"), { value: label, maxLength: 100, invalid: t("doors.invalid_text") })}
+      ${f.input(`entrances.${index}.floors`, t("doors.floors"), { ...count, value: floors })}
+      ${f.input(`entrances.${index}.doors`, t("doors.per_floor"), { value: writeDoors(doors) })}
+    </div>`;
+  }
+
+  doorButtons() {
+    const { area, isNumber, entranceCount } = this;
+    /** @param {number} step */
+    const change = (step) => () => this.update({ entranceCount: entranceCount + step });
+    // Without a map, only its addresses tell where a new area is.
+    const canSwitch = (hasMap || area) && !area?.entrances.length;
+    const other = t(isNumber ? "doors.use_addresses" : "doors.use_number");
+    return html`
+      ${isNumber ? nothing : button(t("doors.add_entrance"), change(1), { icon: "plus", isRepeatable: true })}
+      ${isNumber || entranceCount < 2 ? nothing : button(t("doors.remove_entrance"), change(-1), { icon: "minus", variant: "tertiary", isRepeatable: true })}
+      ${canSwitch ? button(other, () => this.update({ isNumber: !isNumber }), { variant: "tertiary" }) : nothing}`;
+  }
+
+  /** @param {Fields} f */
+  borderField(f) {
+    const field = f.declare("polygon", t("doors.border"), { invalid: t("doors.invalid_border") });
+    if (this.map) {
+      const close = button(t("doors.without_map"), () => this.update({ map: null }), { variant: "tertiary" });
+      return html`${field.error}${this.map.view(field.id, close)}`;
+    }
+    return html`
+      <div class="buttons">
+        ${button(t("doors.draw"), () => this.openMap(), { icon: "map-pin" })}<span class="soft">${t("doors.map_about")}</span>
+      </div>
+      ${this.hasMapFailed ? html`<p class="ds-alert" data-color="warning" role="alert">${t("doors.no_map")}</p>` : nothing}`;
+  }
+
+  async openMap() {
+    const loading = Promise.all([import("./map.js"), getAll("/campaign/areas", { query: { unit: this.unit } })]);
+    const [map, areas] = await loading.catch(() => /** @type {const} */ ([null, []]));
+    this.update({ map, hasMapFailed: !map });
+    map?.show(
+      this.area?.polygon,
+      areas.filter(({ id }) => id !== this.area?.id),
+    );
+  }
+
+  /**
+   * @param {Values} values
+   * @returns {Campaign["AreaChange"]}
+   */
+  readDoors(values) {
+    if (this.isNumber) return { households: values.number("households") };
+    const entrances = this.indexes().map((index) => {
+      const [label, floors, doors] = ["label", "floors", "doors"].map((name) => `entrances.${index}.${name}`);
+      const entrance = readEntrance(values.text(label), values.number(floors), values.text(doors));
+      if (!entrance) throw new Invalid({ [doors]: t("doors.invalid_doors") });
+      return entrance;
+    });
+    return { entrances, mode: values.isTicked("mode") ? "visits" : "tally" };
+  }
+
+  /** @param {Values} values */
+  async save(values) {
+    const border = this.map?.drawnPolygon();
+    if (border === null) throw new Invalid({ polygon: t("doors.invalid_border") });
+    const body = { ...this.readDoors(values), name: values.text("name"), polygon: border };
+    const done = t("doors.saved", { name: body.name });
+    const path = { area_id: this.area?.id ?? this.id };
+    if (!this.area) {
+      await post("/campaign/areas", { body: { ...body, id: this.id, unit: this.unit } });
+      return { done, undo: () => remove("/campaign/areas/{area_id}", { path }) };
+    }
+    const { name, households, entrances, mode, polygon } = this.area;
+    /** @type {Campaign["AreaChange"]} */
+    const stored = { name, households, entrances, mode, polygon };
+    const { changes, earlier } = difference(stored, /** @type {Campaign["AreaChange"]} */ (body));
+    // An area without addresses needs its number of doors back.
+    const before = earlier.entrances ? { ...earlier, households } : earlier;
+    await patch("/campaign/areas/{area_id}", { path, body: changes });
+    return { done, undo: () => patch("/campaign/areas/{area_id}", { path, body: before }) };
+  }
+
+  /**
+   * Raises the error again, as Invalid if it concerns all entrances or a neighbour.
+   * @param {unknown} error
+   */
+  async explain(error) {
+    if (!(error instanceof ApiError)) throw error;
+    if (error.errors.entrances) {
+      throw new Invalid({
+        "entrances.0.floors": t(error.status === 409 ? "doors.doors_in_use" : "doors.too_many_doors"),
+      });
+    }
+    if (typeof error.more.area_id !== "string") throw error;
+    const crossed = await get("/campaign/areas/{area_id}", { path: { area_id: error.more.area_id } });
+    this.map?.showCrossing(crossed);
+    throw new Invalid({ polygon: t("doors.crosses", { name: crossed.name }) });
+  }
+}

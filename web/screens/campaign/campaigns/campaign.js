@@ -1,0 +1,176 @@
+/** `/doors/campaigns/{id}`: a campaign's progress, and the goals of the unit and those below it. */
+
+/** @import { Screen } from "../../../types.js" */
+/** @import { Row } from "./page.js" */
+import { get, post } from "../../../api/client.js";
+import { addressWith } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, facts, page } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { askAndAct, leaveFor } from "../../../parts/notice.js";
+import { Table } from "../../../parts/table.js";
+import { unitName } from "../../../parts/unit_name.js";
+import { capitalise, compareTexts, formatDay, formatShare, today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { numbers } from "../figures.js";
+import { reportButton } from "../results/report_form.js";
+import { backTo, isWithin } from "../sections.js";
+import { changeCampaign, chooseAreas, deleteCampaign, setGoal } from "./campaign_form.js";
+import { withProgress } from "./page.js";
+import { countCell, goalBar, paceOf, periodOf, shareCell, stageOf, stageTag } from "./progress.js";
+
+/** @typedef {Row & {isOwn: boolean, isLocal: boolean, silent: Campaign["SilentResponse"][]}} Shown */
+/** @typedef {Campaign["CampaignChildResponse"] & {campaign: Row}} Child */
+
+/**
+ * `isOwn` tells whether the user may change the campaign, and `isLocal` whether a branch or a part of one is shown.
+ * @param {string} campaign_id
+ * @param {string} chosen
+ * @param {string} top
+ * @returns {Promise<Shown>}
+ */
+async function readCampaign(campaign_id, chosen, top) {
+  const path = { campaign_id };
+  const campaign = await withProgress(await get("/campaign/campaigns/{campaign_id}", { path }), chosen);
+  const query = { unit: campaign.progress.unit };
+  const [isOwn, { kind }, silent] = await Promise.all([
+    isWithin(campaign.unit, top),
+    get("/access/unit-tree/{code}", { path: { code: query.unit } }),
+    get("/campaign/campaigns/{campaign_id}/silent", { path, query }),
+  ]);
+  const isLocal = kind !== "party" && kind !== "district";
+  return { ...campaign, isOwn, isLocal, silent: isLocal || stageOf(campaign) !== "open" ? [] : silent.items };
+}
+
+/** @type {Screen} */
+export default function campaignScreen({ path, unit, session }) {
+  const shown = load(() => readCampaign(path.id ?? "", unit.code, session.unit.code));
+  const [children, silent] = [childTable(), silentTable()];
+  /** @param {Shown} campaign */
+  function view(campaign) {
+    const rows = campaign.progress.children.map((child) => ({ ...child, campaign }));
+    rows.sort((a, b) => compareTexts(a.name, b.name));
+    return html`<div class="split">${progressCard(campaign)}${aboutCard(campaign)}</div>
+      ${rows.length ? card({ title: t("campaigns.below") }, children.view(rows)) : nothing}
+      ${campaign.silent.length ? card({ title: t("campaigns.silent") }, silent.view(campaign.silent)) : nothing}`;
+  }
+  return () => {
+    const { value } = shown;
+    const heading = { title: value?.name ?? t("campaigns.campaign"), subtitle: value?.progress.name };
+    return page({ ...heading, back: backTo("campaigns"), actions: value && actionsOf(value) }, part(shown, view));
+  };
+}
+
+/** @param {Shown} campaign */
+function actionsOf(campaign) {
+  if (stageOf(campaign) !== "open") return nothing;
+  const { unit } = campaign.progress;
+  return [
+    campaign.isLocal ? button(t("campaigns.choose_areas"), () => chooseAreas(campaign.id, unit)) : nothing,
+    reportButton({ unit, campaign_id: campaign.id }),
+  ];
+}
+
+/** @param {Shown} campaign */
+function progressCard(campaign) {
+  const { progress } = campaign;
+  const actions = button(t("campaigns.set_goal"), () => setGoal(campaign.id, progress), { about: progress.name });
+  const goal =
+    progress.share === null
+      ? html`<p class="soft">${t("campaigns.no_goal")}</p>`
+      : html`<p>${t("campaigns.reached", { share: formatShare(progress.share), count: progress.target ?? 0 })}</p>
+          ${goalBar(campaign, progress.share)}
+          ${paceOf(campaign) === undefined ? nothing : html`<small class="soft">${t("campaigns.pace")}</small>`}`;
+  const counts = numbers([
+    [t("doors.conversations"), progress.conversations],
+    [t("campaigns.volunteers"), progress.volunteers],
+    [t("doors.section.workplaces"), progress.workplaces],
+  ]);
+  return card({ title: t("campaigns.progress"), actions }, html`${counts}${goal}`);
+}
+
+/** @param {Shown} campaign */
+function aboutCard(campaign) {
+  const stage = stageOf(campaign);
+  const actions = [
+    campaign.ended_on ? nothing : button(t("doors.change"), () => changeCampaign(campaign)),
+    stage === "open" ? button(t("campaigns.end"), () => end(campaign)) : nothing,
+    campaign.progress.conversations ? nothing : button(t("doors.delete"), () => discard(campaign)),
+  ];
+  const pairs = facts([
+    [t("doors.status"), stageTag(campaign)],
+    [t("campaigns.period"), periodOf(campaign)],
+    [t("campaigns.owner"), unitName(campaign.unit)],
+    [t("campaigns.method"), t(`campaigns.method.${campaign.method}`)],
+    [t("doors.section.topics"), capitalise(campaign.topics.join(", "))],
+  ]);
+  return card(
+    { title: t("campaigns.about") },
+    html`${pairs}${campaign.text ? html`<p class="prose">${campaign.text}</p>` : nothing}
+      ${campaign.isOwn ? html`<div class="buttons">${actions}</div>` : nothing}`,
+  );
+}
+
+/** @param {Shown} campaign */
+function end({ id, name }) {
+  const question = { title: t("campaigns.end_title", { name }), consequence: t("campaigns.end_about") };
+  return askAndAct({ ...question, action: t("campaigns.end") }, async () => {
+    await post("/campaign/campaigns/{campaign_id}/end", { path: { campaign_id: id }, body: { ended_on: today() } });
+    return { done: t("campaigns.ended") };
+  });
+}
+
+/** @param {Shown} campaign */
+function discard({ id, name }) {
+  const question = { title: t("doors.delete_title", { name }), consequence: t("campaigns.delete_about") };
+  return askAndAct(
+    { ...question, action: t("doors.delete") },
+    async () => {
+      await deleteCampaign(id);
+      return leaveFor(backTo("campaigns").address, t("campaigns.deleted"));
+    },
+    ({ status }) => (status === 409 ? t("campaigns.in_use") : undefined),
+  );
+}
+
+/** @param {{unit: string, name: string}} row */
+const unitLink = ({ unit, name }) => html`<a href=${addressWith({ unit })}>${name}</a>`;
+
+/** @returns {Table<Child>} */
+function childTable() {
+  return new Table({
+    label: t("campaigns.below"),
+    key: (row) => row.unit,
+    empty: nothing,
+    columns: [
+      { label: t("campaigns.unit"), cell: (row) => unitLink(row), sortBy: (row) => row.name },
+      {
+        label: t("doors.conversations"),
+        cell: (row) => countCell(row),
+        sortBy: (row) => row.conversations,
+        isNumber: true,
+      },
+      { label: t("campaigns.of_goal"), cell: (row) => shareCell(row.campaign, row), sortBy: (row) => row.share },
+      {
+        cell: (row) =>
+          button(t("campaigns.set_goal"), () => setGoal(row.campaign.id, row), {
+            variant: "tertiary",
+            about: row.name,
+          }),
+      },
+    ],
+  });
+}
+
+/** @returns {Table<Campaign["SilentResponse"]>} */
+function silentTable() {
+  return new Table({
+    label: t("campaigns.silent"),
+    key: (row) => row.unit,
+    empty: nothing,
+    columns: [
+      { label: t("campaigns.unit"), cell: (row) => unitLink(row) },
+      { label: t("workplaces.latest"), cell: ({ since }) => (since ? formatDay(since) : t("campaigns.never")) },
+    ],
+  });
+}

@@ -1,0 +1,154 @@
+/** The dialogs that create or change a campaign, set a goal, and choose its areas. */
+
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+import { getAll, patch, post, put, remove } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { difference, openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { act } from "../../../parts/notice.js";
+import { readTopics, topicChoices } from "../../../subjects/topics.js";
+import { compareTexts, today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+
+/** @typedef {Campaign["CampaignResponse"]} Stored */
+
+const METHODS = /** @type {const} */ (["door_knocking", "listen", "mobilise", "petition", "social_media"]);
+const TARGET = { type: "number", min: 1, max: 1_000_000_000, isOptional: true };
+const DAY = { type: "date", min: "2015-01-01", max: "2099-12-31" };
+
+/**
+ * @param {Fields} fields
+ * @param {string[]} words
+ * @param {Stored} [stored]
+ */
+function campaignFields(fields, words, stored) {
+  const invalid = t("campaigns.impersonal");
+  const methods = METHODS.map((value) => ({ value, label: t(`campaigns.method.${value}`) }));
+  const end = { ...DAY, value: stored?.ends_on, isOptional: true, invalid: t("campaigns.invalid_end") };
+  const text = { value: stored?.text, maxLength: 2000, isOptional: true, invalid, hint: t("campaigns.text_hint") };
+  return html`
+    ${fields.input("name", t("campaigns.name"), { value: stored?.name, maxLength: 200, invalid })}
+    ${stored ? nothing : fields.select("method", t("campaigns.method"), methods)}
+    <div class="columns">
+      ${stored ? nothing : fields.input("starts_on", t("campaigns.starts_on"), { ...DAY, value: today() })}
+      ${fields.input("ends_on", t("campaigns.ends_on"), end)}
+    </div>
+    ${stored ? nothing : fields.input("target", t("campaigns.target_field"), TARGET)}
+    ${fields.textarea("text", t("campaigns.text"), text)}
+    ${topicChoices(fields, {
+      summary: t("campaigns.limit_topics"),
+      label: t("doors.section.topics"),
+      hint: t("campaigns.topics_hint"),
+      invalid: t("topics.too_many"),
+      words,
+      values: stored?.topics ?? [],
+    })}`;
+}
+
+/** @param {Values} values */
+const changeOf = (values) => ({
+  name: values.text("name"),
+  ends_on: values.optional("ends_on"),
+  text: values.optional("text"),
+  topics: values.all("topics"),
+});
+
+/**
+ * @param {string} campaign_id
+ * @param {string} unit
+ * @param {number | null} target
+ */
+const putGoal = (campaign_id, unit, target) =>
+  put("/campaign/campaigns/{campaign_id}/goals/{unit}", { path: { campaign_id, unit }, body: { target } });
+
+/** @param {string} campaign_id */
+export const deleteCampaign = (campaign_id) => remove("/campaign/campaigns/{campaign_id}", { path: { campaign_id } });
+
+/** @param {string} unit */
+export const createCampaign = (unit) =>
+  act(async () => {
+    const [id, words] = [newId(), await readTopics()];
+    openForm({
+      title: t("campaigns.new"),
+      fields: (fields) => campaignFields(fields, words),
+      save: async (values) => {
+        const method = METHODS.find((each) => each === values.text("method")) ?? "door_knocking";
+        const body = { id, unit, method, starts_on: values.text("starts_on"), ...changeOf(values) };
+        await post("/campaign/campaigns", { body });
+        if (values.number("target")) await putGoal(id, unit, values.number("target"));
+        return { done: t("campaigns.saved"), undo: () => deleteCampaign(id) };
+      },
+    });
+  });
+
+/** @param {Stored} stored */
+export const changeCampaign = (stored) =>
+  act(async () => {
+    const words = await readTopics();
+    const path = { campaign_id: stored.id };
+    const before = { name: stored.name, ends_on: stored.ends_on, text: stored.text, topics: stored.topics };
+    openForm({
+      title: t("campaigns.change_title"),
+      fields: (fields) => campaignFields(fields, words, stored),
+      save: async (values) => {
+        const { changes, earlier } = difference(before, changeOf(values));
+        await patch("/campaign/campaigns/{campaign_id}", { path, body: changes });
+        return {
+          done: t("campaigns.saved"),
+          undo: () => patch("/campaign/campaigns/{campaign_id}", { path, body: earlier }),
+        };
+      },
+    });
+  });
+
+/**
+ * @param {string} campaignId
+ * @param {Campaign["CampaignChildResponse"]} progress
+ */
+export const setGoal = (campaignId, { unit, name, target }) =>
+  openForm({
+    title: t("campaigns.goal_of", { name }),
+    fields: (fields) => fields.input("target", t("campaigns.target_field"), { ...TARGET, value: target }),
+    save: async (values) => {
+      await putGoal(campaignId, unit, values.number("target") || null);
+      return { done: t("campaigns.goal_saved"), undo: () => putGoal(campaignId, unit, target) };
+    },
+  });
+
+/** @param {[string, string | null][]} pairs Areas and their campaigns. */
+async function moveAreas(pairs) {
+  for (const [area_id, campaign_id] of pairs) {
+    await patch("/campaign/areas/{area_id}", { path: { area_id }, body: { campaign_id } });
+  }
+}
+
+/**
+ * @param {string} id The campaign.
+ * @param {string} unit
+ */
+export const chooseAreas = (id, unit) =>
+  act(async () => {
+    const areas = await getAll("/campaign/areas", { query: { unit } });
+    const choices = areas
+      .sort((a, b) => compareTexts(a.name, b.name))
+      .map(({ id: value, name, campaign_id }) => {
+        return { value, label: name, hint: campaign_id && campaign_id !== id ? t("campaigns.in_other") : null };
+      });
+    const values = areas.filter((area) => area.campaign_id === id).map((area) => area.id);
+    const options = { values, isOptional: true, hint: t(areas.length ? "campaigns.areas_hint" : "campaigns.no_areas") };
+    openForm({
+      title: t("campaigns.choose_areas"),
+      fields: (fields) =>
+        html`${areas.length > 1 ? fields.checkbox("all", t("campaigns.all_areas", { count: areas.length })) : nothing}
+          ${fields.choices("areas", t("doors.areas"), choices, options)}`,
+      save: async (form) => {
+        const isChosen = (/** @type {string} */ key) => form.isTicked("all") || form.all("areas").includes(key);
+        const changed = areas.filter((area) => isChosen(area.id) !== (area.campaign_id === id));
+        await moveAreas(changed.map((area) => [area.id, isChosen(area.id) ? id : null]));
+        return {
+          done: t("campaigns.areas_saved"),
+          undo: () => moveAreas(changed.map((area) => [area.id, area.campaign_id])),
+        };
+      },
+    });
+  });

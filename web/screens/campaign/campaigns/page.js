@@ -1,0 +1,63 @@
+/** `/doors/campaigns`: the campaigns that a unit takes part in, with its progress. */
+
+/** @import { Screen } from "../../../types.js" */
+/** @import { Stored } from "./campaign_form.js" */
+import { get } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { html } from "../../../parts/html.js";
+import { button, card, empty } from "../../../parts/layout.js";
+import { loadPages, part } from "../../../parts/loading.js";
+import { Table } from "../../../parts/table.js";
+import { unitName } from "../../../parts/unit_name.js";
+import { t } from "../../../texts/text.js";
+import { isWithin, sectionPage } from "../sections.js";
+import { createCampaign } from "./campaign_form.js";
+import { countCell, periodOf, shareCell, stageTag } from "./progress.js";
+
+/** @typedef {Stored & {progress: Campaign["CampaignProgressResponse"]}} Row */
+
+/**
+ * A campaign of a unit below is measured against that unit's goal.
+ * @param {Stored} campaign
+ * @param {string} chosen
+ */
+export async function withProgress(campaign, chosen) {
+  const unit = (await isWithin(campaign.unit, chosen)) ? campaign.unit : chosen;
+  const options = { path: { campaign_id: campaign.id }, query: { unit } };
+  return { ...campaign, progress: await get("/campaign/campaigns/{campaign_id}/progress", options) };
+}
+
+/** @type {Screen} */
+export default function campaigns(context) {
+  const unit = context.unit.code;
+  const list = loadPages(async (cursor) => {
+    const { items, next } = await get("/campaign/campaigns", { query: { unit, limit: 10, cursor } });
+    return { items: await Promise.all(items.map((each) => withProgress(each, unit))), next };
+  });
+  /** @param {Row} row */
+  const nameCell = (row) => html`<a href=${addressOf(`/doors/campaigns/${row.id}`)}>${row.name}</a>
+    <small class="detail">${unitName(row.unit)}</small>`;
+  /** @type {Table<Row>} */
+  const table = new Table({
+    label: t("doors.section.campaigns"),
+    key: (row) => row.id,
+    empty: empty(t("campaigns.none")),
+    columns: [
+      { label: t("campaigns.campaign"), cell: nameCell },
+      { label: t("doors.status"), cell: stageTag },
+      { label: t("campaigns.period"), cell: periodOf },
+      { label: t("doors.conversations"), cell: (row) => countCell(row.progress), isNumber: true },
+      { label: t("campaigns.of_goal"), cell: (row) => shareCell(row, row.progress) },
+    ],
+  });
+  return () =>
+    sectionPage(
+      context,
+      "campaigns",
+      button(t("campaigns.new"), () => createCampaign(unit), { icon: "plus", variant: "primary" }),
+      card(
+        {},
+        part(list, ({ items, more }) => table.view(items, { more })),
+      ),
+    );
+}

@@ -1,0 +1,152 @@
+/** An evening at the doors: the links that many phones can open, and those phones. */
+
+/** @import { Unit } from "../../types.js" */
+/** @import { Area } from "./status.js" */
+import { getAll, post } from "../../api/client.js";
+import { openDialog } from "../../parts/dialog.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { askAndAct } from "../../parts/notice.js";
+import { phoneName } from "../../parts/phone_name.js";
+import { sharedLink } from "../../parts/share.js";
+import { Table } from "../../parts/table.js";
+import { addDays, instantOf, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { areaLink, formatNear, takeBack } from "./status.js";
+
+/** @typedef {Campaign["UnitProgressResponse"] | undefined} Totals */
+
+/** @param {string} unit */
+async function readEvening(unit) {
+  const open = await getAll("/access/links", { query: { unit, open: true } });
+  const links = open.filter((link) => link.unit === unit && link.devices > 1);
+  const lists = await Promise.all(links.map(({ id }) => getAll("/access/sessions", { query: { unit, link_id: id } })));
+  // A phone is listed once, however many browsers and codes it has used.
+  const devices = lists.flat().filter((device) => device.state === "open");
+  const phones = [...new Map(devices.map((device) => [device.subject, device])).values()];
+  // The phones are listed also while campaign is down, without their areas.
+  const query = /** @type {const} */ ({ unit, status: "assigned" });
+  const areas = phones.length ? await getAll("/campaign/areas", { query }).catch(() => null) : [];
+  return { links, phones, areas };
+}
+
+/** The next instant at which Stockholm's clocks show this time. @param {string} time */
+function nextInstant(time) {
+  const tonight = instantOf(today(), time);
+  return Date.parse(tonight) > Date.now() ? tonight : instantOf(addDays(today(), 1), time);
+}
+
+/** @param {Totals} totals */
+const shortage = (totals) =>
+  totals?.free === 0 ? html`<p class="ds-alert" data-color="warning">${t("doors.no_free_area")}</p>` : nothing;
+
+export class Evening {
+  /** The link that this page created. No service can show its key again. @type {Access["LinkResponse"] | null} */
+  #created = null;
+
+  /** @param {Unit} unit */
+  constructor({ code }) {
+    this.unit = code;
+    this.state = load(() => readEvening(code));
+    /** @type {Table<Access["DeviceResponse"]>} */
+    this.table = new Table({
+      label: t("doors.phones"),
+      key: (phone) => phone.subject,
+      empty: empty(t("doors.no_phones")),
+      columns: [
+        { label: t("doors.phone"), cell: (phone) => phoneName(phone.subject) },
+        { label: t("doors.area"), cell: (phone) => this.#areasCell(phone) },
+        { label: t("doors.joined"), cell: (phone) => formatNear(phone.opened_at) },
+        { cell: (phone) => this.#areasOf(phone).map(takeBackButton) },
+      ],
+    });
+  }
+
+  get isOn() {
+    return Boolean(this.state.value?.links.length);
+  }
+
+  /**
+   * @param {"primary" | "secondary"} variant
+   * @param {Totals} totals
+   */
+  button(variant, totals) {
+    if (!this.state.value) return nothing;
+    const { links } = this.state.value;
+    const look = /** @type {const} */ ({ variant, icon: "qr-code" });
+    if (links.some((link) => link.id === this.#created?.id)) {
+      return button(t("doors.show_code"), () => this.#showCode(), look);
+    }
+    return button(t(this.isOn ? "doors.new_code" : "doors.start"), () => this.#start(links[0]?.until, totals), look);
+  }
+
+  /** @param {Totals} totals */
+  view(totals) {
+    if (!this.isOn && !this.state.error) return nothing;
+    return part(this.state, ({ links: [link], phones }) => {
+      if (!link) return nothing;
+      const title = t("doors.evening_until", { time: formatNear(link.until) });
+      const actions = button(t("doors.end"), () => this.#end(), { variant: "tertiary" });
+      return card({ title, actions }, html`${shortage(totals)}${this.table.view(phones)}`);
+    });
+  }
+
+  /** @param {Access["DeviceResponse"]} phone */
+  #areasOf = ({ subject }) => this.state.value?.areas?.filter((area) => area.assignment?.assignee === subject) ?? [];
+
+  /** @param {Access["DeviceResponse"]} phone */
+  #areasCell(phone) {
+    const links = this.#areasOf(phone).map((area) => html`<div>${areaLink(area)}</div>`);
+    if (links.length) return links;
+    return this.state.value?.areas ? html`<span class="soft">${t("doors.without_area")}</span>` : nothing;
+  }
+
+  /**
+   * Starts an evening, or adds a code to the one that ends at `until`.
+   * @param {string | undefined} until
+   * @param {Totals} totals
+   */
+  async #start(until, totals) {
+    const before = this.#created;
+    const title = t(until ? "doors.new_code" : "doors.start");
+    await openForm({
+      title,
+      submit: title,
+      fields: (f) => html`
+        <p>${t(until ? "doors.new_code_about" : "doors.start_about")}</p>
+        ${shortage(totals)}
+        ${until ? nothing : f.input("until", t("doors.until"), { type: "time", value: "21:00", invalid: t("doors.invalid_until") })}
+        ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, max: 500, value: 50 })}`,
+      save: async (values) => {
+        const limits = { until: until ?? nextInstant(values.text("until")), devices: values.number("devices") };
+        this.#created = await post("/access/links", { body: { unit: this.unit, ...limits } });
+      },
+    });
+    if (this.#created !== before) await this.#showCode();
+  }
+
+  #showCode = () =>
+    openDialog(
+      t("doors.code_title"),
+      () => html`<p>${t("doors.code_about")}</p>${sharedLink(`${location.origin}/start#k=${this.#created?.key}`)}`,
+    );
+
+  async #end() {
+    const question = { title: t("doors.end_title"), consequence: t("doors.end_about"), action: t("doors.end") };
+    await askAndAct(question, async () => {
+      const { links, phones } = await readEvening(this.unit);
+      // The areas go first: if a step fails, the evening is still there to be ended.
+      for (const { subject } of phones) {
+        await post("/campaign/areas/take-back", { body: { unit: this.unit, assignee: subject } });
+      }
+      for (const { id } of links) await post("/access/links/{link_id}/revoke", { path: { link_id: id }, body: {} });
+      return { done: t("doors.ended") };
+    });
+  }
+}
+
+/** @param {Area} area */
+const takeBackButton = (area) =>
+  button(t("doors.take_back"), () => takeBack(area), { variant: "tertiary", about: area.name });

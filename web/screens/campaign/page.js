@@ -1,0 +1,129 @@
+/** The door-knocking of a unit: tonight's evening, and the areas. */
+
+/** @import { Screen, Unit } from "../../types.js" */
+/** @import { Area } from "./status.js" */
+import { get } from "../../api/client.js";
+import { addressOf, addressWith } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { bar, button, card, empty, tabs } from "../../parts/layout.js";
+import { load, loadPages, part, reloadAll } from "../../parts/loading.js";
+import { phoneName } from "../../parts/phone_name.js";
+import { Table } from "../../parts/table.js";
+import { unitName } from "../../parts/unit_name.js";
+import { formatNumber, formatShare } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { openAreaForm } from "./area_form.js";
+import { Evening } from "./evening.js";
+import { figures } from "./figures.js";
+import { sectionPage } from "./sections.js";
+import { areaLink, reopen, statusTag, takeBack } from "./status.js";
+
+const STATUSES = /** @type {const} */ (["free", "assigned", "done"]);
+const REFRESH_MS = 20_000;
+
+/** @type {Screen} */
+export default function doors(context) {
+  const { unit, query } = context;
+  const status = STATUSES.find((each) => each === query.get("status"));
+  const totals = load(() => get("/campaign/areas/progress", { query: { unit: unit.code } }));
+  const areas = loadPages((cursor) => get("/campaign/areas", { query: { unit: unit.code, status, cursor } }));
+  const evening = new Evening(unit);
+  const table = areaTable(unit, status);
+  setInterval(() => evening.isOn && !document.hidden && reloadAll(), REFRESH_MS);
+
+  return () => {
+    const sums = totals.value;
+    const isFirst = sums?.areas === 0 && !evening.isOn;
+    const actions = [
+      button(t("phones.link"), addressOf("/doors/phones"), { variant: "tertiary" }),
+      button(t("districts.page"), addressOf("/doors/import"), { variant: "tertiary" }),
+      button(t("doors.new_area"), () => openAreaForm(unit.code), {
+        icon: "plus",
+        variant: isFirst ? "primary" : "secondary",
+      }),
+      evening.button(isFirst ? "secondary" : "primary", sums),
+    ];
+    const list = part(areas, ({ items, more }) => table.view(items, { more, total: sums?.[status ?? "areas"] }));
+    return sectionPage(
+      context,
+      "areas",
+      actions,
+      html`${sums?.areas ? totalsCard(sums) : nothing} ${evening.view(sums)}
+        ${card({ title: t("doors.areas") }, html`${sums?.areas === 0 ? nothing : statusTabs(status, sums)}${list}`)}`,
+    );
+  };
+}
+
+/** @param {Campaign["UnitProgressResponse"]} totals */
+function totalsCard({ households, doors_left, rounds }) {
+  /** @param {"doors" | "conversations"} name */
+  const sum = (name) => rounds.reduce((total, round) => total + round[name], 0);
+  return card({}, figures({ households, doors_left, doors: sum("doors"), conversations: sum("conversations") }));
+}
+
+/**
+ * @param {Area["status"] | undefined} current
+ * @param {Campaign["UnitProgressResponse"] | undefined} totals
+ */
+const statusTabs = (current, totals) =>
+  tabs(
+    t("doors.areas"),
+    [undefined, ...STATUSES].map((status) => ({
+      label: t(`doors.tab.${status ?? "all"}`),
+      address: addressWith({ status }),
+      isCurrent: status === current,
+      count: totals?.[status ?? "areas"],
+    })),
+  );
+
+/** @param {Area} area */
+function rowButton(area) {
+  const look = /** @type {const} */ ({ variant: "tertiary", about: area.name });
+  if (area.assignment) return button(t("doors.take_back"), () => takeBack(area), look);
+  return area.status === "done" && area.doors_left ? button(t("doors.reopen"), () => reopen(area), look) : nothing;
+}
+
+/** @param {Area} area */
+const statusCell = (area) =>
+  html`${statusTag(area)} ${area.assignment ? html`<span class="soft nowrap">${phoneName(area.assignment.assignee)}</span>` : nothing}`;
+
+/** @param {Area} area */
+const doorsCell = ({ doors_left, households }) =>
+  html`${formatNumber(doors_left)} <span class="soft">${t("doors.of", { count: households })}</span>`;
+
+/** @param {Area} area */
+const shareKnocked = ({ doors_left, households }) => 1 - doors_left / households;
+
+/** @param {Area} area */
+const progressCell = (area) =>
+  html`<span class="progress">${bar(shareKnocked(area))}${formatShare(shareKnocked(area))}</span>`;
+
+/**
+ * @param {Unit} unit
+ * @param {Area["status"] | undefined} status
+ * @returns {Table<Area>}
+ */
+function areaTable(unit, status) {
+  /** @param {Area} area */
+  const nameCell = (area) =>
+    html`${areaLink(area)}${area.unit === unit.code ? nothing : html`<small class="detail">${unitName(area.unit)}</small>`}`;
+  return new Table({
+    label: t("doors.areas"),
+    key: (area) => area.id,
+    empty: empty(t(`doors.empty.${status ?? "all"}`)),
+    columns: [
+      { label: t("doors.area"), cell: nameCell, sortBy: (area) => area.name },
+      { label: t("doors.status"), cell: statusCell, sortBy: (area) => STATUSES.indexOf(area.status) },
+      { label: t("doors.knocked"), cell: progressCell, sortBy: shareKnocked },
+      { label: t("doors.doors_left"), cell: doorsCell, sortBy: (area) => area.doors_left, isNumber: true },
+      {
+        label: t("doors.conversations"),
+        cell: (area) => formatNumber(area.conversations),
+        sortBy: (area) => area.conversations,
+        isNumber: true,
+      },
+      { label: t("doors.round"), cell: (area) => area.round, sortBy: (area) => area.round, isNumber: true },
+      { cell: rowButton },
+    ],
+  });
+}

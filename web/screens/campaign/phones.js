@@ -1,0 +1,69 @@
+/** `/doors/phones`: the volunteers' phones in a unit and below, and the way to withdraw a lost one. */
+
+/** @import { Screen } from "../../types.js" */
+/** @import { Resource } from "../../parts/loading.js" */
+import { get, getAll } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, page } from "../../parts/layout.js";
+import { load, loadPages, part } from "../../parts/loading.js";
+import { phoneName } from "../../parts/phone_name.js";
+import { Table } from "../../parts/table.js";
+import { unitName } from "../../parts/unit_name.js";
+import { formatInstant } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { withdrawPhone } from "./withdraw.js";
+
+/** @typedef {Access["DeviceResponse"]} Device */
+
+/** @type {Screen} */
+export default function phones({ unit }) {
+  const query = { unit: unit.code };
+  // In an election week, the party has thousands of phones.
+  const devices = loadPages((cursor) => get("/access/sessions", { query: { ...query, limit: 100, cursor } }));
+  const table = deviceTable(load(() => getAll("/campaign/areas", { query: { ...query, status: "assigned" } })));
+  const back = { label: t("doors.title"), address: addressOf("/doors") };
+  return () =>
+    page(
+      { title: t("phones.title"), subtitle: unit.name, back },
+      card({}, html`<p>${t("phones.lost")}</p>${part(devices, ({ items, more }) => table.view(items, { more }))}`),
+    );
+}
+
+/** @param {Device} device */
+function withdrawButton(device) {
+  const label = t(device.state === "revoked" ? "phones.clean_up" : "phones.withdraw");
+  const about = `${phoneName(device.subject)}, ${unitName(device.unit)}`;
+  return button(label, () => withdrawPhone(device), { variant: "tertiary", about });
+}
+
+/**
+ * @param {Resource<Campaign["AreaResponse"][]>} areas
+ * @returns {Table<Device>}
+ */
+function deviceTable(areas) {
+  /** @param {Device} device */
+  function placeCell({ subject, unit }) {
+    const held = areas.value?.filter((area) => area.assignment?.assignee === subject) ?? [];
+    return html`${unitName(unit)}${held.map(({ name }) => html`<small class="detail">${name}</small>`)}`;
+  }
+  return new Table({
+    label: t("phones.title"),
+    key: (device) => device.id,
+    empty: empty(t("phones.none")),
+    columns: [
+      {
+        label: t("doors.phone"),
+        cell: ({ subject, label }) =>
+          html`${phoneName(subject)}${label ? html`<small class="detail">${label}</small>` : nothing}`,
+      },
+      { label: t("phones.place"), cell: placeCell },
+      { label: t("phones.last_used"), cell: ({ used_at }) => formatInstant(used_at) },
+      {
+        label: t("phones.until"),
+        cell: ({ state, until }) => (state === "open" ? formatInstant(until) : t(`phones.state.${state}`)),
+      },
+      { cell: withdrawButton },
+    ],
+  });
+}

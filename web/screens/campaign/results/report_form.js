@@ -1,0 +1,132 @@
+/** The dialog in which an officer reports conversations, or corrects a report. */
+
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+import { getAll, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { getUnit } from "../../../api/session.js";
+import { redraw } from "../../../parts/drawing.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button } from "../../../parts/layout.js";
+import { act } from "../../../parts/notice.js";
+import { readTopics, topicChoices } from "../../../subjects/topics.js";
+import { today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+
+/** @typedef {Campaign["ConversationResponse"]} Report */
+/** @typedef {Partial<Report> & {unit: string}} Draft A draft with an id corrects that report. */
+/** @typedef {Awaited<ReturnType<typeof readChoices>>} Choices */
+
+const ARENAS = /** @type {const} */ ([
+  "workplace",
+  "neighbourhood",
+  "door",
+  "phone",
+  "online",
+  "member_activity",
+  "own_network",
+]);
+
+/** @param {string} unit */
+async function readChoices(unit) {
+  const query = { unit };
+  const [topics, campaigns, workplaces, { ancestors }] = await Promise.all([
+    readTopics(),
+    getAll("/campaign/campaigns", { query }),
+    getAll("/campaign/workplaces", { query }),
+    getUnit(unit),
+  ]);
+  return { topics, workplaces, campaigns: campaigns.filter((each) => [unit, ...ancestors].includes(each.unit)) };
+}
+
+/** @param {Draft} preset */
+export const reportButton = (preset) =>
+  button(t("reports.add"), () => openReportForm(preset), { icon: "plus", variant: "primary" });
+
+/** @param {Draft} preset */
+export const openReportForm = (preset) =>
+  act(async () => {
+    const choices = await readChoices(preset.unit);
+    /** @type {Draft} */
+    const draft = { arena: "neighbourhood", held_on: today(), ...preset };
+    const id = newId();
+    openForm({
+      title: t(draft.id ? "reports.correct_title" : "reports.add"),
+      fields: (fields) => reportFields(fields, draft, choices),
+      save: (values) => save(id, draft, values),
+    });
+  });
+
+/**
+ * @param {Fields} fields
+ * @param {Draft} draft
+ * @param {Choices} choices
+ */
+function reportFields(fields, draft, { topics, campaigns, workplaces }) {
+  const follow = (/** @type {keyof Draft} */ name) => (/** @type {string} */ value) => {
+    Object.assign(draft, { [name]: value });
+    redraw();
+  };
+  /** @type {(name: "workplace" | "campaign_id", label: string, all: {value: string, label: string}[]) => unknown} */
+  const optional = (name, label, all) => {
+    const options = { value: draft[name], isOptional: true, onChange: follow(name) };
+    return all.length ? fields.select(name, label, [{ value: "", label: "–" }, ...all], options) : nothing;
+  };
+  const day = draft.held_on ?? "";
+  const open = campaigns.filter((each) => each.starts_on <= day && day <= (each.ended_on ?? each.ends_on ?? day));
+  const arenas = ARENAS.map((value) => ({ value, label: t(`goals.name.${value}`) }));
+  // A report can name a workplace of another unit.
+  const names = new Set([...workplaces.map(({ name }) => name), ...(draft.workplace ? [draft.workplace] : [])]);
+  const places = draft.arena === "workplace" ? [...names].map((name) => ({ value: name, label: name })) : [];
+  const ownTopics = open.find((each) => each.id === draft.campaign_id)?.topics;
+  const dayOptions = { type: "date", value: day, min: "2015-01-01", max: today(), onChange: follow("held_on") };
+  return html`
+    <div class="columns">
+      ${fields.input("count", t("reports.count"), { type: "number", min: 1, max: 500, value: draft.count })}
+      ${fields.input("held_on", t("reports.day"), dayOptions)}
+    </div>
+    ${fields.select("arena", t("reports.arena"), arenas, { value: draft.arena, onChange: follow("arena") })}
+    ${optional("workplace", t("workplaces.workplace"), places)}
+    ${optional(
+      "campaign_id",
+      t("campaigns.campaign"),
+      open.map(({ id, name }) => ({ value: id, label: name })),
+    )}
+    ${topicChoices(fields, {
+      summary: t(draft.id ? "reports.topics_again" : "reports.choose_topics"),
+      label: t("reports.topics"),
+      hint: t("reports.topics_hint"),
+      invalid: t("topics.too_many"),
+      words: ownTopics?.length ? ownTopics : topics,
+      values: [],
+    })}`;
+}
+
+/**
+ * @param {string} id
+ * @param {Draft} draft
+ * @param {Values} values
+ */
+async function save(id, draft, values) {
+  const body = {
+    id,
+    unit: draft.unit,
+    arena: draft.arena ?? "neighbourhood",
+    held_on: values.text("held_on"),
+    count: values.number("count"),
+    workplace: values.optional("workplace"),
+    campaign_id: values.optional("campaign_id"),
+    logged_by: draft.logged_by ?? null,
+    topics: values.all("topics"),
+  };
+  if (draft.id) {
+    await post("/campaign/conversations/{conversation_id}/correct", { path: { conversation_id: draft.id }, body });
+    return { done: t("reports.corrected") };
+  }
+  await post("/campaign/conversations", { body });
+  return { done: t("reports.added", { count: body.count }), undo: () => voidReport(id) };
+}
+
+/** @param {string} conversation_id */
+export const voidReport = (conversation_id) =>
+  post("/campaign/conversations/{conversation_id}/void", { path: { conversation_id }, body: { reason: "mistake" } });

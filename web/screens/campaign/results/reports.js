@@ -1,0 +1,21 @@
+/** `/doors/reports`: all reports of conversations, to correct, void or export. */
+
+/** @import { Screen } from "../../../types.js" */
+import { download } from "../../../api/client.js";
+import { button, card, page } from "../../../parts/layout.js";
+import { act } from "../../../parts/notice.js";
+import { t } from "../../../texts/text.js";
+import { backTo } from "../sections.js";
+import { reportButton } from "./report_form.js";
+import { reportList } from "./report_list.js";
+
+/** @type {Screen} */
+export default function reports({ unit }) {
+  const list = reportList(unit.code);
+  const query = { unit: unit.code };
+  const save = () => act(() => download("/campaign/conversations.xlsx", { query }, `${t("reports.title")}.xlsx`));
+  return () => {
+    const actions = [button(t("reports.export"), save, { icon: "download" }), reportButton(query)];
+    return page({ title: t("reports.title"), subtitle: unit.name, back: backTo("results"), actions }, card({}, list()));
+  };
+}

@@ -1,0 +1,72 @@
+/** An area's status, and the actions that change it. None of them can be undone, so each asks first. */
+
+import { post } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { html } from "../../parts/html.js";
+import { tag } from "../../parts/layout.js";
+import { askAndAct } from "../../parts/notice.js";
+import { phoneName } from "../../parts/phone_name.js";
+import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+/** @typedef {Campaign["AreaResponse"]} Area */
+
+/** The time, with its day unless that is today. @param {string} when */
+export const formatNear = (when) => (dayOf(when) === today() ? formatTime(when) : formatInstant(when));
+
+/** @param {Area} area */
+export const areaLink = ({ id, name }) => html`<a href=${addressOf(`/doors/areas/${id}`)}>${name}</a>`;
+
+/** @param {Area} area */
+export function statusTag({ status, doors_left }) {
+  const colours = /** @type {const} */ ({
+    free: "neutral",
+    assigned: "info",
+    done: doors_left ? "warning" : "success",
+  });
+  return tag(t(`doors.status.${status}`), colours[status]);
+}
+
+/** @param {Area} area */
+export async function takeBack({ id, name, assignment }) {
+  if (!assignment) return;
+  const question = {
+    title: t("doors.take_back_title", { name }),
+    consequence: t("doors.take_back_about", { phone: phoneName(assignment.assignee) }),
+    action: t("doors.take_back"),
+    isDestructive: false,
+  };
+  await askAndAct(question, async () => {
+    await post("/campaign/areas/{area_id}/release", { path: { area_id: id }, body: { assignment_id: assignment.id } });
+    return { done: t("doors.is_free", { name }) };
+  });
+}
+
+/** @param {Area} area */
+export async function reopen({ id, name, doors_left, mode }) {
+  const question = {
+    title: t("doors.reopen_title", { name }),
+    consequence: `${t("doors.doors_left_count", { count: doors_left })}. ${t(`doors.reopen_about.${mode}`)}`,
+    action: t("doors.reopen"),
+    isDestructive: false,
+  };
+  await askAndAct(question, async () => {
+    await post("/campaign/areas/{area_id}/reopen", { path: { area_id: id }, body: {} });
+    return { done: t("doors.is_free", { name }) };
+  });
+}
+
+/** @param {Area} area */
+export async function beginRound({ id, name, round: current }) {
+  const round = current + 1;
+  const question = {
+    title: t("doors.next_round_title", { name, round }),
+    consequence: t("doors.next_round_about", { round: current }),
+    action: t("doors.next_round"),
+    isDestructive: false,
+  };
+  await askAndAct(question, async () => {
+    await post("/campaign/areas/{area_id}/rounds", { path: { area_id: id }, body: { round } });
+    return { done: t("doors.round_begun", { round }) };
+  });
+}

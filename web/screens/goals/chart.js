@@ -1,0 +1,99 @@
+/** A line chart with its values as a table. Chart.js is loaded when the first chart is created. */
+
+/** @import { ChartDataset, ChartOptions } from "chart.js" */
+/** @import { Content } from "../../types.js" */
+import { html } from "../../parts/html.js";
+import { t } from "../../texts/text.js";
+
+/**
+ * @typedef {{x: number, y: number}} Point A `y` that is NaN leaves a gap.
+ * @typedef {{label: string, look: keyof typeof LOOKS, points: Point[]}} Line
+ * @typedef {object} Plot
+ * @property {Line[]} lines The most important first.
+ * @property {{min: number, max: number, ticks: number[], formatTick: (x: number) => string, format: (x: number) => string}} x
+ * @property {{isShare: boolean, isFromZero: boolean, format: (y: number) => string}} y
+ */
+
+/** The lines differ in more than their colour. */
+const LOOKS = {
+  main: { colour: "--good", borderWidth: 3 },
+  ahead: { colour: "--good", borderWidth: 2, borderDash: [1, 2] },
+  target: { colour: "--ink", borderWidth: 1.5, borderDash: [7, 4] },
+  other: { colour: "--behind", borderWidth: 1.5 },
+};
+
+/** @param {string} name */
+const colourOf = (name) => getComputedStyle(document.body).getPropertyValue(name);
+
+/**
+ * @param {Line} line
+ * @returns {ChartDataset<"line", Point[]>}
+ */
+function datasetOf({ label, look, points }) {
+  const { colour, ...stroke } = LOOKS[look];
+  const colours = { borderColor: colourOf(colour), backgroundColor: colourOf(colour) };
+  const pointRadius = look === "main" && points.length < 15 ? 3.5 : 0;
+  return { label, data: points, pointRadius, clip: 8, ...stroke, ...colours };
+}
+
+/**
+ * @param {Plot} plot
+ * @returns {ChartOptions<"line">}
+ */
+function optionsOf({ x, y }) {
+  const axis = { grid: { color: colourOf("--line") }, border: { display: false } };
+  const color = colourOf("--soft");
+  return {
+    animation: false,
+    maintainAspectRatio: false,
+    interaction: { mode: "nearest", intersect: false },
+    scales: {
+      x: {
+        ...{ ...axis, type: "linear", min: x.min, max: x.max },
+        afterBuildTicks: (scale) => Object.assign(scale, { ticks: x.ticks.map((value) => ({ value })) }),
+        ticks: { color, maxRotation: 0, autoSkipPadding: 8, callback: (value) => x.formatTick(Number(value)) },
+      },
+      y: {
+        ...{ ...axis, beginAtZero: y.isFromZero },
+        ticks: { color, maxTicksLimit: 6, precision: y.isShare ? 2 : 0, callback: (value) => y.format(Number(value)) },
+      },
+    },
+    plugins: {
+      legend: { position: "bottom", align: "start", labels: { color: colourOf("--ink"), boxWidth: 20, boxHeight: 0 } },
+      tooltip: {
+        callbacks: {
+          title: ([item]) => x.format(item?.parsed.x ?? 0),
+          label: (item) => `${item.dataset.label}: ${y.format(item.parsed.y ?? 0)}`,
+        },
+      },
+    },
+  };
+}
+
+/**
+ * Returns the function that draws a chart. `table` has the same values, for readers who cannot see it.
+ * @param {string} name
+ * @returns {(plot: Plot, table: Content) => Content}
+ */
+export function lineChart(name) {
+  const canvas = document.createElement("canvas");
+  /** @type {import("chart.js").Chart<"line", Point[]> | undefined} */
+  let chart;
+  /** @type {Plot | undefined} */
+  let shown;
+  const library = import(new URL("../../lib/chart/chart.umd.min.js", import.meta.url).href);
+  const paint = async () => {
+    await library;
+    if (!shown) return;
+    Object.assign(Chart.defaults.font, { family: getComputedStyle(document.body).fontFamily, size: 13 });
+    chart ??= new Chart(canvas, { type: "line", data: { datasets: [] }, options: optionsOf(shown) });
+    Object.assign(chart, { data: { datasets: shown.lines.map(datasetOf) }, options: optionsOf(shown) }).update();
+  };
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", paint);
+  return (plot, table) => {
+    if (JSON.stringify(plot) !== JSON.stringify(shown)) paint();
+    shown = plot;
+    return html`<div class="chart" role="img" aria-label=${t("goals.chart", { name })}>${canvas}</div>
+      <details><summary>${t("goals.as_table")}</summary>${table}</details>`;
+  };
+}

@@ -1,0 +1,137 @@
+/** One goal: its figures, its course over time, what it is made up of, and the units below. */
+
+/** @import { Content } from "../../types.js" */
+/** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
+import { get } from "../../api/client.js";
+import { html, nothing } from "../../parts/html.js";
+import { bar, card, facts } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import {
+  figure,
+  formatValue,
+  goalBar,
+  isShare,
+  isSum,
+  meaningOf,
+  nameOf,
+  statusTag,
+} from "../../subjects/goals/goal_card.js";
+import { poll } from "../../subjects/goals/live_board.js";
+import { formatNumber } from "../../texts/formats.js";
+import { language } from "../../texts/language.js";
+import { t } from "../../texts/text.js";
+import { unitsBehind, unitsBelow } from "./breakdown.js";
+import { goalMap } from "./map.js";
+import { trend } from "./trend.js";
+import { waves } from "./waves.js";
+
+const DETAILS_INTERVAL_MS = 10_000;
+
+/**
+ * What each section of a goal's page gets. `load` is as usual, but repeats when the goal has changed.
+ * @typedef {object} Subject
+ * @property {Board} board
+ * @property {Goal} goal
+ * @property {{path: {key: string}, query: {unit: string, year: number}}} request
+ * @property {typeof load} load
+ */
+
+/**
+ * @param {Goal} goal
+ * @param {Metrics["OneGoalResponse"] | undefined} outlook The forecast that follows the seasons.
+ */
+function figures(goal, outlook) {
+  const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
+  const [low, high] = [format(outlook?.forecast_low), format(outlook?.forecast_high)];
+  const { due, on_time = 0, took_part = 0 } = goal.split;
+  const isOffer = goal.key.endsWith("_offered");
+  const onTime = t(goal.key === "members_welcomed" ? "goals.called_on_time" : "goals.offered_on_time");
+  return facts([
+    [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
+    [t("goals.rate_needed"), format(goal.rate_needed)],
+    [t("goals.forecast"), outlook?.forecast === outlook?.value ? null : format(outlook?.forecast)],
+    [t("goals.forecast_interval"), low && low !== high ? `${low}–${high}` : null],
+    [t("goals.local_target"), format(goal.local_target)],
+    [onTime, due && t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) })],
+    [
+      t("courses.took_part"),
+      isOffer && due ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(due) }) : null,
+    ],
+  ]);
+}
+
+/** @param {Goal} goal */
+function split(goal) {
+  // "In person" is the sum of other arenas.
+  const parts = Object.entries(goal.split).filter(([key]) => key !== "in_person");
+  if (isShare(goal) || parts.length < 2) return nothing;
+  const highest = Math.max(...parts.map(([, count]) => count));
+  const lines = parts
+    .sort(([, a], [, b]) => b - a)
+    .map(([key, count]) => html`<span>${nameOf(key)}</span>${bar(count / highest)}<b>${formatNumber(count)}</b>`);
+  return card({ title: t("goals.split") }, html`<div class="goal-parts">${lines}</div>`);
+}
+
+/** What the unit itself has still to do. @param {Subject} subject */
+function openCommitments({ goal, request, load }) {
+  if (goal.key !== "commitments_fulfilled") return () => nothing;
+  const open = load(() => get("/metrics/commitments/open", { query: request.query }));
+  const suffix = language === "sv" ? "_sv" : "";
+  return () =>
+    part(open, ({ commitments }) => {
+      const items = commitments.map(
+        (each) =>
+          html`<li>${each[`undertaking${suffix}`]}<small class="detail">${each[`fulfilled_by${suffix}`]}</small></li>`,
+      );
+      if (!items.length) return nothing;
+      return card({ title: t("goals.left_to_do") }, html`<ul class="open-commitments">${items}</ul>`);
+    });
+}
+
+/**
+ * Starts to load a goal's details, and returns the function that draws them with the goal's latest value.
+ * @param {Board} board
+ * @param {Goal} goal
+ * @returns {(latest: Goal) => Content}
+ */
+export function goalDetail(board, goal) {
+  let [shown, loaded, news] = [goal, goal, ""];
+  /** @type {(() => Promise<void>)[]} */
+  const reloads = [];
+  /** @type {Subject} */
+  const subject = {
+    board,
+    goal,
+    request: { path: { key: goal.key }, query: { unit: board.unit, year: board.year } },
+    load: (read) => {
+      const resource = load(read);
+      reloads.push(resource.reload);
+      return resource;
+    },
+  };
+  poll(async () => {
+    if (JSON.stringify(shown) === JSON.stringify(loaded)) return;
+    [loaded, news] = [shown, `${nameOf(goal.key)}: ${formatValue(shown, shown.value)}`];
+    await Promise.all(reloads.map((reload) => reload()));
+  }, DETAILS_INTERVAL_MS);
+
+  const outlook = subject.load(() => get("/metrics/goals/{key}", subject.request));
+  const overTime = goal.kind === "panel" ? waves(subject) : trend(subject);
+  const [open, behind, map, below] = [openCommitments, unitsBehind, goalMap, unitsBelow].map((start) => start(subject));
+  return (latest) => {
+    shown = latest;
+    return html`
+      <div class="split">
+        <div class="stack">${summary(latest, outlook.value)}${overTime(outlook.value)}${open?.()}${split(latest)}</div>
+        <div class="stack">${map?.()}${behind?.()}</div>
+      </div>
+      ${below?.()}<p class="ds-sr-only" role="status">${news}</p>`;
+  };
+}
+
+/** @type {typeof figures} */
+const summary = (goal, outlook) => html`
+  <section class="card goal-card" data-goal=${goal.key}>
+    <div class="heading">${figure(goal, { isLarge: true })}${statusTag(goal)}</div>
+    ${goalBar(goal)}<p class="soft">${meaningOf(goal.key)}</p>${figures(goal, outlook)}
+  </section>`;

@@ -1,0 +1,132 @@
+/** Sweden's municipalities, each in the colour of its branch's status for one goal. */
+
+/** @import { Subject } from "./detail.js" */
+import { get } from "../../api/client.js";
+import { ApiError, send } from "../../api/requests.js";
+import { PARTY } from "../../api/session.js";
+import { addressWith } from "../../parts/address.js";
+import { html, nothing, svg } from "../../parts/html.js";
+import { card } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { formatValue, STATES, stateOf } from "../../subjects/goals/goal_card.js";
+import { t } from "../../texts/text.js";
+import { withMembers } from "./breakdown.js";
+
+const MARGIN = 0.08;
+
+/** @typedef {Omit<Metrics["ChildResponse"], "parent" | "members"> & {members?: number}} Result */
+
+/**
+ * The panel has figures only for districts. Some readers may see departures only in their own district or branch.
+ * @param {Subject} subject
+ * @returns {Promise<Result[]>}
+ */
+async function readResults({ board, goal, request: { path, query } }) {
+  const level = goal.kind === "panel" ? "district" : "branch";
+  const [, district] = [...board.above, board];
+  for (const unit of [PARTY, district?.unit ?? PARTY]) {
+    try {
+      return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit, level } })).children;
+    } catch (error) {
+      if (!(error instanceof ApiError && error.status === 403)) throw error;
+    }
+  }
+  return [{ ...(await get("/metrics/goals/{key}", { path, query })) }];
+}
+
+/** The districts' results, for municipalities without members. @param {Subject} subject */
+async function readDistricts({ board, goal, request: { path, query } }) {
+  try {
+    return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit: PARTY } })).children;
+  } catch (error) {
+    if (!(error instanceof ApiError && error.status === 403)) throw error;
+    return board.above.length === 1 ? [{ ...goal, unit: board.unit, name: board.name }] : [];
+  }
+}
+
+/** The corners of a path that `scripts/make-map` wrote. @param {string} path */
+const cornersOf = (path) =>
+  path.split("M").flatMap((ring) => {
+    let [x, y] = [0, 0];
+    return [...ring.matchAll(/(-?\d+) ?(-?\d+)/g)].map(([, right, down]) => {
+      [x, y] = [x + Number(right), y + Number(down)];
+      return { x, y };
+    });
+  });
+
+/** The part of the map around these shapes. A single one is shown with its neighbours. @param {string[]} paths */
+function viewBoxOf(paths) {
+  const corners = paths.flatMap(cornersOf);
+  const [xs, ys] = [corners.map(({ x }) => x), corners.map(({ y }) => y)];
+  const [left, top] = [Math.min(...xs), Math.min(...ys)];
+  const [width, height] = [Math.max(...xs) - left, Math.max(...ys) - top];
+  const margin = Math.max(width, height) * (paths.length === 1 ? 1 : MARGIN);
+  return [left - margin, top - margin, width + 2 * margin, height + 2 * margin].join(" ");
+}
+
+/** Returns the shapes, and zooms in on the unit's own branch or on its district's. @param {Subject["board"]} board */
+async function readMap(board) {
+  /** @type {[{width: number, height: number, paths: Record<string, string>}, Metrics["BreakdownResponse"]]} */
+  const [sweden, branches] = await Promise.all([
+    send(new URL("sweden.json", import.meta.url).href),
+    get("/metrics/goals/{key}/breakdown", { path: { key: "members_total" }, query: { unit: PARTY, level: "branch" } }),
+  ]);
+  const districts = new Map(branches.children.map(({ unit, parent }) => [unit, parent]));
+  const all = Object.entries(sweden.paths).map(([code, path]) => ({ code, path, district: districts.get(code) }));
+  const lineage = [...board.above, board].map(({ unit }) => unit);
+  const own = all.filter(({ code }) => lineage.includes(code));
+  const chosen = own.length
+    ? own
+    : all.filter(({ district }) => district && district !== PARTY && lineage.includes(district));
+  return {
+    shapes: all.map((shape) => ({ ...shape, isOutside: chosen.length > 0 && !chosen.includes(shape) })),
+    viewBox: chosen.length ? viewBoxOf(chosen.map(({ path }) => path)) : `0 0 ${sweden.width} ${sweden.height}`,
+  };
+}
+
+/** @param {Set<Result>} results */
+function legend(results) {
+  const entries = STATES.map((state) => {
+    const count = [...results].filter((result) => stateOf(result) === state).length;
+    return count ? html`<li data-state=${state}>${t(`goals.state.${state}`)}: ${count}</li>` : nothing;
+  });
+  return html`<ul class="map-legend">${entries}</ul>`;
+}
+
+/**
+ * @param {Subject["goal"]} goal
+ * @param {Awaited<ReturnType<typeof readMap>>} map
+ * @param {[Result[], Result[]]} results Those to show, and those of the districts.
+ */
+function drawMap(goal, { shapes, viewBox }, [results, districts]) {
+  const byUnit = new Map(withMembers(results).map((result) => [result.unit, result]));
+  const byDistrict = new Map(districts.map((result) => [result.unit, result]));
+  let hasPale = false;
+  /** @type {Set<Result>} */
+  const inside = new Set();
+  const paths = shapes.map(({ code, path, district, isOutside }) => {
+    const own = byUnit.get(code) ?? byUnit.get(district ?? "");
+    const result = own ?? byDistrict.get(district ?? "");
+    if (own && !isOutside) inside.add(own);
+    const isPale = !own && result && !isOutside;
+    if (isPale) hasPale = true;
+    const about =
+      result && `${result.name}: ${formatValue(goal, result.value)}. ${t(`goals.state.${stateOf(result)}`)}`;
+    return svg`<path d=${path} class=${isOutside ? "outside" : isPale ? "pale" : nothing} data-unit=${code}
+      data-state=${result ? stateOf(result) : nothing}
+      @click=${() => location.assign(addressWith({ unit: result?.unit ?? code }))}><title>${about}</title></path>`;
+  });
+  return html`<svg class="map" viewBox=${viewBox} role="img" aria-label=${t("goals.map_about")}>${paths}</svg>
+    ${legend(inside)}<small class="soft">${t("goals.map_help")} ${hasPale ? t("goals.map_pale") : nothing}</small>`;
+}
+
+/** @param {Subject} subject */
+export function goalMap(subject) {
+  const map = load(() => readMap(subject.board));
+  const results = subject.load(() => Promise.all([readResults(subject), readDistricts(subject)]));
+  return () =>
+    card(
+      { title: t("goals.map") },
+      part(map, (shapes) => part(results, (values) => drawMap(subject.goal, shapes, values))),
+    );
+}

@@ -1,0 +1,106 @@
+/** The goal board of any unit and year. With `?goal=`, the page of one goal. */
+
+/** @import { Content, Screen } from "../../types.js" */
+/** @import { Board } from "../../subjects/goals/goal_card.js" */
+import { download } from "../../api/client.js";
+import { PARTY } from "../../api/session.js";
+import { addressWith } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { icon } from "../../parts/icon.js";
+import { button, card, deadEnd, page, yearMenu } from "../../parts/layout.js";
+import { part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { pickUnit } from "../../parts/pickers.js";
+import { goalAddress, goalRows, MAIN_GOALS, mainGoals, meaningOf, nameOf } from "../../subjects/goals/goal_card.js";
+import { lagNotice, loadBoard, updateControl } from "../../subjects/goals/live_board.js";
+import { targetsAddress } from "../../subjects/goals/target_links.js";
+import { formatDay, formatNumber, thisYear } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { goalDetail } from "./detail.js";
+
+const GROUPS = /** @type {const} */ (["members", "learning", "officers", "local", "panel"]);
+
+/** @param {Metrics["GoalResponse"]} goal */
+function groupOf({ key, kind }) {
+  if (kind === "panel") return "panel";
+  if (key.startsWith("members_")) return "members";
+  if (key.endsWith("_offered")) return "learning";
+  return /_(officers|leaders)$/.test(key) ? "officers" : "local";
+}
+
+/** @param {Board} board */
+function otherGoals(board) {
+  const cards = GROUPS.map((group) => {
+    const goals = board.goals.filter((goal) => !MAIN_GOALS.includes(goal.key) && groupOf(goal) === group);
+    return goals.length ? card({ title: t(`goals.group.${group}`) }, goalRows(board, goals)) : nothing;
+  });
+  return html`<div class="goal-groups">${cards}</div>`;
+}
+
+/** The figures without a target. Each opens to say what it counts. @param {Board} board */
+function otherFigures(board) {
+  const figures = Object.entries(board.counters).flatMap(([key, value]) =>
+    value
+      ? html`<details data-figure=${key}><summary>${icon("chevron-right")}${nameOf(key)} <b>${formatNumber(value)}</b></summary>
+          <p class="soft">${meaningOf(key)}</p></details>`
+      : [],
+  );
+  if (!figures.length) return nothing;
+  return card({ title: t("goals.other_figures") }, html`<div class="other-figures">${figures}</div>`);
+}
+
+/** The ways to other units. @param {Board} board */
+function trail({ above, name }) {
+  const links = above.map(
+    (unit) => html`<a href=${addressWith({ unit: unit.unit })}>${unit.name}</a>${icon("chevron-right")}`,
+  );
+  return html`<nav class="trail" aria-label=${t("goals.trail")}>
+    ${links}${name}${button(t("goals.other_unit"), chooseUnit, { variant: "tertiary", icon: "search", isIconOnly: true })}
+  </nav>`;
+}
+
+/** Unlike the menu's switch, this offers the whole party: everybody may read every unit's goals. */
+async function chooseUnit() {
+  const unit = await pickUnit(t("goals.other_unit"), { code: PARTY, name: "", kind: "party" });
+  if (unit) location.assign(addressWith({ unit: unit.code }));
+}
+
+/** @param {{unit: string, year: number}} query */
+function actions(query) {
+  const save = async () => {
+    await download("/metrics/goals.xlsx", { query }, `${t("goals.file")}-${query.unit}-${query.year}.xlsx`);
+    return { done: t("goals.downloaded") };
+  };
+  return html`${yearMenu(query.year, (year) => location.assign(addressWith({ year })))}
+    ${button(t("targets.open"), targetsAddress({ ...query, year: thisYear() }), { icon: "target" })}
+    ${button(t("goals.download"), () => act(save), { variant: "primary", icon: "download" })}`;
+}
+
+/** @type {Screen} */
+export default function goals({ unit, query }) {
+  const view = { unit: unit.code, year: Number.parseInt(query.get("year") || String(thisYear()), 10) };
+  if (!(view.year >= 2000 && view.year <= 2100)) return () => deadEnd(t("goals.no_year"));
+  const board = loadBoard(view);
+  /** @type {ReturnType<typeof goalDetail> | undefined} */
+  let detail;
+  return () => {
+    // A goal that the unit lacks, or that the reader may not see, leaves the whole board.
+    const goal = board.value?.goals.find(({ key }) => key === query.get("goal"));
+    /** @type {(shown: Board) => Content} */
+    const content = (shown) => {
+      if (!goal) return html`${mainGoals(shown)}${otherGoals(shown)}${otherFigures(shown)}`;
+      detail ??= goalDetail(shown, goal);
+      return detail(goal);
+    };
+    const heading = {
+      title: goal ? nameOf(goal.key) : t("goals.title"),
+      subtitle: board.value ? t("goals.as_of", { unit: unit.name, day: formatDay(board.value.as_of) }) : unit.name,
+      back: goal && { label: t("goals.all"), address: goalAddress(view) },
+      actions: actions(view),
+    };
+    return page(
+      heading,
+      part(board, (shown) => html`${trail(shown)}${lagNotice(shown)}${content(shown)}${updateControl(shown)}`),
+    );
+  };
+}

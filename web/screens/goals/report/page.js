@@ -1,0 +1,66 @@
+/** The follow-up report as it stands now, and the unit's frozen reports. */
+
+/** @import { Screen } from "../../../types.js" */
+import { get, getAll, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { addressOf, addressWith } from "../../../parts/address.js";
+import { confirm } from "../../../parts/dialog.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, deadEnd, empty, page, yearMenu } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { act } from "../../../parts/notice.js";
+import { Table } from "../../../parts/table.js";
+import { formatDay, formatInstant, thisYear } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { reportDocument } from "./document.js";
+
+/** @param {{id: string}} snapshot */
+const addressOfFrozen = ({ id }) => addressOf(`/report/${id}`);
+
+/**
+ * @param {Metrics["Report"]} report
+ * @param {string} id The same for each attempt, so that a repeated one freezes no second report.
+ */
+async function freeze({ unit, name, year }, id) {
+  const consequence = t("report.freeze_about", { unit: name, year });
+  const action = t("report.freeze");
+  if (!(await confirm({ title: t("report.freeze_question"), consequence, action, isDestructive: false }))) return;
+  await act(async () =>
+    location.assign(addressOfFrozen(await post("/metrics/snapshots", { body: { id, unit, year } }))),
+  );
+}
+
+/** @type {Screen} */
+export default function reportScreen({ unit, query }) {
+  const year = Number.parseInt(query.get("year") || String(thisYear()), 10);
+  if (!(year >= 2000 && year <= 2100)) return () => deadEnd(t("goals.no_year"));
+  const id = newId();
+  const draft = load(() => get("/metrics/report", { query: { unit: unit.code, year } }));
+  const frozen = load(() => getAll("/metrics/snapshots", { query: { unit: unit.code } }));
+  /** @type {Table<Metrics["SnapshotSummary"]>} */
+  const table = new Table({
+    label: t("report.frozen_list"),
+    key: (each) => each.id,
+    empty: empty(t("report.none_frozen")),
+    columns: [
+      {
+        label: t("report.title"),
+        cell: (each) => html`<a href=${addressOfFrozen(each)}>${t("report.heading", { year: each.year })}</a>`,
+      },
+      { label: t("report.until"), cell: (each) => formatDay(each.as_of) },
+      { label: t("report.frozen"), cell: (each) => formatInstant(each.taken_at) },
+    ],
+  });
+  return () => {
+    const report = draft.value;
+    const action = report?.has_data
+      ? button(t("report.freeze"), () => freeze(report, id), { variant: "primary" })
+      : nothing;
+    const years = yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })));
+    const list = part(frozen, (rows) => table.view(rows));
+    return page(
+      { title: t("report.title"), subtitle: unit.name, actions: html`${years}${action}` },
+      html`${card({ title: t("report.frozen_list") }, list)}${part(draft, (shown) => reportDocument(shown))}`,
+    );
+  };
+}

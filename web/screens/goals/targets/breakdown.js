@@ -1,0 +1,193 @@
+/** Divides one target among the units below: a preview, changes by hand, and the remainder. */
+
+/** @import { Content } from "../../../types.js" */
+/** @import { Basis, Breakdown, Part } from "./draft.js" */
+/** @import { View } from "../../../subjects/goals/target_links.js" */
+import { get } from "../../../api/client.js";
+import { ApiError } from "../../../api/requests.js";
+import { redraw } from "../../../parts/drawing.js";
+import { describeError } from "../../../parts/errors.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, empty, tag } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { act } from "../../../parts/notice.js";
+import { Table } from "../../../parts/table.js";
+import { targetsAddress } from "../../../subjects/goals/target_links.js";
+import { compareTexts, formatNumber } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { ADDRESS, Draft } from "./draft.js";
+
+const BASES = /** @type {const} */ (["members", "population", "even"]);
+
+/** @param {number | null} value */
+const count = (value) => (value === null ? "" : formatNumber(value));
+
+/**
+ * @param {Draft} draft
+ * @param {Part} row
+ */
+function targetField(draft, row) {
+  const type = (/** @type {Event & {target: HTMLInputElement}} */ event) => {
+    draft.typed.set(row.unit, event.target.value);
+    redraw();
+  };
+  const isInvalid = Number.isNaN(draft.targetOf(row));
+  const note = isInvalid ? t("targets.whole_number") : draft.typed.has(row.unit) && t("targets.by_hand");
+  return html`<input class="ds-input part" inputmode="numeric" autocomplete="off" aria-invalid=${isInvalid}
+      aria-label="${t("targets.target")}: ${row.name}" .value=${draft.textOf(row)} @input=${type}>
+    ${note ? html`<small class="detail">${note}</small>` : nothing}`;
+}
+
+/**
+ * @param {View} view
+ * @param {Draft} draft
+ * @returns {Table<Part>}
+ */
+const partTable = (view, draft) =>
+  new Table({
+    label: t("targets.breakdown"),
+    key: (row) => row.unit,
+    empty: nothing,
+    columns: [
+      {
+        label: t("units.unit"),
+        cell: ({ unit, name, open }) =>
+          html`<a href=${targetsAddress({ ...view, unit })}>${name}</a> ${open ? nothing : tag(t("targets.closed"))}`,
+      },
+      { label: t("units.members"), cell: (row) => count(row.members), isNumber: true },
+      { label: t("targets.population"), cell: (row) => count(row.population), isNumber: true },
+      { label: t("goals.local_target"), cell: (row) => count(row.local_target), isNumber: true },
+      { label: t("targets.stored"), cell: (row) => count(row.target), isNumber: true },
+      { label: t("targets.target"), cell: (row) => targetField(draft, row), isNumber: true },
+    ],
+  });
+
+/**
+ * Says what the draft is, and what in it may mislead.
+ * @param {Draft} draft
+ * @param {Breakdown} stored
+ */
+function explanation(draft, { children, remainder }) {
+  if (!draft.isChanged) {
+    const isUneven = remainder && children.some((row) => row.target !== null);
+    return t(isUneven ? "targets.uneven" : "targets.choose");
+  }
+  const zeros = children.filter((row) => draft.targetOf(row) === 0).length;
+  const isRedone = children.some((row) => row.target !== null);
+  return html`${draft.basis ? t(`targets.preview.${draft.basis}`) : nothing} ${t("targets.unsaved")}
+    ${isRedone ? t("targets.redone") : nothing}
+    ${zeros ? html`<b>${t("targets.zeros", { count: zeros })}</b>` : nothing}`;
+}
+
+/**
+ * Says how many of a branch's members belong to none of its associations.
+ * @param {Breakdown} stored
+ * @param {number} members
+ */
+function directMembers({ children }, members) {
+  const direct = children.reduce((rest, row) => rest - row.members, members);
+  if (direct <= 0) return nothing;
+  return html`<p class="ds-alert" data-color="info">${t("targets.direct_members", { count: direct, members })}</p>`;
+}
+
+/** @param {number} remainder */
+export function remainderTag(remainder) {
+  const rest = formatNumber(Math.abs(remainder));
+  if (!remainder) return tag(t("targets.divided"), "success");
+  return remainder > 0 ? tag(t("targets.left", { rest }), "warning") : tag(t("targets.over", { rest }), "danger");
+}
+
+class Editor {
+  /** Why the last preview or save was refused. @type {Content} */
+  #problem = null;
+
+  /**
+   * @param {View} view
+   * @param {string} key
+   */
+  constructor(view, key) {
+    this.draft = new Draft({ ...view, key });
+    this.table = partTable(view, this.draft);
+  }
+
+  /** @param {Content} problem */
+  #show(problem) {
+    this.#problem = problem;
+    redraw();
+  }
+
+  /** @param {Basis} basis */
+  async #propose(basis) {
+    if (!this.draft.isValid) return this.#show(t("targets.invalid"));
+    try {
+      await this.draft.propose(basis);
+      this.#show(null);
+    } catch (error) {
+      const { by, fixed } = error instanceof ApiError ? error.errors : {};
+      if (by) this.#show(t(basis === "members" ? "targets.import_first" : "targets.no_population"));
+      else this.#show(fixed ? t("targets.exceeds") : describeError(error));
+    }
+  }
+
+  /** @param {Breakdown} stored */
+  async #save(stored) {
+    if (!this.draft.isValid) return this.#show(t("targets.invalid"));
+    if (this.draft.remainder(stored) < 0) return this.#show(t("targets.exceeds"));
+    this.#show(null);
+    await act(
+      async () => ({ done: t("targets.broken_down"), undo: await this.draft.save(stored) }),
+      (error) => (error.status === 409 ? t("targets.exceeds") : undefined),
+    );
+  }
+
+  /** The sum and the buttons, which stay in sight above a long list. @param {Breakdown} stored */
+  #bar(stored) {
+    const { draft } = this;
+    const { basis } = draft;
+    const remainder = draft.remainder(stored);
+    const discard = () => {
+      draft.discard();
+      this.#show(null);
+    };
+    const total = t("targets.to_divide", { target: formatNumber(stored.target ?? 0) });
+    return html`<div class="buttons list-actions chosen">
+      <p role="status"><b>${total}</b> ${remainderTag(remainder)}</p>
+      ${basis && remainder ? button(t("targets.divide_rest"), () => this.#propose(basis)) : nothing}
+      ${draft.isChanged ? button(t("targets.discard"), discard, { variant: "tertiary" }) : nothing}
+      ${draft.isChanged ? button(t("action.save"), () => this.#save(stored), { variant: "primary" }) : nothing}
+      ${this.#problem ? html`<p class="ds-validation-message problem" role="alert">${this.#problem}</p>` : nothing}
+    </div>`;
+  }
+
+  /**
+   * @param {Breakdown} stored
+   * @param {number} members
+   */
+  view(stored, members) {
+    if (!stored.children.length) return empty(t("units.none"));
+    if (stored.target === null) return empty(t("targets.nothing_to_divide"));
+    const hasPopulation = stored.children.every((row) => row.population || !row.open);
+    const bases = BASES.filter((basis) => basis !== "population" || hasPopulation);
+    const rows = [...stored.children].sort((a, b) => compareTexts(a.name, b.name));
+    return html`
+      ${directMembers(stored, members)}
+      <div class="buttons">${bases.map((basis) => button(t(`targets.by.${basis}`), () => this.#propose(basis)))}</div>
+      <p aria-live="polite">${explanation(this.draft, stored)}</p>
+      ${this.#bar(stored)}${this.table.view(rows)}`;
+  }
+}
+
+/**
+ * Loads a target's parts, and returns the function that draws them.
+ * @param {View} view
+ * @param {string} key
+ */
+export function breakdownCard(view, key) {
+  const editor = new Editor(view, key);
+  const stored = load(() => get(ADDRESS, { path: editor.draft.path }));
+  return (/** @type {Metrics["TargetsResponse"]} */ { register }) =>
+    card(
+      {},
+      part(stored, (shown) => editor.view(shown, register.members)),
+    );
+}

@@ -1,0 +1,186 @@
+/** The forms for targets and baselines. */
+
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { View } from "../../../subjects/goals/target_links.js" */
+import { put, remove } from "../../../api/client.js";
+import { Invalid } from "../../../parts/errors.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { formatValue, isShare, meaningOf, nameOf } from "../../../subjects/goals/goal_card.js";
+import { formatNumber } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+
+/** @typedef {Metrics["ListedTarget"]} Target */
+/** @typedef {{canEdit: boolean, canAssign: boolean, hasLocal: boolean, isOwn: boolean}} Rights */
+/** @typedef {{apply: () => Promise<unknown>, undo: () => Promise<unknown>}} Change */
+
+export const YEARLY_GOALS = ["members_recruited", "members_total", "conversations", "local_activities"];
+export const MAX_TARGET = 1_000_000_000;
+
+/** @param {Target} goal */
+const hasOwnBaseline = ({ baseline_source }) => ![null, "programme", "first_wave"].includes(baseline_source);
+
+/** Where a goal's baseline comes from. @param {Target} goal */
+export function sourceOf({ baseline_source: source }) {
+  if (source === "programme") return t("targets.from.programme");
+  return source === "first_wave" ? t("targets.first_wave") : source;
+}
+
+/** The target that somebody has set, and not a default. @param {Target} goal */
+const assigned = (goal) => (goal.target_from === "set" ? goal.target : null);
+
+/**
+ * A share is entered in whole per cent.
+ * @param {Target} goal
+ * @param {number | null} value
+ */
+const toField = (goal, value) => (value !== null && isShare(goal) ? Math.round(value * 100) : value);
+
+/**
+ * Returns a field's number, or null if it is empty. An untouched share keeps its decimals.
+ * @param {Values} values
+ * @param {string} name
+ * @param {Target} goal
+ * @param {number | null} before
+ */
+function fromField(values, name, goal, before) {
+  if (!values.text(name)) return null;
+  const entered = values.number(name);
+  if (entered === toField(goal, before)) return before;
+  return isShare(goal) ? entered / 100 : entered;
+}
+
+/**
+ * @param {Fields} fields
+ * @param {Target} goal
+ * @param {{name: string, label: string, value: number | null, hint?: string | null}} field
+ */
+function amountField(fields, goal, { name, label, value, hint }) {
+  const range = { type: "number", min: 0, max: isShare(goal) ? 100 : MAX_TARGET };
+  const options = { ...range, value: toField(goal, value), hint, isOptional: true };
+  return fields.input(name, isShare(goal) ? t("targets.in_per_cent", { label }) : label, options);
+}
+
+/**
+ * @param {View} view
+ * @param {Target} goal
+ * @param {number | null} value
+ * @param {boolean} local
+ * @returns {Change[]}
+ */
+function changeTarget(view, goal, value, local) {
+  const [address, path] = /** @type {const} */ (["/metrics/targets/{key}/{year}/{unit}", { ...view, key: goal.key }]);
+  const store = (/** @type {number | null} */ target, force = false) =>
+    target === null
+      ? remove(address, { path, query: { local } })
+      : put(address, { path, body: { target, local, force } });
+  const before = local ? goal.local_target : assigned(goal);
+  return value === before ? [] : [{ apply: () => store(value), undo: () => store(before, true) }];
+}
+
+/**
+ * @param {View} view
+ * @param {Target} goal
+ * @param {Values} values
+ * @returns {Change[]}
+ */
+function changeBaseline({ unit }, goal, values) {
+  const path = { key: goal.key };
+  const store = (/** @type {number | null} */ value, /** @type {string} */ source) =>
+    value === null
+      ? remove("/metrics/baselines/{key}/{unit}", { path: { ...path, unit } })
+      : put("/metrics/baselines/{key}", { path, body: { value, source, unit } });
+  const [before, earlierSource] = [hasOwnBaseline(goal) ? goal.baseline : null, goal.baseline_source ?? ""];
+  const [value, source] = [fromField(values, "baseline", goal, before), values.text("source")];
+  if (value !== null && !source) throw new Invalid({ source: t("targets.source_missing") });
+  if (value === before && (value === null || source === earlierSource)) return [];
+  return [{ apply: () => store(value, source), undo: () => store(before, earlierSource) }];
+}
+
+/** Makes the changes. If one is refused, those before it are taken back. @param {Change[]} changes */
+async function applyAll(changes) {
+  /** @type {Change[]} */
+  const applied = [];
+  const undo = async () => {
+    for (const change of applied) await change.undo();
+  };
+  try {
+    for (const change of changes) {
+      await change.apply();
+      applied.push(change);
+    }
+  } catch (error) {
+    await undo();
+    throw error;
+  }
+  return { done: t("targets.saved"), undo };
+}
+
+/** Says what applies besides the unit's own target. @param {Target} goal */
+const givenHint = (goal) => (goal.target ? t("targets.given", { target: formatValue(goal, goal.target) }) : null);
+
+/** @param {Target} goal */
+const electionHint = (goal) => (goal.key === "conversations" && goal.target === null ? t("targets.election") : null);
+
+/**
+ * Sets the party's targets for a year, or another unit's local ones.
+ * @param {View} view
+ * @param {Target[]} all
+ * @param {boolean} local
+ */
+export function editYear(view, all, local) {
+  const goals = all.filter((goal) => YEARLY_GOALS.includes(goal.key));
+  /** @param {Target} goal */
+  const fieldOf = (goal) => ({
+    name: goal.key,
+    label: nameOf(goal.key),
+    // The number of activities follows the year before, also while that year goes on.
+    value: local ? goal.local_target : goal.divisible ? goal.target : assigned(goal),
+    hint: local ? givenHint(goal) : goal.divisible ? electionHint(goal) : t("targets.grows"),
+  });
+  return openForm({
+    title: t(local ? "targets.set_local" : "targets.set", view),
+    fields: (fields) => goals.map((goal) => amountField(fields, goal, fieldOf(goal))),
+    save: (values) =>
+      applyAll(goals.flatMap((goal) => changeTarget(view, goal, fromField(values, goal.key, goal, null), local))),
+  });
+}
+
+/**
+ * @param {Fields} fields
+ * @param {Target} goal
+ */
+function baselineFields(fields, goal) {
+  const isOwn = hasOwnBaseline(goal);
+  const hint = t(goal.kind === "ceiling" ? "targets.baseline_ceiling" : "targets.baseline_about");
+  const source = { value: isOwn ? goal.baseline_source : null, maxLength: 200, isOptional: true };
+  return html`
+    ${amountField(fields, goal, { name: "baseline", label: t("targets.baseline"), value: isOwn ? goal.baseline : null, hint })}
+    ${fields.input("source", t("targets.source"), source)}`;
+}
+
+/**
+ * Edits what the user may change of one goal.
+ * @param {View} view
+ * @param {Target} goal
+ * @param {Rights} rights
+ */
+export function editGoal(view, goal, { canAssign, hasLocal }) {
+  const target = { name: "target", label: t("targets.target"), value: assigned(goal), hint: t("targets.default") };
+  const local = { name: "local", label: t("goals.local_target"), value: goal.local_target, hint: givenHint(goal) };
+  return openForm({
+    title: `${nameOf(goal.key)}, ${view.year}`,
+    fields: (fields) => html`<p class="soft">${meaningOf(goal.key)}</p>
+      ${canAssign ? amountField(fields, goal, target) : nothing}
+      ${hasLocal ? amountField(fields, goal, local) : nothing}
+      ${canAssign ? baselineFields(fields, goal) : nothing}`,
+    save: (values) =>
+      applyAll([
+        ...(canAssign ? changeTarget(view, goal, fromField(values, "target", goal, target.value), false) : []),
+        ...(hasLocal ? changeTarget(view, goal, fromField(values, "local", goal, local.value), true) : []),
+        ...(canAssign ? changeBaseline(view, goal, values) : []),
+      ]),
+    explain: ({ more: { left } }) =>
+      typeof left === "number" ? t("targets.too_large", { rest: formatNumber(left) }) : undefined,
+  });
+}

@@ -1,0 +1,88 @@
+/** A goal over the year, beside the year before, what is expected and the forecast. */
+
+/** @import { Line, Plot, Point } from "./chart.js" */
+/** @import { Subject } from "./detail.js" */
+import { get } from "../../api/client.js";
+import { card, empty } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { Table } from "../../parts/table.js";
+import { formatValue, isShare, isSum, nameOf } from "../../subjects/goals/goal_card.js";
+import { dayOf, formatDate, formatDay } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { lineChart } from "./chart.js";
+
+/**
+ * Returns a year's values. Each is placed in the board's year, so that two years can be compared.
+ * @param {Subject} subject
+ * @param {number} year
+ * @returns {Promise<Point[]>}
+ */
+async function readPoints({ board, goal, request: { path } }, year) {
+  // In a week, too few offers are due to give a share.
+  const step = goal.kind === "share" ? "month" : "week";
+  const series = await get("/metrics/goals/{key}/series", {
+    path,
+    query: { unit: board.unit, from: `${year}-01-01`, to: `${year}-12-31`, step },
+  });
+  return series.points.flatMap(({ to, value, total }) => {
+    const day = new Date(Math.min(Date.parse(to), Date.parse(board.as_of)));
+    return value === null ? [] : { x: day.setUTCFullYear(board.year), y: total ?? value };
+  });
+}
+
+/**
+ * @param {Subject} subject
+ * @param {Point[]} now
+ * @param {Point[]} before
+ * @param {Metrics["OneGoalResponse"] | undefined} outlook
+ * @returns {Plot}
+ */
+function plotOf({ board: { year }, goal }, now, before, outlook) {
+  const [min, max] = [Date.UTC(year, 0, 1), Date.UTC(year, 11, 31)];
+  const start = isSum(goal) ? [{ x: min, y: 0 }] : [];
+  const { target, forecast } = outlook ?? { target: goal.target, forecast: null };
+  const ahead = forecast ? [...now.filter(({ x }) => x < max).slice(-1), { x: max, y: forecast }] : [];
+  const due = target ? [start[0] ?? { x: min, y: target }, { x: max, y: target }] : [];
+  /** @type {Line[]} */
+  const lines = [
+    { label: String(year), look: "main", points: [...start, ...now] },
+    { label: t("goals.line_forecast"), look: "ahead", points: now.at(-1)?.x === max ? [] : ahead },
+    { label: t(isSum(goal) ? "goals.line_due" : "goals.target"), look: "target", points: due },
+    { label: String(year - 1), look: "other", points: before.some(({ y }) => y) ? [...start, ...before] : [] },
+  ];
+  return {
+    lines: lines.filter(({ points }) => points.length),
+    x: {
+      ...{ min, max, ticks: Array.from({ length: 12 }, (_, month) => Date.UTC(year, month, 1)) },
+      formatTick: (x) => formatDate(x, { month: "short" }).replace(".", ""),
+      format: (x) => formatDate(x, { day: "numeric", month: "long" }),
+    },
+    y: { isShare: isShare(goal), isFromZero: goal.kind !== "stock", format: (y) => formatValue(goal, y) },
+  };
+}
+
+/** @param {Subject} subject */
+export function trend(subject) {
+  const { board, goal } = subject;
+  const now = subject.load(() => readPoints(subject, board.year));
+  const before = load(() => readPoints(subject, board.year - 1));
+  const chart = lineChart(nameOf(goal.key));
+  /** @type {Table<Point>} */
+  const table = new Table({
+    label: t("goals.over_time"),
+    key: ({ x }) => dayOf(x),
+    empty: t("goals.no_values"),
+    columns: [
+      { label: t("goals.day"), cell: ({ x }) => formatDay(x) },
+      { label: t("goals.value"), cell: ({ y }) => formatValue(goal, y), isNumber: true },
+    ],
+  });
+  return (/** @type {Metrics["OneGoalResponse"] | undefined} */ outlook) =>
+    card(
+      { title: t("goals.over_time") },
+      part(now, (points) => {
+        if (!points.length) return empty(t("goals.no_values"));
+        return chart(plotOf(subject, points, before.value ?? [], outlook), table.view(points.toReversed()));
+      }),
+    );
+}

@@ -1,0 +1,70 @@
+/** A goal of the member panel, wave by wave. */
+
+import { get } from "../../api/client.js";
+import { card, empty } from "../../parts/layout.js";
+import { part } from "../../parts/loading.js";
+import { Table } from "../../parts/table.js";
+/** @import { Line, Plot } from "./chart.js" */
+/** @import { Subject } from "./detail.js" */
+import { describeChange, formatValue, nameOf } from "../../subjects/goals/goal_card.js";
+import { formatDay, formatNumber } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { lineChart } from "./chart.js";
+
+/** @typedef {Metrics["WaveResponse"]} Wave */
+
+/**
+ * Each share is a dot on its 95 % interval.
+ * @param {Subject["goal"]} goal
+ * @param {Wave[]} shown
+ * @returns {Plot}
+ */
+function plotOf(goal, shown) {
+  const [min, max] = [-0.5, shown.length - 0.5];
+  const point = (/** @type {number} */ x, /** @type {number | null} */ y) => ({ x, y: y ?? Number.NaN });
+  const intervals = shown.flatMap(({ low, high }, x) => [point(x, low), point(x, high), point(x, null)]);
+  /** @type {Line[]} */
+  const lines = [
+    { label: t("goals.value"), look: "main", points: shown.map(({ share }, x) => point(x, share)) },
+    { label: t("goals.interval"), look: "other", points: intervals },
+  ];
+  if (goal.target)
+    lines.push({ label: t("goals.target"), look: "target", points: [min, max].map((x) => point(x, goal.target)) });
+  const format = (/** @type {number} */ x) => {
+    const wave = shown[x];
+    return wave ? formatDay(wave.closed_on) : "";
+  };
+  return {
+    lines,
+    x: { min, max, ticks: [...shown.keys()], formatTick: format, format },
+    y: { isShare: true, isFromZero: true, format: (y) => formatValue(goal, y) },
+  };
+}
+
+/** @param {Subject} subject */
+export function waves({ board, goal, request: { path }, load }) {
+  const all = load(() => get("/metrics/goals/{key}/waves", { path, query: { unit: board.unit } }));
+  const chart = lineChart(nameOf(goal.key));
+  const format = (/** @type {number | null} */ share) => formatValue(goal, share);
+  /** @type {Table<Wave>} */
+  const table = new Table({
+    label: t("goals.waves"),
+    key: (wave) => wave.wave_id,
+    empty: empty(t("goals.no_waves")),
+    columns: [
+      { label: t("goals.day"), cell: (wave) => formatDay(wave.closed_on) },
+      { label: t("goals.value"), cell: (wave) => (wave.hidden ? t("goals.too_few_answers") : format(wave.share)) },
+      { label: t("goals.interval"), cell: (wave) => (wave.hidden ? "" : `${format(wave.low)}–${format(wave.high)}`) },
+      { label: t("goals.answers"), cell: (wave) => wave.answers && formatNumber(wave.answers), isNumber: true },
+      { label: t("goals.change"), cell: describeChange },
+    ],
+  });
+  return () =>
+    card(
+      { title: t("goals.waves") },
+      part(all, (response) => {
+        const [shown, list] = [response.waves.filter((wave) => !wave.hidden), table.view(response.waves.toReversed())];
+        return shown.length ? chart(plotOf(goal, shown), list) : list;
+      }),
+    );
+}

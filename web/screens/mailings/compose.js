@@ -1,0 +1,166 @@
+/** A new mailing: who gets it, what it says, a test, and sending. */
+
+/** @import { Context, Screen } from "../../types.js" */
+/** @import { Fields } from "../../parts/fields.js" */
+/** @import { Selection } from "../../subjects/mail/selection.js" */
+import { post } from "../../api/client.js";
+import { ApiError } from "../../api/requests.js";
+import { addressOf, addressWith } from "../../parts/address.js";
+import { confirm } from "../../parts/dialog.js";
+import { redraw } from "../../parts/drawing.js";
+import { Invalid } from "../../parts/errors.js";
+import { Form } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, page } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { act, leaveFor, reportFailure } from "../../parts/notice.js";
+import { pickUnit } from "../../parts/pickers.js";
+import { describeSelection, draftKey, MAIL_LISTS, readWords } from "../../subjects/mail/selection.js";
+import { formatNumber } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import "./results.js";
+
+/** @typedef {{id: string, selection: Selection, subject: string, text: string}} Draft */
+
+const OBSTACLES = /** @type {const} */ (["no_address", "bounced_before", "unsubscribed"]);
+
+/** @param {Mail["AudienceResponse"]} audience */
+const summary = (audience) => html`
+  <p><b>${t("mailings.will_get", { count: audience.recipients })}</b></p>
+  ${OBSTACLES.filter((reason) => audience[reason]).map(
+    (reason) => html`<p class="soft">${t(`mailings.reason.${reason}`)}: ${formatNumber(audience[reason])}</p>`,
+  )}`;
+
+/** The tab stores the draft. Its id makes a second attempt harmless, also after a reload. */
+class Composer {
+  /** @param {Context} context */
+  constructor({ session, unit }) {
+    this.session = session;
+    this.unit = unit;
+    this.key = draftKey(session);
+    const stored = JSON.parse(sessionStorage.getItem(this.key) ?? "{}");
+    /** @type {Draft} */
+    this.draft = { id: crypto.randomUUID(), selection: {}, subject: "", text: "", ...stored };
+    const { member_ids, interest, competence } = this.draft.selection;
+    /** A selection from `/members` that is more than a named list. */
+    this.brought = member_ids || interest || competence ? this.draft.selection : null;
+    this.words = load(async () => (interest || competence ? readWords() : []));
+    this.audience = load(() => this.#count());
+    this.form = new Form({
+      fields: (fields) => this.#fields(fields),
+      submit: t("mailings.send"),
+      save: () => this.#send(),
+      secondary: button(t("mailings.test"), () => this.#test()),
+    });
+  }
+
+  #count() {
+    return post("/mail/audience", { body: { unit: this.unit.code, ...this.draft.selection } });
+  }
+
+  /** @param {Partial<Draft>} changes */
+  #change(changes) {
+    sessionStorage.setItem(this.key, JSON.stringify(Object.assign(this.draft, changes)));
+  }
+
+  /** @param {string} value */
+  #chooseList(value) {
+    const member_list = MAIL_LISTS.find((list) => list === value);
+    this.#change({ selection: member_list ? { member_list } : (this.brought ?? {}) });
+    this.audience.value = undefined;
+    this.audience.reload();
+    redraw();
+  }
+
+  async #chooseUnit() {
+    const chosen = await pickUnit(t("frame.switch_unit"), this.session.unit);
+    if (chosen) location.assign(addressWith({ unit: chosen.code }));
+  }
+
+  /** @param {Fields} fields */
+  #fields(fields) {
+    const { selection, subject, text } = this.draft;
+    const brought = this.brought
+      ? [{ value: "brought", label: describeSelection(this.brought, this.words.value) }]
+      : [];
+    const lists = [...brought, ...MAIL_LISTS.map((value) => ({ value, label: t(`mailings.list.${value}`) }))];
+    const other = button(t("mailings.other_unit"), () => this.#chooseUnit());
+    return html`
+      <div class="columns recipients">
+        <div class="stack">
+          ${fields.choices("member_list", t("mailings.to", { unit: this.unit.name }), lists, {
+            value: selection === this.brought ? "brought" : (selection.member_list ?? "all"),
+            apiNames: ["member_ids"],
+            invalid: t("invite.not_members"),
+            onChange: (value) => this.#chooseList(value),
+          })}
+          <div>${other}</div>
+        </div>
+        <div class="audience" aria-live="polite">${part(this.audience, summary)}</div>
+      </div>
+      ${fields.input("subject", t("mailings.subject"), {
+        value: subject,
+        maxLength: 200,
+        invalid: t("mailings.subject_invalid"),
+        onChange: (subject) => this.#change({ subject }),
+      })}
+      ${fields.textarea("text", t("mailings.text"), {
+        value: text,
+        rows: 9,
+        maxLength: 20_000,
+        hint: t("mailings.text_hint"),
+        onChange: (text) => this.#change({ text }),
+      })}`;
+  }
+
+  #content() {
+    return { unit: this.unit.code, subject: this.draft.subject.trim(), text: this.draft.text.trim() };
+  }
+
+  #test() {
+    const content = this.#content();
+    if (!content.subject || !content.text) return reportFailure(t("mailings.test_needs"));
+    return act(
+      async () => {
+        const sent = await post("/mail/mailings/test", { body: content });
+        return { done: t(sent.local_mailbox ? "mailings.test_local" : "mailings.test_done") };
+      },
+      (error) => (error.status === 409 ? t("mailings.test_refused") : undefined),
+    );
+  }
+
+  async #send() {
+    const { id, selection } = this.draft;
+    const { recipients: count } = await this.#count();
+    if (!count) throw new Invalid({ member_list: t("mailings.nobody") });
+    const isConfirmed = await confirm({
+      title: t("mailings.send_ask", { count }),
+      consequence: t("mailings.send_about", { subject: this.#content().subject, unit: this.unit.name }),
+      action: t("mailings.send_to", { count }),
+      isDestructive: false,
+    });
+    if (!isConfirmed) return;
+    this.#change({});
+    try {
+      await post("/mail/mailings", { body: { id, ...selection, ...this.#content() } });
+    } catch (error) {
+      if (!(error instanceof ApiError && error.status === 409)) throw error;
+      this.#change({ id: crypto.randomUUID() });
+      throw new Invalid({ id: t("mailings.already_sent") });
+    }
+    sessionStorage.removeItem(this.key);
+    await leaveFor(addressOf(`/mailings/${id}`), t("mailings.send_done"));
+  }
+}
+
+/** @type {Screen} */
+export default function compose(context) {
+  const { form, audience } = new Composer(context);
+  const back = { label: t("mailings.title"), address: addressOf("/mailings") };
+  const local = html`<p class="ds-alert" data-color="info">${t("mailings.local")}</p>`;
+  let isLocal = false;
+  return () => {
+    isLocal = audience.value?.local_mailbox ?? isLocal;
+    return page({ title: t("mailings.new"), back }, html`${isLocal ? local : nothing}${card({}, form.view())}`);
+  };
+}

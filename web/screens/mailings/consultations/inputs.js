@@ -1,0 +1,133 @@
+/** Policy inputs: a unit answers them, or passes them upwards and sees the answer. */
+
+/** @import { Screen, Unit } from "../../../types.js" */
+/** @import { Input } from "../../../subjects/consultations/views.js" */
+import { get, getAll, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { getUnit } from "../../../api/session.js";
+import { openDialog } from "../../../parts/dialog.js";
+import { Form, openForm } from "../../../parts/form.js";
+import { html } from "../../../parts/html.js";
+import { button, empty } from "../../../parts/layout.js";
+import { load, loadOnce, loadPages, part } from "../../../parts/loading.js";
+import { act, askAndAct } from "../../../parts/notice.js";
+import { inputFields, inputList, nameOfUnit } from "../../../subjects/consultations/views.js";
+import { today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { sectionPage } from "./sections.js";
+
+/** @typedef {{value: string, label: string}[]} Units */
+
+const ORIGINS = /** @type {const} */ (["meeting", "conversation", "consultation", "member"]);
+
+/** Returns the units above this one, the nearest first. @param {Unit} unit */
+async function readAbove({ code }) {
+  const units = await Promise.all((await getUnit(code)).ancestors.map(getUnit));
+  return units.map((each) => ({ value: each.code, label: nameOfUnit(each.code, each.name) }));
+}
+
+/** @type {(input: Input, to_unit: string) => Promise<unknown>} */
+const pass = ({ id }, to_unit) =>
+  post("/campaign/policy-inputs/{input_id}/pass", { path: { input_id: id }, body: { to_unit } });
+
+/** @type {(input: Input, above: Units) => unknown} */
+const passUpwards = (input, above) =>
+  openForm({
+    title: t("inputs.pass"),
+    submit: t("inputs.send"),
+    fields: (fields) => html`<p class="letter">${input.text}</p>
+      ${fields.choices("to_unit", t("inputs.to"), above, { value: above[0]?.value })}`,
+    save: async (values) => {
+      await pass(input, values.text("to_unit"));
+      return { done: t("inputs.passed"), undo: () => pass(input, input.to_unit) };
+    },
+  });
+
+/** @param {Input} input */
+const answer = ({ id, text }) =>
+  openForm({
+    title: t("inputs.answer"),
+    submit: t("inputs.send_answer"),
+    fields: (fields) => html`<p class="letter">${text}</p>
+      ${fields.textarea("text", t("inputs.your_answer"), { rows: 5, maxLength: 2000, hint: t("inputs.answer_hint"), invalid: t("consultations.impersonal") })}`,
+    save: async (values) => {
+      const body = { text: values.text("text"), answered_on: today() };
+      await post("/campaign/policy-inputs/{input_id}/answer", { path: { input_id: id }, body });
+      return { done: t("inputs.answered") };
+    },
+  });
+
+/** @param {Input} input */
+function takeUp({ id }) {
+  const title = t("inputs.take_up");
+  return askAndAct({ title, consequence: t("inputs.take_up_about"), action: title, isDestructive: false }, async () => {
+    await post("/campaign/policy-inputs/{input_id}/take-up", { path: { input_id: id }, body: {} });
+    return { done: t("inputs.taken_up") };
+  });
+}
+
+/** @type {(input: Input, unit: Unit) => unknown} */
+const takeBack = (input, unit) =>
+  act(async () => {
+    await pass(input, unit.code);
+    return { done: t("inputs.taken_back"), undo: () => pass(input, input.to_unit) };
+  });
+
+/** @type {(input: Input, unit: Unit, above: Units) => unknown} */
+function buttonsOf(input, unit, above) {
+  const look = /** @type {const} */ ({ variant: "tertiary", about: input.text.slice(0, 60) });
+  if (input.status === "answered") return null;
+  if (input.to_unit !== unit.code) {
+    const canTakeBack = input.status === "received" && above.some(({ value }) => value === input.to_unit);
+    return canTakeBack ? button(t("inputs.take_back"), () => takeBack(input, unit), look) : null;
+  }
+  return [
+    button(t("inputs.answer"), () => answer(input), { about: look.about }),
+    above.length ? button(t("inputs.pass"), () => passUpwards(input, above), look) : null,
+    input.status === "received" ? button(t("inputs.take_up"), () => takeUp(input), look) : null,
+  ];
+}
+
+/** @param {Unit} unit */
+function submit(unit) {
+  const id = newId();
+  const needs = loadOnce(() => Promise.all([getAll("/campaign/topics", {}), readAbove(unit)]));
+  const origins = ORIGINS.map((value) => ({ value, label: t(`inputs.origin.${value}`) }));
+  const form = new Form({
+    submit: t("inputs.send"),
+    fields: (fields) => {
+      const [topics = [], above = []] = needs.value ?? [];
+      const units = above.length ? above : [{ value: unit.code, label: unit.name }];
+      return html`${inputFields(fields, topics)} ${fields.select("from", t("inputs.origin"), origins)}
+        ${fields.choices("to_unit", t("inputs.to"), units, { value: units[0]?.value })}
+        <p class="soft">${t("inputs.is_final")}</p>`;
+    },
+    save: async (values) => {
+      const from = ORIGINS.find((each) => each === values.text("from")) ?? "meeting";
+      const texts = { topic: values.text("topic"), text: values.text("text"), to_unit: values.text("to_unit") };
+      await post("/campaign/policy-inputs", { body: { id, unit: unit.code, from, ...texts } });
+      return { done: t("inputs.passed") };
+    },
+  });
+  return openDialog(t("inputs.new"), (close) => part(needs, () => form.view(close)));
+}
+
+/** @type {Screen} */
+export default function inputs({ unit, query }) {
+  const section = query.get("list") === "waiting" ? "waiting" : "inputs";
+  const filters = { unit: unit.code, limit: 50, waiting: section === "waiting" || undefined };
+  const list = loadPages((cursor) => get("/campaign/policy-inputs", { query: { ...filters, cursor } }));
+  const units = load(() => readAbove(unit));
+  const actions = button(t("inputs.new"), () => submit(unit), { variant: "primary", icon: "plus" });
+  /** @param {Units} above */
+  const content = (above) =>
+    part(list, (loaded) =>
+      loaded.items.length
+        ? inputList(loaded, (input) => ({
+            about: `${t(`inputs.origin.${input.from}`)} · ${input.unit_name}`,
+            buttons: buttonsOf(input, unit, above),
+          }))
+        : empty(t(`inputs.none.${section}`)),
+    );
+  return () => sectionPage(unit, section, actions, part(units, content));
+}

@@ -1,0 +1,71 @@
+/** The member panel's waves, and the form that plans one. */
+
+/** @import { Screen } from "../../../types.js" */
+import { get, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { addressOf } from "../../../parts/address.js";
+import { openForm } from "../../../parts/form.js";
+import { html } from "../../../parts/html.js";
+import { button, empty } from "../../../parts/layout.js";
+import { loadPages, part } from "../../../parts/loading.js";
+import { leaveFor } from "../../../parts/notice.js";
+import { Table } from "../../../parts/table.js";
+import { addDays, capitalise, formatDate, formatDay, formatNumber, today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { sectionPage, statusTag } from "./sections.js";
+
+/** @typedef {Membership["WaveResponse"]} Wave */
+
+const OPEN_DAYS = 14;
+
+/** @param {Wave} wave */
+export function statusOf({ opens_on, closes_on, closed_on }) {
+  if (closed_on || closes_on < today()) return "closed";
+  return opens_on > today() ? "planned" : "open";
+}
+
+function plan() {
+  const id = newId();
+  const name = capitalise(formatDate(today(), { month: "long", year: "numeric" }));
+  const days = { type: "date", min: today(), max: addDays(today(), 360) };
+  return openForm({
+    title: t("panel.new"),
+    submit: t("panel.plan"),
+    fields: (fields) => html`${fields.input("name", t("panel.name"), { value: name, maxLength: 200 })}
+      <div class="columns">
+        ${fields.input("opens_on", t("panel.opens_on"), { ...days, value: today() })}
+        ${fields.input("closes_on", t("consultations.last_day"), { ...days, value: addDays(today(), OPEN_DAYS), invalid: t("panel.closes_invalid") })}
+      </div>
+      <p class="soft">${t("panel.plan_about")}</p>`,
+    save: async ({ text }) => {
+      const body = { id, name: text("name"), opens_on: text("opens_on"), closes_on: text("closes_on") };
+      await post("/membership/panel/waves", { body });
+      return leaveFor(addressOf(`/consultations/panel/${id}`), t("panel.planned"));
+    },
+  });
+}
+
+/** @type {Screen} */
+export default function panel({ unit }) {
+  const list = loadPages((cursor) => get("/membership/panel/waves", { query: { cursor } }));
+  /** @type {Table<Wave>} */
+  const table = new Table({
+    label: t("goals.waves"),
+    key: ({ id }) => id,
+    empty: empty(t("panel.none")),
+    columns: [
+      {
+        label: t("panel.wave"),
+        cell: ({ id, name }) => html`<a href=${addressOf(`/consultations/panel/${id}`)}>${name}</a>`,
+      },
+      { label: t("panel.opens_on"), cell: (wave) => formatDay(wave.opens_on) },
+      { label: t("panel.invited"), cell: (wave) => formatNumber(wave.invited), isNumber: true },
+      { label: t("consultations.answers"), cell: (wave) => formatNumber(wave.answered), isNumber: true },
+      { label: t("consultations.status"), cell: (wave) => statusTag({ status: statusOf(wave) }) },
+    ],
+  });
+  const actions = button(t("panel.new"), plan, { variant: "primary", icon: "plus" });
+  const content = () => html`<p class="soft">${t("panel.about")}</p>
+    ${part(list, ({ items, more }) => table.view(items, { more }))}`;
+  return () => sectionPage(unit, "panel", actions, content());
+}

@@ -1,0 +1,168 @@
+/** One wave of the member panel: draw its sample, follow the answers, and read the result. */
+
+/** @import { Screen, Unit } from "../../../types.js" */
+/** @import { Wave } from "./panel.js" */
+import { get, post } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { bar, button, card, facts, page } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { askAndAct } from "../../../parts/notice.js";
+import { nameOfUnit } from "../../../subjects/consultations/views.js";
+import { describeChange, formatValue, goalAddress } from "../../../subjects/goals/goal_card.js";
+import { poll } from "../../../subjects/goals/live_board.js";
+import { formatDay, formatNumber, formatShare } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { statusOf } from "./panel.js";
+import { statusTag } from "./sections.js";
+
+const REFRESH_MS = 3000;
+const MIN_ANSWERS = 10;
+const MAX_DRAW_SIZE = 10_000;
+const USUAL_DRAW_SIZE = 2000;
+
+/** Each question, and the goal that it measures. */
+const QUESTIONS = /** @type {const} */ ([
+  ["participated", "local_participation"],
+  ["rewarding", "rewarding_conversation"],
+  ["voice_matters", "voice_matters"],
+  ["influence_local", "influence_local"],
+  ["influence_regional", "influence_regional"],
+  ["influence_national", "influence_national"],
+]);
+
+/** Returns each question's result, which is undefined until it is counted. @param {string} id @param {Unit} unit */
+const readResults = (id, unit) =>
+  Promise.all(
+    QUESTIONS.map(async ([question, key]) => {
+      const { waves } = await get("/metrics/goals/{key}/waves", { path: { key }, query: { unit: unit.code } });
+      return { question, key, result: waves.find((wave) => wave.wave_id === id) };
+    }),
+  );
+
+/** @typedef {Awaited<ReturnType<typeof readResults>>} Results */
+
+/**
+ * The questions are read one by one, and the answers arrive one by one. Only a district's result can stay suppressed.
+ * @type {(results: Results, unit: Unit) => boolean}
+ */
+const isCounted = (results, unit) =>
+  results.every(
+    ({ question, result }) => question === "rewarding" || (result && (result.share !== null || unit.kind !== "party")),
+  );
+
+/** @param {Wave} wave */
+function draw({ id }) {
+  // One seed for each form, so that sending it again invites nobody else.
+  const [seed = 0] = crypto.getRandomValues(new Uint32Array(1));
+  const size = { type: "number", min: 1, max: MAX_DRAW_SIZE, value: USUAL_DRAW_SIZE };
+  return openForm({
+    title: t("panel.draw"),
+    submit: t("panel.draw"),
+    explain: ({ status }) => (status === 409 ? t("panel.over") : undefined),
+    fields: (fields) => html`
+      ${fields.input("size", t("panel.size"), { ...size, hint: t("panel.size_hint"), invalid: t("panel.size_invalid") })}
+      <p class="soft">${t("panel.draw_about")}</p>`,
+    save: async (values) => {
+      const body = { seed, size: values.number("size") };
+      const drawn = await post("/membership/panel/waves/{wave_id}/invitations", { path: { wave_id: id }, body });
+      return { done: t(drawn.invited < body.size ? "panel.drawn_few" : "panel.drawn", { count: drawn.invited }) };
+    },
+  });
+}
+
+/** @param {Wave} wave */
+function close({ id, answered }) {
+  const title = t("panel.close");
+  const consequence = t(answered < MIN_ANSWERS ? "panel.close_few" : "panel.close_about");
+  return askAndAct({ title, consequence, action: title }, async () => {
+    await post("/membership/panel/waves/{wave_id}/close", { path: { wave_id: id }, body: {} });
+    return { done: t("panel.closed") };
+  });
+}
+
+/** @param {Wave} wave */
+function actionsOf(wave) {
+  if (statusOf(wave) === "closed") return null;
+  const look = /** @type {const} */ ({ variant: wave.invited ? "secondary" : "primary", icon: "mail" });
+  return html`${button(t("panel.close"), () => close(wave))}
+    ${button(t(wave.invited ? "panel.draw_more" : "panel.draw"), () => draw(wave), look)}`;
+}
+
+/** @param {Wave} wave */
+function turnoutCard(wave) {
+  const { invited, answered, opens_on, closes_on, closed_on } = wave;
+  const status = statusOf(wave);
+  const share = answered / (invited || 1);
+  const turnout = html`<p class="turnout"><b>${formatNumber(answered)}</b> ${t("consultations.have_answered")}</p>
+    ${invited ? html`${bar(share)}<p class="soft">${t("panel.share", { share: formatShare(share), count: invited })}</p>` : nothing}`;
+  return card(
+    { title: t("consultations.turnout_share"), actions: statusTag({ status }) },
+    html`${invited || status === "closed" ? turnout : html`<p>${t("panel.nobody")}</p>`}
+      ${facts([
+        [t("panel.opens_on"), formatDay(opens_on)],
+        [t("consultations.last_day"), formatDay(closes_on)],
+        [t("panel.closed_on"), closed_on && formatDay(closed_on)],
+      ])}`,
+  );
+}
+
+/** @param {string} why */
+const questionsCard = (why) =>
+  card(
+    { title: t("panel.questions") },
+    html`<p class="soft">${why}</p>
+      <ul class="results">${QUESTIONS.map(([question]) => html`<li>${t(`answer.panel.${question}`)}</li>`)}</ul>`,
+  );
+
+/** @type {(entry: Results[number], unit: Unit) => unknown} */
+function resultEntry({ question, key, result }, unit) {
+  const text = t(`answer.panel.${question}`);
+  if (!result || result.share === null)
+    return html`<li><span>${text}</span><b>–</b><small class="soft">${t("goals.too_few_answers")}</small></li>`;
+  const format = (/** @type {number | null} */ share) => formatValue({ kind: "panel" }, share);
+  const address = goalAddress({ unit: unit.code, year: Number(result.closed_on.slice(0, 4)) }, key);
+  const details = [`${t("goals.interval")} ${format(result.low)}–${format(result.high)}`, describeChange(result)];
+  return html`<li><a href=${address}>${text}</a><b class="nowrap">${format(result.share)}</b>${bar(result.share)}
+    <small class="soft">${details.filter(Boolean).join(" · ")}</small></li>`;
+}
+
+/** @type {(results: Results, unit: Unit) => unknown} */
+function resultCard(results, unit) {
+  if (!isCounted(results, unit)) return questionsCard(t("panel.counting"));
+  return card(
+    { title: t("panel.result", { unit: nameOfUnit(unit.code, unit.name) }) },
+    html`<p class="soft">${t("panel.result_about")}</p>
+      <ul class="results">${results.map((entry) => resultEntry(entry, unit))}</ul>`,
+  );
+}
+
+/** @type {Screen} */
+export default function waveScreen({ path: { id = "" }, unit: chosen, session }) {
+  // Only the party and the districts have results.
+  const unit = chosen.kind === "district" ? chosen : session.unit;
+  const wave = load(() => get("/membership/panel/waves/{wave_id}", { path: { wave_id: id } }));
+  const results = load(() => readResults(id, unit));
+  poll(async () => {
+    if (!wave.value) return;
+    if (!wave.value.closed_on) await wave.reload();
+    else if (wave.value.answered >= MIN_ANSWERS && results.value && !isCounted(results.value, unit))
+      await results.reload();
+  }, REFRESH_MS);
+
+  /** @param {Wave} value */
+  function outcome(value) {
+    if (statusOf(value) !== "closed") return questionsCard(t("panel.secret"));
+    if (value.answered < MIN_ANSWERS) return questionsCard(t("panel.few"));
+    return part(results, (loaded) => resultCard(loaded, unit));
+  }
+  return () => {
+    const tabTitle = t("panel.title");
+    const back = { label: tabTitle, address: addressOf("/consultations/panel") };
+    return page(
+      { title: wave.value?.name ?? tabTitle, tabTitle, back, actions: wave.value && actionsOf(wave.value) },
+      part(wave, (value) => html`<div class="columns wide wave">${turnoutCard(value)}${outcome(value)}</div>`),
+    );
+  };
+}

@@ -1,0 +1,80 @@
+/** One mailing or invitation, and what became of each of its messages. */
+
+/** @import { Screen } from "../../types.js" */
+/** @import { Mailing, State } from "./results.js" */
+import { get, post } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, facts, page } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { askAndAct } from "../../parts/notice.js";
+import { describeSelection } from "../../subjects/mail/selection.js";
+import { formatInstant, formatNumber } from "../../texts/formats.js";
+import { isTextKey, t } from "../../texts/text.js";
+import { countOf, isSending, nameOf, refreshWhile, statusOf, tally, withUnitName } from "./results.js";
+
+/** @type {State[]} */
+const STATES = ["sent", "waiting", "suppressed", "bounced", "failed", "unknown"];
+
+/** @param {Mailing} mailing */
+function stop({ id }) {
+  const question = { title: t("mailings.stop_ask"), consequence: t("mailings.stop_about"), action: t("mailings.stop") };
+  return askAndAct(question, async () => {
+    await post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
+    return { done: t("mailings.stop_done") };
+  });
+}
+
+/**
+ * @param {Mailing} mailing
+ * @param {State} state
+ */
+function explain(mailing, state) {
+  const reasons = mailing.deliveries.filter((each) => each.state === state && each.reason);
+  const lines = reasons.map(({ reason, count }) => {
+    const key = `mailings.reason.${reason}`;
+    return html`<p>${isTextKey(key) ? t(key) : reason}: ${formatNumber(count)}</p>`;
+  });
+  const isLocal = reasons.some(({ reason }) => reason === "local_mailbox");
+  return html`${isLocal ? nothing : html`<p>${t(`mailings.about.${state}`)}</p>`}${lines}`;
+}
+
+/** @param {Mailing} mailing */
+function cards(mailing) {
+  const { member_list, interest, competence } = mailing;
+  const entries = STATES.filter((state) => state === "sent" || countOf(mailing, state)).map((state) => ({
+    count: countOf(mailing, state),
+    label: t(`mailings.state.${state}`),
+    about: countOf(mailing, state) ? explain(mailing, state) : null,
+  }));
+  const details = facts([
+    [t("mailings.kind"), t(`mail.kind.${mailing.kind}`)],
+    [t("mailings.unit"), mailing.unit_name],
+    [t("mailings.list"), member_list && describeSelection({ member_list, interest, competence })],
+    [t("mailings.when"), formatInstant(mailing.created_at)],
+  ]);
+  const live = isSending(mailing) ? html`<p class="soft">${t("mailings.live")}</p>` : nothing;
+  const outage = html`<p class="ds-alert" data-color="warning">${t("mailings.server_down")}</p>`;
+  return html`${mailing.is_server_down ? outage : nothing}<div class="columns">
+    ${card({ title: t("mailings.result") }, html`${live}${tally(entries)}`)}
+    ${card({ title: t("mailings.message") }, html`${details}${mailing.text ? html`<p class="letter">${mailing.text}</p>` : nothing}`)}
+  </div>`;
+}
+
+/** @type {Screen} */
+export default function mailingPage({ path }) {
+  const mailing = load(() =>
+    get("/mail/messages/{message_id}", { path: { message_id: path.id?.toLowerCase() ?? "" } }).then(withUnitName),
+  );
+  refreshWhile(mailing, () => mailing.value && isSending(mailing.value));
+  const heading = {
+    tabTitle: t("mailings.title"),
+    back: { label: t("mailings.title"), address: addressOf("/mailings") },
+  };
+  return () => {
+    const { value } = mailing;
+    if (!value) return page({ ...heading, title: t("mailings.title") }, part(mailing, cards));
+    const actions = isSending(value) && button(t("mailings.stop"), () => stop(value), { isDestructive: true });
+    return page({ ...heading, title: nameOf(value), subtitle: statusOf(value), actions }, part(mailing, cards));
+  };
+}

@@ -1,0 +1,52 @@
+/** A unit's mailings and invitations, with their results. */
+
+/** @import { Screen } from "../../types.js" */
+/** @import { Column } from "../../parts/table.js" */
+/** @import { Mailing } from "./results.js" */
+import { get } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, page } from "../../parts/layout.js";
+import { loadPages, part } from "../../parts/loading.js";
+import { Table } from "../../parts/table.js";
+import { formatInstant, formatNumber } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { countOf, isSending, nameOf, refreshWhile, statusOf, withUnitName } from "./results.js";
+
+/** @param {Mailing} mailing */
+const nameCell = (mailing) => html`<a href=${addressOf(`/mailings/${mailing.id}`)}>${nameOf(mailing)}</a>
+  ${mailing.subject && mailing.kind !== "mailing" ? html`<small class="detail">${t(`mail.kind.${mailing.kind}`)}</small>` : nothing}`;
+
+/** @param {Mailing} mailing */
+const missed = (mailing) => countOf(mailing, "suppressed") + countOf(mailing, "bounced") + countOf(mailing, "failed");
+
+/** @type {Column<Mailing>[]} */
+const COLUMNS = [
+  { label: t("mailings.subject"), cell: nameCell },
+  { label: t("mailings.unit"), cell: (mailing) => mailing.unit_name },
+  {
+    label: t("mailings.when"),
+    cell: (mailing) => html`<span class="nowrap">${formatInstant(mailing.created_at)}</span>`,
+  },
+  { label: t("mailings.state.sent"), cell: (mailing) => formatNumber(countOf(mailing, "sent")), isNumber: true },
+  { label: t("mailings.missed"), cell: (mailing) => formatNumber(missed(mailing)), isNumber: true },
+  { label: t("mailings.status"), cell: statusOf },
+];
+
+/** @type {Screen} */
+export default function mailings({ unit }) {
+  const list = loadPages(async (cursor) => {
+    const { items, next } = await get("/mail/messages", { query: { unit: unit.code, limit: 50, cursor } });
+    return { items: await Promise.all(items.map(withUnitName)), next };
+  });
+  refreshWhile(list, () => list.value?.items.some(isSending));
+  const table = new Table({
+    label: t("mailings.title"),
+    key: (mailing) => mailing.id,
+    columns: COLUMNS,
+    empty: empty(t("mailings.none")),
+  });
+  const actions = button(t("mailings.new"), addressOf("/mailings/new"), { variant: "primary", icon: "plus" });
+  const content = () => part(list, ({ items, more }) => table.view(items, { more }));
+  return () => page({ title: t("mailings.title"), subtitle: unit.name, actions }, card({}, content()));
+}

@@ -1,0 +1,69 @@
+/** What the screens about mailings share: a mailing's name and state, and numbers with their explanations. */
+
+import { getUnit } from "../../api/session.js";
+/** @import { Content } from "../../types.js" */
+import { loadStyles } from "../../parts/drawing.js";
+import { html, nothing } from "../../parts/html.js";
+import { tag } from "../../parts/layout.js";
+import { formatNumber } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+await loadStyles(new URL("mailings.css", import.meta.url));
+
+/** @typedef {Mail["MessageResponse"] & {unit_name: string}} Mailing */
+/** @typedef {Mail["DeliveryCount"]["state"]} State */
+
+const REFRESH_MS = 2000;
+
+/** @param {Mailing} mailing */
+export const nameOf = ({ subject, kind }) => subject ?? t(`mail.kind.${kind}`);
+
+/** @type {(mailing: Mailing, state: State) => number} */
+export const countOf = (mailing, state) =>
+  mailing.deliveries.reduce((sum, each) => sum + (each.state === state ? each.count : 0), 0);
+
+/** @param {Mailing} mailing */
+export const isSending = (mailing) => !mailing.is_finished;
+
+/** @type {Map<string, Promise<string>>} */
+const unitNames = new Map();
+
+/** @param {Mail["MessageResponse"]} message */
+export async function withUnitName(message) {
+  const code = message.unit;
+  const name =
+    unitNames.get(code) ??
+    getUnit(code).then(
+      (unit) => unit.name,
+      () => code,
+    );
+  unitNames.set(code, name);
+  return { ...message, unit_name: await name };
+}
+
+/** @param {Mailing} mailing */
+export function statusOf(mailing) {
+  if (mailing.stopped_at) return tag(t("mailings.stopped"), "warning");
+  return isSending(mailing) ? tag(t("mailings.sending"), "info") : tag(t("mailings.done"), "success");
+}
+
+/**
+ * Loads a resource again and again, while mail waits and the tab is visible.
+ * @param {{reload: () => Promise<void>}} resource
+ * @param {() => unknown} isWaiting
+ */
+export function refreshWhile(resource, isWaiting) {
+  setTimeout(async () => {
+    if (isWaiting() && !document.hidden) await resource.reload();
+    refreshWhile(resource, isWaiting);
+  }, REFRESH_MS);
+}
+
+/** @param {{count: number, label: Content, about?: Content}[]} entries */
+export const tally = (entries) => html`
+  <ul class="tally">
+    ${entries.map(
+      ({ count, label, about }) => html`<li><b>${formatNumber(count)}</b>
+        <div><b>${label}</b>${about ? html`<div class="soft">${about}</div>` : nothing}</div></li>`,
+    )}
+  </ul>`;

@@ -1,0 +1,121 @@
+/** A member's courses: their seats, the sessions that they can enrol in, and what they have completed. */
+
+import { get, post } from "../../api/client.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { icon } from "../../parts/icon.js";
+import { button, card, dateBadge, empty, tag } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { act, askAndAct } from "../../parts/notice.js";
+import { besideDate } from "../../subjects/courses/words.js";
+import { formatDay } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { shortList } from "./short_list.js";
+
+/** @typedef {Training["OwnSession"]} Session */
+
+const SHOWN_AT_FIRST = 5;
+
+const read = () => get("/training/me/courses", {});
+
+/**
+ * Starts to load the member education to take next. Its `state` says whether the member has enrolled.
+ * The value is null if they have completed it, or if no session has a free seat.
+ */
+export const loadNextCourse = () =>
+  load(async () => {
+    const { sessions, next_session_id: id } = await read();
+    return sessions.find((session) => session.id === id) ?? null;
+  });
+
+/** @param {string} session_id */
+const withdraw = (session_id) =>
+  post("/training/me/enrolments/{session_id}/withdraw", { path: { session_id }, body: {} });
+
+/** Enrols the member, and reports it with undo. @param {Pick<Session, "id" | "title">} session */
+export const enrol = ({ id, title }) =>
+  act(
+    async () => {
+      const { state } = await post("/training/me/enrolments/{session_id}", { path: { session_id: id }, body: {} });
+      const done = t(state === "waiting" ? "courses.own.now_waiting" : "courses.own.now_enrolled", { title });
+      return { done, undo: () => withdraw(id) };
+    },
+    ({ status }) => (status === 409 ? t("courses.own.closed") : undefined),
+  );
+
+/** Somebody else may get the seat, so this has no undo. @param {Session} session */
+function askToWithdraw({ id, title }) {
+  const question = {
+    title: t("courses.own.withdraw_title", { title }),
+    consequence: t("courses.own.withdraw_about"),
+    action: t("courses.withdraw"),
+  };
+  return askAndAct(question, async () => {
+    await withdraw(id);
+    return { done: t("courses.own.withdrawn", { title }) };
+  });
+}
+
+/** @param {Session} session */
+function sessionEnd(session) {
+  const { state, title, starts_on, free_seats, required, link } = session;
+  const about = starts_on ? `${title}, ${formatDay(starts_on)}` : title;
+  if (state) {
+    return html`${link ? button(t("courses.own.open"), link, { about }) : nothing}
+      ${button(t("courses.withdraw"), () => askToWithdraw(session), { about })}`;
+  }
+  if (required.length)
+    return html`<span class="soft">${t("courses.own.requires", { titles: required.join(", ") })}</span>`;
+  return button(t(free_seats === 0 ? "courses.own.queue" : "courses.own.enrol"), () => enrol(session), { about });
+}
+
+/** @param {Session} session */
+const sessionRow = (session) => ({
+  lead: session.starts_on ? dateBadge(session.starts_on) : icon("graduation-cap"),
+  title: session.title,
+  about: html`${besideDate(session)}
+    ${session.state ? html`<br>${tag(t(`courses.own.${session.state}`), session.state === "enrolled" ? "success" : "warning")}` : nothing}
+    ${session.description ? html`<details><summary>${t("courses.description")}</summary><p class="prose">${session.description}</p></details>` : nothing}`,
+  end: sessionEnd(session),
+});
+
+/** @param {Training["OwnCompletion"]} completion */
+function grade({ session_id, title }) {
+  const grades = /** @type {const} */ (["5", "4", "3", "2", "1"]).map((value) => ({
+    value,
+    label: t(`courses.own.grade.${value}`),
+  }));
+  return openForm({
+    title,
+    fields: (fields) =>
+      fields.choices("grade", t("courses.own.how_was_it"), grades, { hint: t("courses.own.grade_about") }),
+    save: async (values) => {
+      await post("/training/me/enrolments/{session_id}/grade", {
+        path: { session_id },
+        body: { grade: values.number("grade") },
+      });
+      return { done: t("courses.own.graded") };
+    },
+  });
+}
+
+/** @param {Training["OwnCompletion"]} completion */
+const completionRow = (completion) => ({
+  lead: icon("check"),
+  title: completion.title,
+  about: t("person.course.completed", { day: formatDay(completion.completed_on) }),
+  end:
+    completion.can_grade && button(t("courses.own.give_grade"), () => grade(completion), { about: completion.title }),
+});
+
+export function coursesCard() {
+  const courses = load(read);
+  const [coming, taken] = [shortList(SHOWN_AT_FIRST), shortList(SHOWN_AT_FIRST)];
+  /** @param {Training["OwnCoursesResponse"]} response */
+  const view = ({ sessions, completed }) => {
+    const ownFirst = [...sessions].sort((a, b) => Number(!a.state) - Number(!b.state));
+    return html`${sessions.length ? html`<p class="soft">${t("courses.own.name_shown")}</p>${coming(ownFirst.map(sessionRow))}` : empty(t("courses.own.none"))}
+      ${completed.length ? html`<h3>${t("courses.own.completed")}</h3>${taken(completed.map(completionRow))}` : nothing}`;
+  };
+  return () => card({ title: t("person.courses") }, part(courses, view));
+}

@@ -1,0 +1,92 @@
+/** A member's own details, and the form that changes them. */
+
+/** @import { Session } from "../../types.js" */
+import { get, patch } from "../../api/client.js";
+import { difference, openForm } from "../../parts/form.js";
+import { html } from "../../parts/html.js";
+import { button, card, facts } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { Vocabulary, wordsAfter } from "../../subjects/members/vocabulary.js";
+import { formatDay, formatPhone } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { changeAddress } from "./address.js";
+
+/** @typedef {Membership["MeResponse"]} Me */
+
+const LANGUAGES = /** @type {const} */ (["sv", "en"]);
+
+/** @param {Membership["MePatch"]} body */
+const send = (body) => patch("/membership/me", { body });
+
+/** @type {(me: Me, vocabulary: Vocabulary) => unknown} */
+function change(me, vocabulary) {
+  const { street, postal_code, city, interests, competences } = me;
+  const [phone, language] = [me.phone && formatPhone(me.phone), me.language ?? "sv"];
+  const languages = LANGUAGES.map((value) => ({ value, label: t(`person.language.${value}`) }));
+  const optional = { isOptional: true, maxLength: 200 };
+  const phoneLook = { type: "tel", autocomplete: "tel", invalid: t("calls.phone_invalid") };
+  const codeLook = { autocomplete: "postal-code", invalid: t("person.postal_code_invalid") };
+  return openForm({
+    title: t("me.change_details"),
+    fields: (fields) => html`
+      ${fields.input("phone", t("me.phone"), { ...optional, ...phoneLook, value: phone })}
+      ${fields.input("street", t("person.street"), { ...optional, autocomplete: "street-address", value: street })}
+      <div class="columns">
+        ${fields.input("postal_code", t("person.postal_code"), { ...optional, ...codeLook, value: postal_code })}
+        ${fields.input("city", t("person.city"), { ...optional, autocomplete: "address-level2", value: city })}
+      </div>
+      ${fields.select("language", t("me.mail_language"), languages, { value: language })}
+      ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
+    explain: ({ status }) => (status === 409 ? t("me.duplicate") : undefined),
+    save: async (values) => {
+      const { changes, earlier } = difference(
+        { phone, street, postal_code, city, language, interests, competences },
+        {
+          phone: values.optional("phone"),
+          street: values.optional("street"),
+          postal_code: values.optional("postal_code"),
+          city: values.optional("city"),
+          language: LANGUAGES.find((each) => each === values.text("language")) ?? language,
+          interests: wordsAfter(interests, values.all("interests")),
+          competences: wordsAfter(competences, values.all("competences")),
+        },
+      );
+      if (!Object.keys(changes).length) return;
+      await send(changes);
+      return { done: t("me.saved"), undo: () => send(earlier) };
+    },
+  });
+}
+
+/** @type {(me: Me, vocabulary: Vocabulary, session: Session) => unknown} */
+function view(me, vocabulary, session) {
+  const address = [me.street, [me.postal_code, me.city].filter(Boolean).join(" ")].filter(Boolean).join("\n");
+  return html`
+    ${facts([
+      [t("me.name"), me.name],
+      [t("me.email"), me.email],
+      [t("me.phone"), me.phone && formatPhone(me.phone)],
+      [t("person.address"), address && html`<span class="prose">${address}</span>`],
+      [t("me.unit"), me.unit_name],
+      [t("me.joined"), formatDay(me.joined_on)],
+      [t("calls.fee"), me.paid_until && t("person.paid", { day: formatDay(me.paid_until) })],
+      vocabulary.fact("interests", me.interests),
+      vocabulary.fact("competences", me.competences),
+    ])}
+    <div class="buttons">
+      ${button(t("me.change_details"), () => change(me, vocabulary), { icon: "pencil" })}
+      ${button(t("me.change_address"), () => changeAddress(session), { icon: "mail" })}
+    </div>
+    <p class="soft">${t("me.correct")}</p>`;
+}
+
+/** @param {Session} session */
+export function detailsCard(session) {
+  const own = load(() => get("/membership/me", {}));
+  const vocabulary = new Vocabulary("/membership/me/vocabulary");
+  return () =>
+    card(
+      { title: t("me.contact") },
+      part(own, (me) => view(me, vocabulary, session)),
+    );
+}

@@ -1,0 +1,33 @@
+/** A member's details and posts, how they sign in, and who has read their data. */
+
+import { html, nothing } from "../../parts/html.js";
+import { card, page, rows, tag } from "../../parts/layout.js";
+/** @import { Screen, Session } from "../../types.js" */
+import { lockedPosts, roleName } from "../../subjects/posts/own_posts.js";
+import { t } from "../../texts/text.js";
+import { columns } from "./cards.js";
+import { choicesCard } from "./choices.js";
+import { detailsCard } from "./details.js";
+import { harassmentCard } from "./harassment.js";
+import { membershipCard } from "./membership.js";
+import { readersCard } from "./readers.js";
+import { passkeysCard, sessionsCard } from "./sign_ins.js";
+import { unionCard } from "./union.js";
+
+/** @param {Session} session */
+function postsCard({ posts }) {
+  const entries = posts.map((post) => ({
+    title: roleName(post.role),
+    about: post.unit_name,
+    end: post.is_open ? null : tag(t("me.locked"), "warning"),
+  }));
+  return posts.length ? card({ title: t("me.posts") }, rows(entries)) : nothing;
+}
+
+/** @type {Screen} */
+export default function ownDetails({ session }) {
+  const first = [detailsCard(session), () => postsCard(session), choicesCard(session.posts.length > 0)];
+  const second = [unionCard(), passkeysCard(session), sessionsCard(), harassmentCard(), membershipCard(session)];
+  const readers = readersCard();
+  return () => page({ title: t("me.details") }, html`${lockedPosts(session)}${columns(first, second)}${readers()}`);
+}

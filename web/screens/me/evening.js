@@ -1,0 +1,51 @@
+/** The evenings at the doors that go on in a member's branch. */
+
+/** @import { Card } from "./cards.js" */
+import { get, post } from "../../api/client.js";
+import { icon } from "../../parts/icon.js";
+import { button, card, empty, rows } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { act, reportFailure } from "../../parts/notice.js";
+import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+/** @typedef {Access["OwnEvening"]} Evening */
+
+/** @type {(error: {status: number}) => string | undefined} */
+const explain = ({ status }) => ({ 404: t("own_evening.ended"), 409: t("own_evening.full") })[status];
+
+/** Opens `/ute`, unless the reports of an earlier evening are in the way. @param {Evening} evening */
+async function join({ link_id }) {
+  let obstacle = "";
+  await act(async () => {
+    const [{ enterEvening }, { readLink }] = await Promise.all([
+      import("../../evening/entry.js"),
+      import("../../evening/link.js"),
+    ]);
+    const [, last] = await readLink();
+    const open = (/** @type {string} */ device_id) =>
+      post("/access/me/evenings/join", { body: { link_id, device_id } });
+    obstacle = (await enterEvening(open, last)).text;
+  }, explain);
+  if (obstacle) reportFailure(obstacle);
+}
+
+/** @param {Evening} evening */
+function row(evening) {
+  const { unit_name, until } = evening;
+  const about = t("own_evening.until", { time: dayOf(until) === today() ? formatTime(until) : formatInstant(until) });
+  const end = button(t("own_evening.join"), () => join(evening), { about: unit_name });
+  return { lead: icon("door-open"), title: unit_name, about, end };
+}
+
+/** @returns {Card} */
+export function eveningCard() {
+  const evenings = load(() => get("/access/me/evenings", {}));
+  /** An evening can have several links, which end at the same time. @param {{items: Evening[]}} list */
+  function view({ items }) {
+    const fullFirst = items.toSorted((a, b) => Number(b.is_full) - Number(a.is_full));
+    const distinct = [...new Map(fullFirst.map((each) => [each.unit_name + each.until, each])).values()];
+    return distinct.length ? rows(distinct.map(row)) : empty(t("own_evening.none"));
+  }
+  return () => card({ title: t("own_evening.title") }, part(evenings, view));
+}

@@ -1,0 +1,48 @@
+/** The form for reporting harassment, and a recipient's way to the reports. */
+
+import { get, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { openDialog } from "../../parts/dialog.js";
+import { Form } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card } from "../../parts/layout.js";
+import { load, loadOnce, part } from "../../parts/loading.js";
+import { t } from "../../texts/text.js";
+
+const PURPOSE = "Mottagare av anmälningar";
+
+/** @param {Membership["OwnContacts"]} contacts */
+function choiceOf({ unit, unit_name, names }) {
+  const [first = t("posts.hidden_name"), second = t("posts.hidden_name")] = names;
+  return { value: unit, label: t("harassment.two", { first, second }), hint: unit_name };
+}
+
+function report() {
+  const id = newId();
+  const contacts = loadOnce(() => get("/membership/me/harassment-contacts", { purpose: PURPOSE }));
+  const form = new Form({
+    submit: t("harassment.send"),
+    fields: (fields) => html`
+      ${fields.choices("unit", t("harassment.to"), contacts.value?.units.map(choiceOf) ?? [], { hint: t("harassment.to_hint"), invalid: t("harassment.gone") })}
+      ${fields.textarea("text", t("harassment.text"), { rows: 7, maxLength: 10_000, hint: t("harassment.text_hint") })}
+      <p class="soft">${t("harassment.is_final")}</p>`,
+    save: async (values) => {
+      const body = { id, unit: values.text("unit"), text: values.text("text") };
+      await post("/membership/me/harassment-reports", { body });
+      return { done: t("harassment.sent") };
+    },
+  });
+  return openDialog(t("harassment.report"), (close) => part(contacts, () => form.view(close)));
+}
+
+export function harassmentCard() {
+  const contacts = load(() => get("/membership/me/harassment-contacts", {}));
+  /** @param {Membership["OwnContactsResponse"]} own */
+  const content = ({ units, is_recipient }) => html`
+    <p class="soft">${t(units.length ? "harassment.about" : "harassment.nobody")} ${t("harassment.danger")}</p>
+    <div class="buttons">
+      ${units.length ? button(t("harassment.report"), report) : nothing}
+      ${is_recipient ? button(t("harassment.read"), "/harassment", { icon: "inbox" }) : nothing}
+    </div>`;
+  return () => card({ title: t("harassment.card") }, part(contacts, content));
+}

@@ -1,0 +1,43 @@
+/** The digital introduction: a member reads it, and says that they are done. */
+
+/** @import { Screen } from "../../types.js" */
+import { get, put } from "../../api/client.js";
+import { article } from "../../parts/article.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, page } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { formatDay } from "../../texts/formats.js";
+import { language } from "../../texts/language.js";
+import { t } from "../../texts/text.js";
+
+export const loadIntroduction = () => load(() => get("/training/me/introduction", {}));
+
+/** @param {boolean} isCompleted */
+const save = (isCompleted) => put("/training/me/introduction", { body: { is_completed: isCompleted } });
+
+async function complete() {
+  await save(true);
+  return { done: t("me.introduction_saved"), undo: () => save(false) };
+}
+
+/** @param {Training["OwnIntroduction"]} introduction */
+function ending({ completed_on: day, is_open: isOpen }) {
+  if (day)
+    return html`<p class="ds-alert" data-color="success">${t("me.introduction_done", { day: formatDay(day) })}</p>
+      <div class="main-action">${button(t("me.to_next_step"), "/me", { variant: "primary" })}</div>`;
+  const done = () => act(complete, ({ status }) => (status === 409 ? t("me.not_ready") : undefined));
+  const action = button(t("me.introduction_complete"), done, { variant: "primary", icon: "check" });
+  return isOpen ? html`<div class="main-action">${action}</div>` : nothing;
+}
+
+/** @type {Screen} */
+export default function introduction() {
+  const own = loadIntroduction();
+  const view = () => part(own, (value) => html`${article(value[language])}${ending(value)}`);
+  return () =>
+    page(
+      { title: t("me.introduction"), back: { label: t("me.home"), address: "/me" } },
+      html`<div class="reading">${card({}, view())}</div>`,
+    );
+}

@@ -1,0 +1,30 @@
+/** A member's first page: their next step, what happens near them, and what the party asks. */
+
+/** @import { Screen } from "../../types.js" */
+/** @import { Card } from "./cards.js" */
+import { get } from "../../api/client.js";
+import { html } from "../../parts/html.js";
+import { page } from "../../parts/layout.js";
+import { load } from "../../parts/loading.js";
+import { lockedPosts } from "../../subjects/posts/own_posts.js";
+import { t } from "../../texts/text.js";
+import { columns } from "./cards.js";
+import { nearCard } from "./meetings.js";
+import { nextStepCard } from "./next_step.js";
+import { questionsCard } from "./questions.js";
+
+/** @type {Screen} */
+export default function home({ session }) {
+  const own = load(() => get("/membership/me", {}));
+  /** @type {Card[]} */
+  const first = [nextStepCard(), nearCard()];
+  /** @type {Card[]} */
+  const second = [questionsCard()];
+  return () => {
+    const name = own.value?.name?.split(" ")[0];
+    return page(
+      { title: name ? t("me.hello", { name }) : t("me.title"), tabTitle: t("me.title") },
+      html`${lockedPosts(session)}${columns(first, second)}`,
+    );
+  };
+}

@@ -1,0 +1,66 @@
+/** The columns of a list of members. */
+
+/** @import { Column } from "../../parts/table.js" */
+/** @import { Member, MemberList } from "./list.js" */
+import { addressOf } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { mailLink, phoneLink, tag } from "../../parts/layout.js";
+import { formatDay } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+const STEP_COLOURS = /** @type {const} */ ({
+  fee: "warning",
+  welcome_call: "warning",
+  introduction: "info",
+  education: "info",
+  first_activity: "info",
+  first_task: "neutral",
+  done: "success",
+});
+
+/** @param {Member} member */
+const nameCell = (member) => html`<a href=${addressOf(`/members/${member.id}`)}>${member.name}</a>
+  ${member.protected ? tag(t("members.protected"), "danger") : nothing}`;
+
+/** Shows the best way to reach a current member. @param {Member} member */
+function contactCell({ details, left_on }) {
+  if (!details || left_on) return nothing;
+  if (details.do_not_call) return html`<span class="soft">${t("calls.do_not_call")}</span>`;
+  if (details.phone) return phoneLink(details.phone);
+  if (details.email_bounced) return tag(t("calls.bounced"), "warning");
+  return details.email ? html`<span class="anywhere">${mailLink(details.email)}</span>` : nothing;
+}
+
+/** @param {Member} member */
+function statusCell({ left_on, details, next_step: step }) {
+  if (!left_on) return step && tag(t(`members.step.${step}`), STEP_COLOURS[step]);
+  const reason = details?.reason && html`<small class="detail">${t(`members.reason.${details.reason}`)}</small>`;
+  return html`${t("members.left_on", { day: formatDay(left_on) })}${reason}`;
+}
+
+/** The name of the column and the filter for the units below. @param {MemberList} list */
+export const unitLabel = ({ unit }) =>
+  t(unit.kind === "party" ? "unit.district" : unit.kind === "district" ? "unit.branch" : "unit.association");
+
+/**
+ * @param {MemberList} list
+ * @returns {Column<Member>[]}
+ */
+export function columnsOf(list) {
+  const isLeft = list.name === "left" && !list.text;
+  /** @type {(Column<Member> | false)[]} */
+  const columns = [
+    { label: t("members.column.name"), cell: nameCell },
+    Boolean(list.children.value?.length) && {
+      label: list.canSortByName ? unitLabel(list) : t("members.column.unit"),
+      cell: (member) => (member.unit === list.unit.code ? "" : member.unit_name),
+    },
+    {
+      label: t("members.column.joined"),
+      cell: (member) => html`<span class="nowrap">${formatDay(member.joined_on)}</span>`,
+    },
+    list.may("membership:contacts") && !isLeft && { label: t("members.column.contact"), cell: contactCell },
+    { label: t(isLeft ? "members.list.left" : "members.column.step"), cell: statusCell },
+  ];
+  return columns.filter((column) => column !== false);
+}

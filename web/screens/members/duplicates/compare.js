@@ -1,0 +1,130 @@
+/** Two members side by side: merge them, or say that they are two people. Both can be undone. */
+
+import { get, post } from "../../../api/client.js";
+import { openDialog } from "../../../parts/dialog.js";
+import { loadStyles, redraw } from "../../../parts/drawing.js";
+import { Form } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button } from "../../../parts/layout.js";
+import { loadOnce, part } from "../../../parts/loading.js";
+import { act } from "../../../parts/notice.js";
+import { t } from "../../../texts/text.js";
+import { comparison, nameOf } from "./details.js";
+
+await loadStyles(new URL("duplicates.css", import.meta.url));
+
+export const PURPOSE = "Jämföra möjliga dubbletter";
+
+/** @typedef {Membership["ShownMemberResponse"]} Member */
+/** @typedef {{first: string, second: string}} Pair */
+
+/** @param {string} id */
+const getMember = (id) => get("/membership/members/{member_id}", { path: { member_id: id }, purpose: PURPOSE });
+
+/** @param {Pair} pair */
+const listAgain = (pair) => post("/membership/duplicates/dismiss/void", { body: pair });
+
+/** Records that the members are two people. @param {Pair} pair */
+export const dismiss = ({ first, second }) =>
+  act(async () => {
+    await post("/membership/duplicates/dismiss", { body: { first, second } });
+    return { done: t("duplicates.dismissed"), undo: () => listAgain({ first, second }) };
+  });
+
+/**
+ * @param {Member} kept
+ * @param {Member} dropped
+ */
+async function merge(kept, dropped) {
+  const path = { member_id: dropped.id };
+  const body = { into: kept.id, revision: dropped.revision, into_revision: kept.revision };
+  await post("/membership/members/{member_id}/merge", { path, body });
+  const undo = async () => {
+    await post("/membership/members/{member_id}/merge/void", { path, body: {} });
+    // Voiding says that they are two people, but the user may only have kept the wrong one.
+    await listAgain({ first: kept.id, second: dropped.id });
+  };
+  return { done: t("duplicates.merged"), undo };
+}
+
+/** The member to keep unless the user chooses: a current one, and then the one who joined first. @param {Member} member */
+const rank = (member) => `${member.status === "member" ? 0 : 1} ${member.joined_on}`;
+
+/**
+ * @param {Member} kept
+ * @param {Member} dropped
+ */
+function warnings(kept, dropped) {
+  const numbers = new Set([kept, dropped].map((each) => each.personal?.personal_number).filter(Boolean));
+  const sentences = [
+    numbers.size > 1 && t("duplicates.other_numbers"),
+    kept.status === "left" && dropped.status === "member" && t("duplicates.ends_membership"),
+  ];
+  return sentences.map((each) => (each ? html`<p class="ds-alert" data-color="warning">${each}</p>` : nothing));
+}
+
+/** Returns why the members cannot be merged, if they cannot. @param {Member[]} members */
+function obstacle(members) {
+  if (members[0]?.id === members[1]?.id) return t("duplicates.same_record");
+  if (members.some((each) => !["member", "left"].includes(each.status))) return t("duplicates.gone");
+  return members.every((each) => each.personal) ? null : t("duplicates.protected");
+}
+
+/**
+ * Opens the dialog. When it has closed, returns the id of the member who remains, or undefined if nothing was merged.
+ * @param {string} firstId
+ * @param {string} secondId
+ * @returns {Promise<string | undefined>}
+ */
+export async function compareAndMerge(firstId, secondId) {
+  const members = loadOnce(() => Promise.all([getMember(firstId), getMember(secondId)]));
+  /** @type {string | undefined} */
+  let keptId;
+  /** @type {string | undefined} */
+  let remainingId;
+  /** @type {() => Promise<unknown>} */
+  let closeDialog;
+
+  /** Returns the member to keep, and then the other. @returns {[Member, Member]} */
+  function chosen() {
+    const [first, second] = /** @type {[Member, Member]} */ (members.value);
+    keptId ??= (rank(second) < rank(first) ? second : first).id;
+    return keptId === first.id ? [first, second] : [second, first];
+  }
+
+  /** @param {string} id */
+  function keep(id) {
+    keptId = id;
+    redraw();
+  }
+
+  const form = new Form({
+    fields: () => html`
+      ${comparison(members.value ?? [], ...chosen(), keep)}
+      ${warnings(...chosen())}
+      <p>${t("duplicates.consequence", { name: nameOf(chosen()[0]) })}</p>`,
+    submit: t("duplicates.merge"),
+    secondary: button(t("duplicates.dismiss"), () =>
+      closeDialog().then(() => dismiss({ first: firstId, second: secondId })),
+    ),
+    save: async () => {
+      const outcome = await merge(...chosen());
+      remainingId = keptId;
+      return outcome;
+    },
+    explain: (error) => {
+      if (!error.more.stale) return undefined;
+      members.reload();
+      return t("duplicates.stale");
+    },
+  });
+
+  /** @param {typeof closeDialog} close */
+  function view(close) {
+    closeDialog = close;
+    return part(members, (both) => (obstacle(both) ? html`<p>${obstacle(both)}</p>` : form.view(close)));
+  }
+
+  await openDialog(t("duplicates.question"), view, { isWide: true });
+  return remainingId;
+}

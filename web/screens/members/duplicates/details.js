@@ -1,0 +1,70 @@
+/** The table that shows two members' details, and which of them a merge would drop. */
+
+import { html, nothing } from "../../../parts/html.js";
+import { unitName } from "../../../parts/unit_name.js";
+import { formatDay, formatPhone } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+
+/** @typedef {Membership["ShownMemberResponse"]} Member */
+
+/** @param {Member} member */
+export const nameOf = (member) => member.personal?.name ?? "–";
+
+/** @param {string | null | undefined} day */
+const dayOrNothing = (day) => day && formatDay(day);
+
+/** @param {Member} member */
+const address = ({ personal }) =>
+  [personal?.street, [personal?.postal_code, personal?.city].filter(Boolean).join(" ")].filter(Boolean).join(", ");
+
+/**
+ * A merge keeps the remaining member's value, or else takes the other's. It takes the later of two fees.
+ * @type {[string, (member: Member) => string | null | undefined, "isLatest"?][]}
+ */
+const DETAILS = [
+  [t("duplicates.name"), nameOf],
+  [t("duplicates.personal_number"), ({ personal }) => personal?.personal_number?.replace(/(\d{4})$/, "-$1")],
+  [t("duplicates.birth_date"), ({ personal }) => dayOrNothing(personal?.birth_date)],
+  [t("duplicates.email"), ({ personal }) => personal?.email],
+  [t("duplicates.phone"), ({ personal }) => personal?.phone && formatPhone(personal.phone)],
+  [t("duplicates.address"), address],
+  [t("duplicates.member_number"), ({ personal }) => personal?.member_number],
+  [t("duplicates.union"), ({ personal }) => personal?.union?.organisation],
+  [t("duplicates.unit"), (member) => unitName(member.unit)],
+  [t("duplicates.joined_on"), (member) => formatDay(member.joined_on)],
+  [
+    t("duplicates.status"),
+    ({ left_on }) => (left_on ? t("duplicates.left", { day: formatDay(left_on) }) : t("duplicates.member")),
+  ],
+  [t("duplicates.paid_until"), (member) => dayOrNothing(member.paid_until), "isLatest"],
+];
+
+/**
+ * @param {Member[]} members In the order of the columns.
+ * @param {Member} kept
+ * @param {Member} dropped
+ * @param {(id: string) => void} keep
+ */
+export function comparison(members, kept, dropped, keep) {
+  /** @param {typeof DETAILS[number]} detail */
+  function row([label, read, isLatest]) {
+    if (!read(kept) && !read(dropped)) return nothing;
+    const loser = isLatest && (kept.paid_until ?? "") < (dropped.paid_until ?? "") ? kept : dropped;
+    const differs = read(kept) && read(dropped) && read(kept) !== read(dropped);
+    const cells = members.map((member) => {
+      const lost = html`<del>${read(member)}</del><span class="ds-sr-only">${t("duplicates.lost")}</span>`;
+      return html`<td class=${member === kept ? "kept" : nothing}>${differs && member === loser ? lost : read(member) || "–"}</td>`;
+    });
+    return html`<tr><th scope="row">${label}</th>${cells}</tr>`;
+  }
+
+  const choices = members.map(
+    (member, index) => html`<th scope="col" class=${member === kept ? "kept" : nothing}><label>
+      <input class="ds-input" type="radio" name="kept" value=${member.id} .checked=${member === kept} @change=${() => keep(member.id)}>
+      ${t("duplicates.keep", { number: index + 1 })}</label></th>`,
+  );
+  return html`<table class="comparison" aria-label=${t("duplicates.details")}>
+    <thead><tr><td></td>${choices}</tr></thead>
+    <tbody>${DETAILS.map(row)}</tbody>
+  </table>`;
+}

@@ -1,0 +1,139 @@
+/** The second step: confirm the sheet, and what each column holds. */
+
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Import, Show } from "./imports.js" */
+import { get, post } from "../../../api/client.js";
+import { Invalid } from "../../../parts/errors.js";
+import { Form, openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card } from "../../../parts/layout.js";
+import { loadOnce, part } from "../../../parts/loading.js";
+import { compareTexts } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { cancelButton, fieldName, pathOf } from "./imports.js";
+import { translated } from "./sentences.js";
+
+/** @typedef {Membership["ImportTableResponse"]} Found */
+
+const ENCODINGS = /** @type {const} */ (["utf-8-sig", "cp1252", "mac_roman", "cp850"]);
+const DATE_ORDERS = /** @type {const} */ (["dmy", "mdy"]);
+const MAX_HEADER_ROW = 1000;
+
+/** @param {Import} upload */
+export const readTable = (upload) => get("/membership/imports/{import_id}/table", pathOf(upload));
+
+/**
+ * Returns the options of a form that says where the table is. A workbook has sheets, and a text file an encoding.
+ * @param {Import} upload
+ * @param {Found} table
+ * @param {Show} show
+ */
+export function layoutOptions(upload, { sheets, sheet }, show) {
+  const names = sheets.map((name) => ({ value: name, label: name }));
+  const encodings = ENCODINGS.map((value) => ({ value, label: t(`import.encoding.${value}`) }));
+  const detect = { value: "", label: t("import.detect") };
+  const header = { type: "number", min: 1, max: MAX_HEADER_ROW, isOptional: true, hint: t("import.header_hint") };
+  return {
+    submit: t("import.read_again"),
+    /** @param {Fields} fields */
+    fields: (fields) => html`
+      ${
+        sheets.length
+          ? fields.select("sheet", t("import.sheet"), [{ value: "", label: "–" }, ...names], { value: sheet })
+          : fields.select("encoding", t("import.encoding"), [detect, ...encodings], { isOptional: true })
+      }
+      ${fields.input("header_row", t("import.header_row"), header)}`,
+    /** @param {Values} values */
+    save: async (values) => {
+      const body = {
+        // A sheet's name can end with a space.
+        sheet: sheets.find((name) => name === values.data.get("sheet")) ?? null,
+        header_row: values.number("header_row") || null,
+        encoding: ENCODINGS.find((each) => each === values.text("encoding")) ?? null,
+      };
+      show(await post("/membership/imports/{import_id}/read", { ...pathOf(upload), body }));
+    },
+  };
+}
+
+/**
+ * Returns the field of each column. Raises Invalid if a field is repeated, or if none tells people apart.
+ * @param {Found} table
+ * @param {Values} values
+ */
+function chosenFields({ columns, key_fields }, values) {
+  const fields = columns.map((_, index) => values.optional(`fields.${index}`));
+  const repeated = fields.flatMap((field, index) =>
+    field && fields.indexOf(field) < index
+      ? [[`fields.${index}`, t("import.repeated", { field: fieldName(field) })]]
+      : [],
+  );
+  if (repeated.length) throw new Invalid(Object.fromEntries(repeated));
+  if (!fields.some((field) => field && key_fields.includes(field)))
+    throw new Invalid({ fields: t("import.no_key", { fields: key_fields.map(fieldName).join(", ") }) });
+  return fields;
+}
+
+/**
+ * @param {Found} table
+ * @param {Fields} fields
+ */
+function columnFields(table, fields) {
+  const known = table.fields.map((value) => ({ value, label: fieldName(value) }));
+  const choices = [{ value: "", label: t("import.skip") }, ...known.sort((a, b) => compareTexts(a.label, b.label))];
+  const selects = table.columns.map(({ name, field, examples }, index) => {
+    const id = `fields.${index}`;
+    const control = fields.declare(id, name, { hint: examples.filter(Boolean).slice(0, 3).join(" · ") || "–" });
+    return html`<div class="import-column">
+      <label class="ds-label" for=${control.id}>${name}</label>${control.hint}
+      <select class="ds-input" id=${control.id} name=${id} aria-invalid=${control.isInvalid} aria-describedby=${control.describedBy}>
+        ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${value === field}>${label}</option>`)}
+      </select>${control.error}</div>`;
+  });
+  const orders = ["", ...DATE_ORDERS].map((value) => ({ value, label: dateOrderName(value) }));
+  const order = fields.select("date_order", t("import.date_order"), orders, {
+    value: table.date_order,
+    isOptional: true,
+  });
+  return html`<div>${selects}</div><div class="import-order">${order}</div>`;
+}
+
+/** @param {string} order */
+const dateOrderName = (order) => t(order === "dmy" ? "import.dmy" : order === "mdy" ? "import.mdy" : "import.no_order");
+
+/**
+ * Starts to load the table, and returns the function that draws the step.
+ * @param {Import} upload
+ * @param {Show} show
+ */
+export function columnsStep(upload, show) {
+  const found = loadOnce(async () => {
+    const table = await readTable(upload);
+    const form = new Form({
+      submit: t("import.preview"),
+      secondary: cancelButton(upload),
+      fields: (fields) => columnFields(table, fields),
+      save: async (values) => {
+        const date_order = DATE_ORDERS.find((each) => each === values.text("date_order")) ?? null;
+        const body = { fields: chosenFields(table, values), date_order };
+        show(await post("/membership/imports/{import_id}/preview", { ...pathOf(upload), body }));
+      },
+    });
+    return { table, form };
+  });
+  return () =>
+    part(found, ({ table, form }) => {
+      const label = t(table.sheets.length ? "import.change_sheet" : "import.change_reading");
+      const change = () => openForm({ title: label, ...layoutOptions(upload, table, show) });
+      const sheet = table.sheet ? t("import.sheet_is", { sheet: table.sheet }) : "";
+      // The page names the sheet itself, in the reader's language.
+      const others = table.notes.filter((note) => note !== `Sheet “${table.sheet}” is read.`);
+      const notes = html`<ul class="ds-alert import-notes" data-color="info">
+        ${others.map((note) => html`<li>${translated(note)}</li>`)}</ul>`;
+      return card(
+        { title: t("import.columns"), actions: button(label, change) },
+        html`<p class="soft">${sheet} ${t("import.columns_about", { row: table.header_row ?? 1 })}</p>
+          ${others.length ? notes : nothing}${form.view()}`,
+      );
+    });
+}

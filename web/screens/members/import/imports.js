@@ -1,0 +1,54 @@
+/** What the steps of an import share. */
+
+import { post } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { bar, button } from "../../../parts/layout.js";
+import { askAndAct } from "../../../parts/notice.js";
+import { isTextKey, t } from "../../../texts/text.js";
+
+/** @typedef {Membership["ImportResponse"]} Import */
+/** @typedef {(upload: Import) => void} Show */
+
+export const PURPOSE = "Inläsning av registret";
+
+/** @param {{id: string}} upload */
+export const pathOf = ({ id }) => ({ path: { import_id: id } });
+
+/** @param {Import} upload */
+export const isBusy = ({ status }) => ["reading", "previewing", "applying"].includes(status);
+
+/** @param {string} field */
+export function fieldName(field) {
+  const key = `import.field.${field}`;
+  return isTextKey(key) ? t(key) : field;
+}
+
+/** @param {"primary" | "secondary"} variant */
+export const anotherFile = (variant) => button(t("import.another"), addressOf("/members/import"), { variant });
+
+/** @param {Import} upload */
+export function cancelButton(upload) {
+  const isApplying = upload.status === "applying";
+  const action = t(isApplying ? "import.stop" : "import.discard");
+  const consequence = t(isApplying ? "import.stop.about" : "import.discard.about");
+  const cancel = async () => {
+    await post("/membership/imports/{import_id}/cancel", pathOf(upload));
+  };
+  return button(action, () => askAndAct({ title: `${action}?`, consequence, action }, cancel), { variant: "tertiary" });
+}
+
+/**
+ * @param {string} label
+ * @param {number} share
+ */
+export const progressBar = (label, share) =>
+  html`<div role="progressbar" aria-label=${label} aria-valuenow=${Math.round(share * 100)}>${bar(share)}</div>`;
+
+/** Says why the import failed. The service's English sentence has the details. @param {Import} upload */
+export const problemAlert = ({ problem }) =>
+  problem
+    ? html`<div class="ds-alert" data-color=${problem.kind === "sheet" ? "info" : "danger"} role="alert">
+        <p>${t(`import.problem.${problem.kind}`)}</p>
+        <small lang="en">${problem.detail}</small></div>`
+    : nothing;

@@ -1,0 +1,101 @@
+/** `/members/import`: upload a file, or follow the import that `?id=` names. The service keeps all its state. */
+
+/** @import { Content, Screen } from "../../../types.js" */
+/** @import { Import } from "./imports.js" */
+import { get } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { loadStyles, redraw } from "../../../parts/drawing.js";
+import { html, keyed, nothing } from "../../../parts/html.js";
+import { page } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { t } from "../../../texts/text.js";
+import { columnsStep } from "./columns.js";
+import { isBusy, pathOf } from "./imports.js";
+import { failedStep, progressStep, stoppedStep } from "./progress.js";
+import { previewStep, resultStep } from "./rows.js";
+import { startStep } from "./upload.js";
+
+await loadStyles(new URL("import.css", import.meta.url));
+
+const POLL_MS = 700;
+const STEPS = /** @type {const} */ (["file", "columns", "preview", "apply"]);
+
+/** @typedef {{step: (typeof STEPS)[number], view: (upload: Import) => Content}} Stage */
+
+/** @param {Stage["step"]} current */
+const stepper = (current) => html`<ol class="import-steps" aria-label=${t("import.steps")}>
+  ${STEPS.map((step) => html`<li aria-current=${step === current ? "step" : nothing}>${t(`import.step.${step}`)}</li>`)}</ol>`;
+
+/** One import, which is polled while the service works on it. */
+class Follower {
+  /** @type {Stage | null} */
+  #stage = null;
+  /** The status for which the stage was made. */
+  #status = "";
+
+  /** @param {string} id */
+  constructor(id) {
+    let timer = 0;
+    this.upload = load(async () => {
+      clearTimeout(timer);
+      const upload = await get("/membership/imports/{import_id}", pathOf({ id }));
+      if (isBusy(upload)) timer = setTimeout(() => this.upload.reload(), POLL_MS);
+      return upload;
+    });
+  }
+
+  /** Shows the response to a request, so that even the shortest work begins a new stage. @param {Import} upload */
+  #show = (upload) => {
+    this.upload.value = upload;
+    redraw();
+  };
+
+  /**
+   * @param {Import} upload
+   * @returns {Stage}
+   */
+  #createStage(upload) {
+    const { status, applied_at } = upload;
+    /** @returns {Stage} */
+    const columns = () => ({ step: "columns", view: columnsStep(upload, this.#show) });
+    const back = () => {
+      this.#stage = columns();
+      redraw();
+    };
+    if (status === "reading") return { step: "file", view: progressStep };
+    if (status === "previewing") return { step: "preview", view: progressStep };
+    if (status === "applying") return { step: "apply", view: progressStep };
+    if (applied_at) return { step: "apply", view: resultStep(upload) };
+    if (status === "previewed") return { step: "preview", view: previewStep(upload, back) };
+    if (status === "read" && upload.is_mine) return columns();
+    return { step: "file", view: status === "failed" ? failedStep(upload, this.#show) : stoppedStep };
+  }
+
+  view() {
+    return part(this.upload, (upload) => {
+      if (!this.#stage || upload.status !== this.#status) this.#stage = this.#createStage(upload);
+      this.#status = upload.status;
+      return html`${stepper(this.#stage.step)}
+        <p class="ds-sr-only" role="status">${t(`import.status.${upload.status}`)}</p>
+        ${keyed(this.#stage, this.#stage.view(upload))}`;
+    });
+  }
+}
+
+/** @type {Screen} */
+export default function importScreen({ query, unit }) {
+  const id = query.get("id");
+  const title = t("import.title");
+  if (!id) {
+    const start = startStep(unit);
+    const back = { label: t("import.members"), address: addressOf("/members") };
+    return () => page({ title, subtitle: unit.name, back }, html`${stepper("file")}${start()}`);
+  }
+  const follower = new Follower(id);
+  const back = { label: t("import.all"), address: addressOf("/members/import") };
+  return () =>
+    page(
+      { title, subtitle: html`<span class="anywhere">${follower.upload.value?.name}</span>`, back },
+      follower.view(),
+    );
+}

@@ -1,0 +1,137 @@
+/** The first step: choose a file, or go on with an earlier import. */
+
+/** @import { Unit } from "../../../types.js" */
+/** @import { Import } from "./imports.js" */
+import { download, getAll, getBlob, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { IS_DEMO } from "../../../api/session.js";
+import { addressOf } from "../../../parts/address.js";
+import { redraw } from "../../../parts/drawing.js";
+import { Invalid } from "../../../parts/errors.js";
+import { Form } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, empty, tag } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { act } from "../../../parts/notice.js";
+import { Table } from "../../../parts/table.js";
+import { formatInstant, formatNumber } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { pathOf, progressBar } from "./imports.js";
+
+const MEGABYTE = 1_000_000;
+const MAX_MEGABYTES = 30;
+const SAMPLE = "/membership/imports/sample.csv";
+const COLOURS = /** @type {const} */ ({
+  uploading: "neutral",
+  reading: "info",
+  read: "warning",
+  previewing: "info",
+  previewed: "warning",
+  applying: "info",
+  applied: "success",
+  failed: "danger",
+  cancelled: "neutral",
+});
+
+/**
+ * @param {Blob} blob
+ * @returns {Promise<string>}
+ */
+const readBase64 = (blob) =>
+  new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result).split(",")[1] ?? "");
+    reader.onerror = () => reject(new Invalid({ file: t("import.unreadable") }));
+    reader.readAsDataURL(blob);
+  });
+
+/** @param {File} file */
+function checkSize({ size }) {
+  if (!size) throw new Invalid({ file: t("import.problem.empty") });
+  if (size > MAX_MEGABYTES * MEGABYTE)
+    throw new Invalid({ file: t("import.too_large", { size: Math.ceil(size / MEGABYTE), limit: MAX_MEGABYTES }) });
+}
+
+/**
+ * Uploads the file in parts, and opens its import.
+ * @param {File} file
+ * @param {Unit} unit
+ * @param {(share: number) => void} onProgress
+ * @returns {Promise<never>}
+ */
+async function send(file, unit, onProgress) {
+  checkSize(file);
+  const body = { id: newId(), unit: unit.code, name: file.name.slice(-200), size: file.size };
+  const upload = await post("/membership/imports", { body });
+  for (let offset = 0; offset < file.size; offset += upload.part_bytes) {
+    onProgress(offset / file.size);
+    const content = await readBase64(file.slice(offset, offset + upload.part_bytes));
+    await post("/membership/imports/{import_id}/parts", { ...pathOf(upload), body: { offset, content } });
+  }
+  location.assign(addressOf("/members/import", { id: upload.id }));
+  return new Promise(() => {});
+}
+
+/** @param {Unit} unit */
+function uploadForm(unit) {
+  /** @type {number | null} */
+  let share = null;
+  /** @param {number | null} value */
+  const showProgress = (value) => {
+    share = value;
+    redraw();
+  };
+  const options = {
+    type: "file",
+    accept: ".csv,.txt,.tsv,.xlsx,.xls,.ods",
+    hint: t("import.file_hint", { limit: MAX_MEGABYTES }),
+    apiNames: ["name", "size", "content"],
+  };
+  return new Form({
+    submit: t(IS_DEMO ? "import.use_sample" : "import.upload"),
+    fields: (fields) => html`
+      ${IS_DEMO ? html`<p>${t("import.demo")}</p>` : fields.input("file", t("import.file"), options)}
+      ${share === null ? nothing : progressBar(t("import.upload"), share)}`,
+    save: async ({ data }) => {
+      const file = IS_DEMO ? new File([await getBlob(SAMPLE, {})], t("import.sample_name")) : data.get("file");
+      if (file instanceof File) await send(file, unit, showProgress).finally(() => showProgress(null));
+    },
+  });
+}
+
+function helpCard() {
+  const save = () => act(() => download(SAMPLE, {}, t("import.sample_name")));
+  return card(
+    { title: t("import.help") },
+    html`<p>${t("import.help.columns")}</p><p>${t("import.help.existing")}</p><p>${t("import.help.fees")}</p>
+      <div>${button(t("import.sample"), save, { icon: "download" })}</div>`,
+  );
+}
+
+/** Starts to load the earlier imports, and returns the function that draws the step. @param {Unit} unit */
+export function startStep(unit) {
+  const form = uploadForm(unit);
+  const earlier = load(() => getAll("/membership/imports", {}));
+  /** @param {Import} upload */
+  const link = ({ id, name }) => html`<a href=${addressOf("/members/import", { id })}>${name}</a>`;
+  /** @type {Table<Import>} */
+  const table = new Table({
+    label: t("import.earlier"),
+    key: (upload) => upload.id,
+    columns: [
+      { label: t("import.step.file"), cell: link },
+      { label: t("import.uploaded"), cell: (upload) => formatInstant(upload.created_at) },
+      { label: t("import.rows"), cell: ({ rows }) => (rows ? formatNumber(rows) : ""), isNumber: true },
+      { label: t("import.state"), cell: ({ status }) => tag(t(`import.status.${status}`), COLOURS[status]) },
+    ],
+    empty: empty(t("import.none")),
+  });
+  return () => html`
+    <div class="columns wide import-start">
+      ${card({ title: t("import.choose") }, html`<p class="soft">${t("import.safe")}</p>${form.view()}`)}${helpCard()}
+    </div>
+    ${card(
+      { title: t("import.earlier") },
+      part(earlier, (all) => table.view(all)),
+    )}`;
+}

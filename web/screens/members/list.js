@@ -1,0 +1,138 @@
+/** What `/members` shows: one named list with its filters, or the hits of a search. */
+
+import { get, getAll, post } from "../../api/client.js";
+import { ApiError } from "../../api/requests.js";
+import { hasScope } from "../../api/session.js";
+import { addressWith } from "../../parts/address.js";
+import { redraw } from "../../parts/drawing.js";
+import { describeError } from "../../parts/errors.js";
+import { load } from "../../parts/loading.js";
+import { reportFailure } from "../../parts/notice.js";
+import { personQuery } from "../../parts/pickers.js";
+import { MAIL_LISTS, readWords } from "../../subjects/mail/selection.js";
+/** @import { Context } from "../../types.js" */
+import { PURPOSES } from "../../subjects/members/purposes.js";
+import { compareTexts } from "../../texts/formats.js";
+
+/** @typedef {Membership["ListedMember"]} Member */
+/** @typedef {"within" | "interest" | "competence" | "order"} Filter */
+/** @typedef {{items: Member[], next?: string | null, truncated?: boolean}} Rows */
+
+const PAGE_ROWS = 50;
+/** Ten digits without a hyphen are a telephone number. */
+const PERSONAL_NUMBER = /^((19|20)\d{6}-?|\d{6}-)\d{4}$/;
+const MEMBER_NUMBER = /^([a-z]+-?)?\d{1,8}$/i;
+
+/** @param {Member} member */
+const hasLeft = (member) => (member.left_on ? 1 : 0);
+
+export class MemberList {
+  /** The search text. It stays out of the address. */
+  text = "";
+
+  /** @param {Context} context */
+  constructor({ session, unit, query }) {
+    this.session = session;
+    this.unit = unit;
+    this.names = [
+      ...MAIL_LISTS,
+      ...(this.may("membership:contacts") ? /** @type {const} */ (["no_email", "left"]) : []),
+    ];
+    this.name = this.names.find((name) => name === query.get("list")) ?? "all";
+    this.canSortByName = !["party", "district"].includes(unit.kind);
+    /** @type {Record<Filter, string>} */
+    this.filters = {
+      within: query.get("within") ?? "",
+      interest: query.get("interest") ?? "",
+      competence: query.get("competence") ?? "",
+      order: query.get("order") ?? (this.name === "new" ? "joined" : "name"),
+    };
+    this.rows = load(() => (this.text ? this.#search() : this.#readPage()));
+    this.counts = load(() => get("/membership/member-list/counts", { query: this.query() }));
+    this.words = load(readWords);
+    this.children = load(async () => {
+      const units = await getAll("/membership/units", { query: { parent: unit.code } });
+      const homes = units.filter(({ open, kind }) => open && kind !== "side_organisation");
+      return homes.sort((a, b) => compareTexts(a.name, b.name));
+    });
+  }
+
+  /** @param {string} scope */
+  may = (scope) => hasScope(this.session.scopes, scope);
+
+  /** The filters, as the services name them. */
+  query() {
+    const { within, interest, competence } = this.filters;
+    return { unit: within || this.unit.code, ...(interest && { interest }), ...(competence && { competence }) };
+  }
+
+  /**
+   * @param {Filter} name
+   * @param {string} value
+   */
+  filter(name, value) {
+    this.filters[name] = value;
+    history.replaceState(history.state, "", addressWith({ [name]: value }));
+    this.counts.reload();
+    this.#restart();
+  }
+
+  /** @param {string} text */
+  find(text) {
+    this.text = text.trim();
+    this.#restart();
+  }
+
+  #restart() {
+    this.rows.value = undefined;
+    this.rows.error = null;
+    this.rows.reload();
+    redraw();
+  }
+
+  /** Adds the next page. `loadPages` would read, and log, the earlier ones again. */
+  async more() {
+    const shown = this.rows.value;
+    if (!shown?.next) return;
+    try {
+      const { items, next } = await this.#readPage(shown.next);
+      const byId = new Map([...shown.items, ...items].map((member) => [member.id, member]));
+      if (this.rows.value === shown) this.rows.value = { items: [...byId.values()], next: next ?? null };
+    } catch (error) {
+      reportFailure(describeError(error));
+    }
+  }
+
+  /**
+   * @param {string} [cursor]
+   * @returns {Promise<Rows>}
+   */
+  #readPage(cursor) {
+    const order = this.canSortByName && this.filters.order === "name" ? "name" : "joined";
+    return get("/membership/member-list", {
+      query: { ...this.query(), member_list: this.name, order, limit: PAGE_ROWS, cursor },
+      purpose: PURPOSES.list,
+    });
+  }
+
+  /** Returns the search text as a personal or member number, if it is one that the user may search for. */
+  #numberQuery() {
+    if (!this.may("membership:personal")) return null;
+    if (PERSONAL_NUMBER.test(this.text)) return { personal_number: this.text };
+    return MEMBER_NUMBER.test(this.text) ? { member_number: this.text } : null;
+  }
+
+  /** Null means that the text cannot be searched for. @returns {Promise<Rows | null>} */
+  async #search() {
+    const details = this.#numberQuery() ?? personQuery(this.text);
+    if (!details || !("name" in details || this.may("membership:contacts"))) return null;
+    try {
+      const body = { ...details, unit: this.unit.code };
+      const { items, truncated } = await post("/membership/member-list/search", { body, purpose: PURPOSES.search });
+      return { items: items.sort((a, b) => hasLeft(a) - hasLeft(b) || compareTexts(a.name, b.name)), truncated };
+    } catch (error) {
+      if (error instanceof ApiError && error.status === 422) return null;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,58 @@
+/** The form that registers one member. */
+
+/** @import { MemberList } from "./list.js" */
+import { post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { addressOf } from "../../parts/address.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { leaveFor } from "../../parts/notice.js";
+import { pickUnit } from "../../parts/pickers.js";
+import { addDays, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+const RECENT_DAYS = 30;
+const SOURCES = /** @type {const} */ (["recruiter", "conversation", "activity", "union", "digital"]);
+
+/** @param {MemberList} list */
+export async function registerMember(list) {
+  const unit = list.canSortByName ? list.unit : await pickUnit(t("members.new_where"), list.unit);
+  if (!unit) return;
+  const homes = () => [unit, ...(unit === list.unit ? (list.children.value ?? []) : [])];
+  const units = () => homes().map(({ code, name }) => ({ value: code, label: name }));
+  const sources = SOURCES.map((value) => ({ value, label: t(`members.source.${value}`) }));
+  const earliest = list.may("membership:write") ? {} : { min: addDays(today(), -RECENT_DAYS) };
+  const id = newId();
+  const optional = (/** @type {"email" | "phone" | "personal_number"} */ name) => ({
+    isOptional: true,
+    invalid: t(`members.invalid.${name}`),
+  });
+  await openForm({
+    title: t("members.new"),
+    submit: t("members.new_save"),
+    fields: (fields) => html`
+      ${fields.input("name", t("members.column.name"), { maxLength: 200 })}
+      ${fields.input("email", t("calls.email"), { ...optional("email"), type: "email" })}
+      ${fields.input("phone", t("calls.phone"), { ...optional("phone"), type: "tel" })}
+      ${list.may("membership:personal") ? fields.input("personal_number", t("members.personal_number"), optional("personal_number")) : nothing}
+      ${fields.select("unit", t("members.column.unit"), units(), { value: list.query().unit, invalid: t("members.invalid.unit") })}
+      ${fields.input("joined_on", t("members.column.joined"), { type: "date", value: today(), max: today(), ...earliest })}
+      ${fields.select("source", t("members.new_source"), sources)}
+      <p class="soft">${t("members.new_about")}</p>`,
+    save: async (values) => {
+      const body = {
+        id,
+        name: values.text("name"),
+        email: values.optional("email"),
+        phone: values.optional("phone"),
+        personal_number: values.optional("personal_number"),
+        unit: values.text("unit"),
+        joined_on: values.text("joined_on"),
+        source: SOURCES.find((source) => source === values.text("source")) ?? "recruiter",
+      };
+      await post("/membership/members", { body });
+      await leaveFor(addressOf(`/members/${id}`), t("members.new_done"));
+    },
+    explain: ({ status }) => (status === 409 ? t("members.new_known") : undefined),
+  });
+}

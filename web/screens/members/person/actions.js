@@ -1,0 +1,124 @@
+/** What a registrar can do with a member. */
+
+/** @import { Session } from "../../../types.js" */
+/** @import { Action } from "./layout.js" */
+/** @import { Member } from "./membership.js" */
+import { post } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { confirm } from "../../../parts/dialog.js";
+import { askAndAct, leaveFor } from "../../../parts/notice.js";
+import { personQuery, pick } from "../../../parts/pickers.js";
+import { unitName } from "../../../parts/unit_name.js";
+import { erasePerson, exportPerson } from "../../../subjects/members/rights.js";
+import { t } from "../../../texts/text.js";
+import { compareAndMerge } from "../duplicates/compare.js";
+import { explain } from "./changes.js";
+import { patcherOf } from "./details.js";
+import { nameOf, PURPOSES } from "./layout.js";
+import { correct, end, move, rejoin } from "./membership.js";
+
+/** @type {(member: Member, session: Session) => Promise<unknown>} */
+function protect(member, session) {
+  const send = patcherOf(member);
+  const isOwnUnit = session.unit.code === member.unit;
+  const values = { name: nameOf(member), unit: unitName(member.unit) };
+  const consequence = t(isOwnUnit ? "person.protect_consequence" : "person.protect_and_lose", values);
+  const change = async () => {
+    const { revision } = await send({ protected: true, revision: member.revision });
+    const done = t("person.protected_done");
+    return isOwnUnit
+      ? { done, undo: () => send({ protected: false, revision }) }
+      : leaveFor(addressOf("/members"), done);
+  };
+  const action = t("person.protect");
+  return askAndAct({ title: action, consequence, action, isDestructive: !isOwnUnit }, change, explain);
+}
+
+/** @param {Member} member */
+function unprotect(member) {
+  const send = patcherOf(member);
+  const change = async () => {
+    const { revision } = await send({ protected: false, revision: member.revision });
+    return { done: t("person.unprotected"), undo: () => send({ protected: true, revision }) };
+  };
+  const action = t("person.unprotect");
+  const consequence = t("person.unprotect_consequence", { name: nameOf(member) });
+  return askAndAct({ title: action, consequence, action }, change, explain);
+}
+
+/** @param {Member} member */
+async function merge(member) {
+  const other = await pick({
+    title: t("person.merge"),
+    label: t("picker.person"),
+    search: async (text) => {
+      const body = personQuery(text);
+      if (!body) return null;
+      const { members } = await post("/membership/members/search", { body, purpose: PURPOSES.merge });
+      return members.filter(({ id }) => id !== member.id);
+    },
+    name: ({ contact }) => contact.name,
+    about: ({ contact, unit }) => [unitName(unit), contact.phone ?? contact.email].filter(Boolean).join(", "),
+  });
+  if (other) await compareAndMerge(member.id, other.id);
+}
+
+/** @param {Member} member */
+export function voidMerge({ id }) {
+  const action = t("person.unmerge");
+  const change = async () => {
+    await post("/membership/members/{member_id}/merge/void", { path: { member_id: id }, body: {} });
+    return { done: t("action.undone") };
+  };
+  const question = { title: action, consequence: t("person.unmerge_consequence"), action, isDestructive: false };
+  return askAndAct(question, change, explain);
+}
+
+/** @param {Member} member */
+async function endBeforeErasing(member) {
+  const question = { title: t("person.erase"), consequence: t("person.end_first"), action: t("person.end") };
+  if (await confirm({ ...question, isDestructive: false })) await end(member);
+}
+
+/** @type {(name: "move" | "end" | "rejoin" | "correct" | "protect" | "unprotect" | "merge" | "export" | "erase", run: () => unknown) => Action} */
+const action = (name, run) => ({ label: t(`person.${name}`), about: t(`person.about.${name}`), run });
+
+/**
+ * Export and erasure, for members and prospects.
+ * @param {{kind: "member" | "prospect", id: string, name: string}} person
+ * @param {Session} session
+ * @param {() => unknown} [instead] What "erase" does while the person cannot be erased.
+ */
+export function rightsActions(person, { scopes }, instead) {
+  const erase = async () => {
+    if (await erasePerson(person)) await leaveFor(addressOf("/members"), t("person.erased"));
+  };
+  return [
+    ...(scopes.includes("membership:personal") ? [action("export", () => exportPerson(person))] : []),
+    ...(scopes.includes("membership:erase") ? [action("erase", instead ?? erase)] : []),
+  ];
+}
+
+/** @type {(member: Member, session: Session) => Action[]} */
+export function memberActions(member, session) {
+  if (!session.scopes.includes("membership:write")) return [];
+  const { id, left_on: leftOn } = member;
+  const actions = [];
+  if (!leftOn)
+    actions.push(
+      action("move", () => move(member, session)),
+      action("end", () => end(member)),
+    );
+  else if (member.reason !== "death") actions.push(action("rejoin", () => rejoin(member, session, leftOn)));
+  return [
+    ...actions,
+    action("correct", () => correct(member)),
+    member.protected ? action("unprotect", () => unprotect(member)) : action("protect", () => protect(member, session)),
+    action("merge", () => merge(member)),
+    ...rightsActions(
+      { kind: "member", id, name: nameOf(member) },
+      session,
+      leftOn ? undefined : () => endBeforeErasing(member),
+    ),
+  ];
+}

@@ -1,0 +1,101 @@
+/** A member's journey, assignments and courses. */
+
+/** @import { Content, Unit } from "../../../types.js" */
+/** @import { Step } from "./layout.js" */
+/** @import { Member } from "./membership.js" */
+import { get } from "../../../api/client.js";
+import { ApiError } from "../../../api/requests.js";
+import { addressOf } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { card, rows } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { unitName } from "../../../parts/unit_name.js";
+import { inviteToCourse, inviteToMeeting } from "../../../subjects/members/invite.js";
+import { addDays, formatDay, today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { stepList, textButton } from "./layout.js";
+
+const NEW_MEMBER_DAYS = 366;
+
+/** @type {(title: string, doneOn: string | null | undefined, meanwhile?: string | null) => Step} */
+export const step = (title, doneOn, meanwhile) => ({
+  title,
+  isDone: Boolean(doneOn),
+  about: doneOn ? formatDay(doneOn) : meanwhile || t("person.not_yet"),
+});
+
+/**
+ * @param {Membership["JourneyResponse"]} journey
+ * @param {Member} member
+ * @param {string[]} scopes
+ * @param {Unit} unit The unit in whose name the officer invites.
+ */
+export function journeySteps(journey, member, scopes, unit) {
+  const isUnderWay = !member.left_on && member.joined_on >= addDays(today(), -NEW_MEMBER_DAYS);
+  /** @type {(key: "person.offered" | "person.due" | "person.tried", day: string | null | undefined) => string | null} */
+  const dated = (key, day) => (day && (isUnderWay || key !== "person.due") ? t(key, { day: formatDay(day) }) : null);
+  /** @type {(title: string, state: Membership["Step"] | null) => Step} */
+  const training = (title, state) =>
+    step(title, state?.completed_on, dated("person.offered", state?.offered_on) ?? dated("person.due", state?.due_on));
+  const toMeeting = !member.left_on && (scopes.includes("mail:invite") || scopes.includes("mail:send"));
+  const toCourse = toMeeting && (scopes.includes("training:offer") || scopes.includes("training:write"));
+  /** @type {(base: Step, invite: typeof inviteToMeeting | false) => Step} */
+  const withInvitation = (base, invite) => ({
+    ...base,
+    action: invite ? textButton(t("person.invite"), () => invite([member.id], unit), base.title) : null,
+  });
+  const call = journey.welcome_call;
+  const steps = [
+    step(t("person.joined"), journey.joined_on),
+    step(
+      t("person.welcome_call"),
+      call.completed_on,
+      dated("person.tried", call.called_on) ?? dated("person.due", call.due_on),
+    ),
+    training(t("calls.introduction"), journey.introduction),
+    withInvitation(training(t("person.education"), journey.education), toCourse && inviteToCourse),
+    withInvitation(step(t("person.first_meeting"), journey.first_activity_on), toMeeting && inviteToMeeting),
+    step(t("calls.task"), journey.first_task_on),
+  ];
+  const shown = steps.map((each) => (member.left_on && !each.isDone ? { ...each, about: "–" } : each));
+  return stepList(shown, isUnderWay);
+}
+
+/** @param {Member["assignments"][number]} assignment */
+export const assignmentName = ({ title, role }) => title ?? t(`role.${role}`);
+
+/** @type {(member: Member, scopes: string[]) => Content} */
+export function assignmentsCard({ assignments, left_on: leftOn }, scopes) {
+  if (leftOn && !assignments.length) return nothing;
+  const entries = assignments.map((each) => {
+    const from = formatDay(each.started_on);
+    const period = each.ended_on ? `${from} – ${formatDay(each.ended_on)}` : t("person.since", { day: from });
+    return { title: assignmentName(each), about: `${unitName(each.unit)}, ${period}` };
+  });
+  const canAppoint = !leftOn && scopes.includes("membership:appoint");
+  const actions = canAppoint && html`<a href=${addressOf("/posts")}>${t("person.appoint")}</a>`;
+  const none = html`<p class="soft">${t("person.no_assignments")}</p>`;
+  return card({ title: t("person.assignments"), actions }, entries.length ? rows(entries) : none);
+}
+
+/** Starts to load a member's courses, and returns the function that draws them. @param {string} id */
+export function coursesCard(id) {
+  const response = load(() =>
+    get("/training/members/{member_id}/courses", { path: { member_id: id } }).catch((error) => {
+      // Training learns of a new member a moment later, and never of one who was imported as a former member.
+      if (error instanceof ApiError && error.status === 404) return { courses: [] };
+      throw error;
+    }),
+  );
+  /** @param {Training["MemberCoursesResponse"]} response */
+  const list = ({ courses }) =>
+    courses.length
+      ? rows(
+          courses.map(({ title, state, day }) => ({
+            title,
+            about: t(`person.course.${state}`, { day: formatDay(day) }),
+          })),
+        )
+      : html`<p class="soft">${t("person.no_courses")}</p>`;
+  return () => card({ title: t("person.courses") }, part(response, list));
+}

@@ -1,0 +1,49 @@
+/** How the forms save. Each change names the revision that the officer saw, and so does its undo. */
+
+/** @import { Explain } from "../../../parts/errors.js" */
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Outcome } from "../../../parts/notice.js" */
+import { difference } from "../../../parts/form.js";
+import { html } from "../../../parts/html.js";
+import { formatPhone } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+
+/** @typedef {{name: string | null, phone: string | null, email: string | null}} Contact */
+
+/** @type {Explain} */
+export function explain({ more, status, message }) {
+  if (more.stale) return t("person.stale");
+  return status === 403 && message.includes("holds a post") ? t("person.holds_post") : undefined;
+}
+
+/**
+ * Sends the values that differ. The undo sends back the earlier ones.
+ * @template {Record<string, unknown>} T
+ * @param {{revision: string}} person
+ * @param {T} before
+ * @param {T} after
+ * @param {(body: Partial<T> & {revision: string}) => Promise<{revision: string}>} send
+ * @returns {Promise<Outcome | undefined>}
+ */
+export async function saveChanges({ revision }, before, after, send) {
+  const { changes, earlier } = difference(before, after);
+  if (!Object.keys(changes).length) return;
+  const saved = await send({ ...changes, revision });
+  return { done: t("person.saved"), undo: () => send({ ...earlier, revision: saved.revision }) };
+}
+
+/** The details as the form shows them. @type {(contact: Contact) => Contact} */
+export const shownContact = ({ name, phone, email }) => ({ name, email, phone: phone && formatPhone(phone) });
+
+/** @type {(fields: Fields, contact: Contact, emailHint?: string) => unknown} */
+export const contactFields = (fields, { name, phone, email }, hint) => html`
+  ${fields.input("name", t("calls.name"), { value: name, maxLength: 200, invalid: t("calls.name_invalid") })}
+  ${fields.input("phone", t("calls.phone"), { value: phone, type: "tel", isOptional: true, invalid: t("calls.phone_invalid") })}
+  ${fields.input("email", t("calls.email"), { value: email, type: "email", isOptional: true, hint, invalid: t("form.email") })}`;
+
+/** @param {Values} values */
+export const contactIn = (values) => ({
+  name: values.text("name"),
+  phone: values.optional("phone"),
+  email: values.optional("email"),
+});

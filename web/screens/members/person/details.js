@@ -1,0 +1,140 @@
+/** A member's details, and the forms that change them. */
+
+/** @import { Content } from "../../../types.js" */
+/** @import { Fields } from "../../../parts/fields.js" */
+/** @import { Member } from "./membership.js" */
+/** @import { Vocabulary } from "../../../subjects/members/vocabulary.js" */
+import { patch } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { redraw } from "../../../parts/drawing.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { card, facts, tag } from "../../../parts/layout.js";
+import { wordsAfter } from "../../../subjects/members/vocabulary.js";
+import { formatDay, today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { contactFields, contactIn, explain, saveChanges, shownContact } from "./changes.js";
+import { contactFacts, mayChange, nameOf, PURPOSES, textButton } from "./layout.js";
+
+/** @typedef {Membership["PersonalResponse"]} Personal */
+/** @typedef {Membership["RevisedMemberPatch"]} Patch */
+
+const LANGUAGES = /** @type {const} */ (["sv", "en"]);
+const TEXTS = /** @type {const} */ ([
+  "street",
+  "postal_code",
+  "city",
+  "personal_number",
+  "birth_date",
+  "member_number",
+]);
+
+let isNumberShown = false;
+
+/** @type {(member: Member) => (body: Patch) => Promise<{revision: string}>} */
+export const patcherOf = (member) => (body) =>
+  patch("/membership/members/{member_id}", { path: { member_id: member.id }, body, purpose: PURPOSES.change });
+
+/** The number stays off the screen until it is asked for, since others may be looking. @param {string} number */
+function personalNumber(number) {
+  const toggle = () => {
+    isNumberShown = !isNumberShown;
+    redraw();
+  };
+  const label = t(isNumberShown ? "person.hide" : "person.show");
+  return html`${isNumberShown ? `${number.slice(0, 8)}-${number.slice(-4)} ` : nothing}${textButton(label, toggle, t("person.personal_number"))}`;
+}
+
+/** @type {(personal: Personal) => [string, Content][]} */
+function personalFacts({ street, postal_code: code, city, language, ...personal }) {
+  const address = [street, [code, city].filter(Boolean).join(" ")].filter(Boolean).join("\n");
+  return [
+    [t("person.address"), address && html`<span class="prose">${address}</span>`],
+    [t("person.language"), t(`person.language.${language ?? "sv"}`)],
+    [t("person.personal_number"), personal.personal_number && personalNumber(personal.personal_number)],
+    [t("person.birth_date"), personal.birth_date && formatDay(personal.birth_date)],
+    [t("person.member_number"), personal.member_number],
+  ];
+}
+
+/** @param {Member} member */
+function fee({ paid_until: day, status }) {
+  if (!day) return null;
+  const hasLapsed = day < today() && status === "member";
+  const values = { day: formatDay(day) };
+  return hasLapsed ? tag(t("calls.fee_lapsed", values), "warning") : t("person.paid", values);
+}
+
+/**
+ * @param {Member} member
+ * @param {Vocabulary} vocabulary
+ * @param {string[]} scopes
+ */
+export function detailsCard(member, vocabulary, scopes) {
+  const { mentor, personal } = member;
+  const title = t("person.details");
+  const change = textButton(t("person.change"), () => changeDetails(member, vocabulary), title);
+  const list = facts([
+    [t("person.joined"), `${formatDay(member.joined_on)}, ${t(`person.source.${member.source}`).toLowerCase()}`],
+    ...contactFacts(member.to_call),
+    ...(personal ? personalFacts(personal) : []),
+    [t("calls.fee"), fee(member)],
+    vocabulary.fact("interests", member.interests),
+    vocabulary.fact("competences", member.competences),
+    [t("calls.mentor"), mentor && html`<a href=${addressOf(`/members/${mentor.id}`)}>${nameOf(mentor)}</a>`],
+  ]);
+  return card({ title, actions: mayChange(scopes) && change }, list);
+}
+
+/** @type {(fields: Fields, member: Member, personal: Personal) => Content} */
+function personalFields(fields, member, personal) {
+  /** @type {(name: (typeof TEXTS)[number], options: Parameters<Fields["input"]>[2]) => Content} */
+  const input = (name, options) =>
+    fields.input(name, t(`person.${name}`), { value: personal[name], isOptional: true, ...options });
+  const languages = LANGUAGES.map((value) => ({ value, label: t(`person.language.${value}`) }));
+  const paid = { type: "date", value: member.paid_until, isOptional: true, invalid: t("person.paid_invalid") };
+  return html`
+    <div class="columns wide">
+      <div class="stack">
+        ${contactFields(fields, shownContact(personal), t("person.email_hint"))} ${input("street", { maxLength: 200 })}
+        <div class="columns">
+          ${input("postal_code", { invalid: t("person.postal_code_invalid") })} ${input("city", { maxLength: 200 })}
+        </div>
+      </div>
+      <div class="stack">
+        ${input("personal_number", { invalid: t("person.personal_number_invalid") })}
+        ${input("birth_date", { type: "date", max: today() })} ${input("member_number", { maxLength: 40 })}
+        ${fields.select("language", t("person.language"), languages, { value: personal.language ?? "sv" })}
+        ${fields.input("paid_until", t("person.paid_until"), paid)}
+      </div>
+    </div>`;
+}
+
+/**
+ * A registrar changes everything, and a welcome officer the interests and competences.
+ * @param {Member} member
+ * @param {Vocabulary} vocabulary
+ */
+function changeDetails(member, vocabulary) {
+  const { personal, interests, competences, paid_until } = member;
+  const language = personal?.language ?? "sv";
+  const before = { ...personal, ...(personal && shownContact(personal)), interests, competences, paid_until, language };
+  return openForm({
+    title: t("person.change_details"),
+    isWide: true,
+    explain: (error) =>
+      explain(error) ?? (error.message.includes("already registered") ? t("person.taken") : undefined),
+    fields: (fields) => html`${personal ? personalFields(fields, member, personal) : nothing}
+      ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
+    save: (values) => {
+      const names = [...TEXTS, "language", "paid_until"];
+      const texts = Object.fromEntries(names.map((name) => [name, values.optional(name)]));
+      const after = {
+        ...(personal && { ...contactIn(values), ...texts }),
+        interests: wordsAfter(interests, values.all("interests")),
+        competences: wordsAfter(competences, values.all("competences")),
+      };
+      return saveChanges(member, /** @type {Patch} */ (before), after, patcherOf(member));
+    },
+  });
+}

@@ -1,0 +1,178 @@
+/** Moves, ends, corrects and restarts a membership. */
+
+/** @import { Session } from "../../../types.js" */
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+import { get, post } from "../../../api/client.js";
+import { redraw } from "../../../parts/drawing.js";
+import { Invalid } from "../../../parts/errors.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button } from "../../../parts/layout.js";
+import { askAndAct } from "../../../parts/notice.js";
+import { pick } from "../../../parts/pickers.js";
+import { unitName } from "../../../parts/unit_name.js";
+import { formatDay, today } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { assignmentName } from "./cards.js";
+import { explain, saveChanges } from "./changes.js";
+import { banner, nameOf } from "./layout.js";
+
+/** @typedef {Membership["MemberProfile"]} Member */
+
+const HOME_KINDS = ["branch", "association", "club"];
+const REASONS = /** @type {const} */ (["own_request", "unpaid", "death", "exclusion"]);
+const SOURCES = /** @type {const} */ (["digital", "recruiter", "conversation", "activity", "union", "import"]);
+
+/** @param {Member} member */
+const pathOf = ({ id }) => ({ member_id: id });
+/** @param {Member} member */
+const openAssignments = ({ assignments }) => assignments.filter((each) => !each.ended_on);
+/** @param {Values} values */
+const reasonIn = (values) => /** @type {(typeof REASONS)[number]} */ (values.text("reason"));
+/** @param {Values} values */
+const sourceIn = (values) => /** @type {Member["source"]} */ (values.text("source"));
+
+/** @type {(fields: Fields, name: string, label: string, value: string, min?: string) => unknown} */
+const dayField = (fields, name, label, value, min) =>
+  fields.input(name, label, { type: "date", value, max: today(), ...(min && { min }) });
+
+/** @type {(fields: Fields, value?: Member["reason"]) => unknown} */
+function reasonField(fields, value) {
+  const choices = REASONS.map((reason) => ({ value: reason, label: t(`members.reason.${reason}`) }));
+  return fields.choices("reason", t("person.reason"), choices, { value });
+}
+
+/** @type {(fields: Fields, value: Member["source"]) => unknown} */
+function sourceField(fields, value) {
+  const choices = SOURCES.map((source) => ({ value: source, label: t(`person.source.${source}`) }));
+  return fields.select("source", t("person.source"), choices, { value });
+}
+
+/** @type {(title: string, session: Session, except?: string) => Promise<Access["PlacedUnit"] | undefined>} */
+const pickHome = (title, { unit }, except) =>
+  pick({
+    title,
+    label: t("person.home"),
+    none: t("person.home_none", { unit: unit.name }),
+    search: async (search) => {
+      const { items } = await get("/access/unit-tree", { query: { below: unit.code, search } });
+      return items.filter(({ kind, code }) => HOME_KINDS.includes(kind) && code !== except);
+    },
+    name: ({ name }) => name,
+    about: ({ kind, parent_name }) => `${t(`unit.${kind}`)}, ${parent_name}`,
+  });
+
+/** @param {Member["assignments"]} assignments */
+const endingBanner = (assignments) =>
+  assignments.length
+    ? banner("warning", t("person.ending", { list: assignments.map(assignmentName).join(", ") }))
+    : nothing;
+
+/** @type {(member: Member, session: Session) => Promise<unknown>} */
+export async function move(member, session) {
+  const home = await pickHome(t("person.move"), session, member.unit);
+  if (!home) return;
+  const ending = openAssignments(member).filter(({ unit }) => unit !== home.code && !home.ancestors.includes(unit));
+  /** @param {Membership["TransferRequest"]} body */
+  const send = async (body) => {
+    const moved = await post("/membership/members/{member_id}/transfer", { path: pathOf(member), body });
+    // The service takes a second move to the same unit on the same day for a repeated request.
+    if (moved.unit !== body.unit) throw new Invalid({ on: t("person.moved_that_day") });
+    return moved;
+  };
+  return openForm({
+    title: t("person.move_to", { name: nameOf(member), unit: home.name }),
+    submit: t("person.move"),
+    explain,
+    fields: (fields) => html`
+      ${dayField(fields, "on", t("person.moved_on"), today(), member.moved_on ?? member.joined_on)}
+      ${endingBanner(ending)} ${ending.length ? html`<p>${t("person.move_ends")}</p>` : nothing}
+      ${member.protected ? banner("warning", t("person.move_protected", { unit: home.name })) : nothing}`,
+    save: async (values) => {
+      const on = values.text("on");
+      const { revision } = await send({ unit: home.code, on, revision: member.revision });
+      const done = t("person.moved", { unit: home.name });
+      return ending.length || member.protected
+        ? { done }
+        : { done, undo: () => send({ unit: member.unit, on, revision }) };
+    },
+  });
+}
+
+/** @type {(member: Member, left_on: string, revision: string) => Promise<Membership["RestoredMemberResponse"]>} */
+const voidLeave = (member, left_on, revision) =>
+  post("/membership/members/{member_id}/leave/void", { path: pathOf(member), body: { left_on, revision } });
+
+/** @param {Member} member */
+export const end = (member) =>
+  openForm({
+    title: t("person.end_of", { name: nameOf(member) }),
+    submit: t("person.end"),
+    explain,
+    fields: (fields) => html`${reasonField(fields)}
+      ${dayField(fields, "left_on", t("person.left_on"), today(), member.moved_on ?? member.joined_on)}
+      <p>${t("person.end_consequence")}</p>${endingBanner(openAssignments(member))}`,
+    save: async (values) => {
+      const body = { left_on: values.text("left_on"), reason: reasonIn(values), revision: member.revision };
+      const { revision } = await post("/membership/members/{member_id}/leave", { path: pathOf(member), body });
+      return { done: t("person.ended"), undo: () => voidLeave(member, body.left_on, revision) };
+    },
+  });
+
+/** @type {(member: Member, leftOn: string) => unknown} */
+export function restore(member, leftOn) {
+  const consequence = t("person.restore_consequence", { name: nameOf(member), day: formatDay(leftOn) });
+  const action = t("person.restore");
+  const change = async () => {
+    const { length: count } = (await voidLeave(member, leftOn, member.revision)).not_restored;
+    return { done: count ? t("person.restored_partly", { count }) : t("person.restored") };
+  };
+  return askAndAct({ title: action, consequence, action, isDestructive: false }, change, explain);
+}
+
+/** @type {(member: Member, session: Session, leftOn: string) => unknown} */
+export function rejoin(member, session, leftOn) {
+  let { unit } = member;
+  const choose = async () => {
+    unit = (await pickHome(t("person.other_home"), session))?.code ?? unit;
+    redraw();
+  };
+  return openForm({
+    title: t("person.rejoin_of", { name: nameOf(member) }),
+    submit: t("person.rejoin"),
+    explain,
+    fields: (fields) => html`
+      ${member.reason === "exclusion" ? banner("warning", t("person.was_excluded")) : nothing}
+      <div class="heading"><b>${unitName(unit)}</b>${member.protected ? nothing : button(t("person.other_home"), choose)}</div>
+      ${dayField(fields, "joined_on", t("person.joined"), today(), leftOn)} ${sourceField(fields, "recruiter")}
+      ${banner("warning", t("person.rejoin_consequence"))}`,
+    save: async (values) => {
+      const body = { unit, joined_on: values.text("joined_on"), source: sourceIn(values), revision: member.revision };
+      await post("/membership/members/{member_id}/rejoin", { path: pathOf(member), body });
+      return { done: t("person.rejoined") };
+    },
+  });
+}
+
+/** @param {Member} member */
+export function correct(member) {
+  const { joined_on, source, left_on, reason } = member;
+  const left = left_on && reason ? { left_on, reason } : null;
+  return openForm({
+    title: t("person.correct"),
+    explain,
+    fields: (fields) => html`
+      ${dayField(fields, "joined_on", t("person.joined"), joined_on)} ${sourceField(fields, source)}
+      ${left ? html`${dayField(fields, "left_on", t("person.left_on"), left.left_on)} ${reasonField(fields, reason)}` : nothing}`,
+    save: (values) => {
+      const after = {
+        joined_on: values.text("joined_on"),
+        source: sourceIn(values),
+        ...(left && { left_on: values.text("left_on"), reason: reasonIn(values) }),
+      };
+      return saveChanges(member, { joined_on, source, ...left }, after, (body) =>
+        post("/membership/members/{member_id}/correct", { path: pathOf(member), body }),
+      );
+    },
+  });
+}

@@ -1,0 +1,72 @@
+/** A member's page. The service leaves out what the officer's posts may not see. */
+
+/** @import { Content, Screen, Session } from "../../../types.js" */
+/** @import { Member } from "./membership.js" */
+import { get } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, deadEnd, page } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { unitName } from "../../../parts/unit_name.js";
+import { Vocabulary } from "../../../subjects/members/vocabulary.js";
+import { formatDay } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+import { historyCard } from "../history.js";
+import { memberActions, voidMerge } from "./actions.js";
+import { assignmentsCard, coursesCard, journeySteps } from "./cards.js";
+import { detailsCard } from "./details.js";
+import { banner, columns, headingButtons, nameOf, PURPOSES, personPage } from "./layout.js";
+import { restore } from "./membership.js";
+
+/** @type {(member: Member, canWrite: boolean) => Content} */
+function banners(member, canWrite) {
+  const { left_on: leftOn, reason } = member;
+  const all = member.protected ? [banner("warning", t("person.is_protected"))] : [];
+  if (leftOn) {
+    const text = t(`person.left.${reason ?? "unknown"}`, { day: formatDay(leftOn) });
+    all.push(banner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing));
+  }
+  return all;
+}
+
+/** @type {(member: Member, canWrite: boolean) => Content} */
+function mergedPage(member, canWrite) {
+  const open = button(t("person.open_member"), addressOf(`/members/${member.merged_into}`), { variant: "primary" });
+  const undo = canWrite ? button(t("person.unmerge"), () => voidMerge(member)) : nothing;
+  return deadEnd(t("person.merged"), t("person.merged_about"), html`${open}${undo}`);
+}
+
+/** @type {(member: Member, session: Session) => Parameters<typeof page>[0]} */
+function heading(member, session) {
+  const values = { unit: unitName(member.unit), day: formatDay(member.joined_on) };
+  return {
+    title: nameOf(member),
+    tabTitle: t("person.member"),
+    subtitle: t(member.left_on ? "person.former_in" : member.moved_on ? "person.moved_in" : "person.member_in", values),
+    back: { label: t("members.title"), address: addressOf("/members") },
+    actions: headingButtons(session, memberActions(member, session), member.left_on ? null : member.to_call),
+  };
+}
+
+/** @type {Screen} */
+export default function memberScreen({ path: { id = "" }, session, unit }) {
+  const { scopes } = session;
+  const path = { member_id: id };
+  const profile = load(() => get("/membership/members/{member_id}/profile", { path, purpose: PURPOSES.read }));
+  const journey = load(() => get("/membership/members/{member_id}/journey", { path }));
+  const vocabulary = new Vocabulary();
+  const courses = scopes.includes("training:read") ? coursesCard(id) : () => nothing;
+  const history = historyCard({ kind: "member", id });
+  const canWrite = scopes.includes("membership:write");
+
+  /** @param {Member} member */
+  function view(member) {
+    if (member.status === "merged") return mergedPage(member, canWrite);
+    if (member.status === "erased") return deadEnd(t("person.gone"), t("person.gone_about"));
+    const steps = part(journey, (value) => journeySteps(value, member, scopes, unit));
+    const cards = [detailsCard(member, vocabulary, scopes), assignmentsCard(member, scopes), courses()];
+    return page(heading(member, session), html`${banners(member, canWrite)}${columns(steps, cards, history())}`);
+  }
+
+  return () => personPage(profile, t("person.member"), view);
+}

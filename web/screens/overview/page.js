@@ -1,0 +1,72 @@
+/** The overview: the first day's checklist, the three main goals, the week, the coming meetings and the year. */
+
+/** @import { Context, Screen } from "../../types.js" */
+import { get } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { loadStyles } from "../../parts/drawing.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, dateBadge, empty, page, rows } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { mainGoals } from "../../subjects/goals/goal_card.js";
+import { lagNotice } from "../../subjects/goals/live_board.js";
+import { startTimeOf } from "../../subjects/meetings/times.js";
+import { weekCard } from "../../subjects/week/week.js";
+import { capitalise, formatLongDay, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { firstDay } from "./first_day.js";
+import { yearCards } from "./path.js";
+import { searchButton } from "./search.js";
+
+await loadStyles(new URL("overview.css", import.meta.url));
+
+const MAX_ROWS = 3;
+
+/**
+ * @param {Campaign["ListedActivity"]} meeting
+ * @param {string} unit The chosen unit. Meetings of other units name their organiser.
+ */
+function meetingRow(meeting, unit) {
+  const count = meeting.signed_up_members + meeting.signed_up_prospects;
+  return {
+    lead: dateBadge(meeting.starts_at),
+    title: html`<a href=${addressOf(`/meetings/${meeting.activity_id}`)}>${meeting.title}</a>`,
+    about: [startTimeOf(meeting), meeting.unit === unit ? meeting.place : meeting.unit_name].filter(Boolean).join(", "),
+    end: count ? html`<span class="soft">${t("overview.signed_up", { count })}</span>` : undefined,
+  };
+}
+
+/** @param {Context} context */
+function coming({ session, unit }) {
+  if (!session.scopes.includes("campaign:read")) return () => nothing;
+  const meetings = load(() =>
+    get("/campaign/activities", { query: { unit: unit.code, stage: "upcoming", limit: MAX_ROWS } }),
+  );
+  const canPlan = session.scopes.includes("campaign:write");
+  const all = canPlan && html`<a href=${addressOf("/meetings")}>${t("overview.all_meetings")}</a>`;
+  const plan = canPlan ? button(t("overview.plan"), addressOf("/meetings")) : nothing;
+  return () =>
+    card(
+      { title: t("overview.coming"), actions: all },
+      part(meetings, ({ items }) =>
+        items.length
+          ? rows(items.map((meeting) => meetingRow(meeting, unit.code)))
+          : empty(t("overview.nothing_planned"), plan),
+      ),
+    );
+}
+
+/** @type {Screen} */
+export default function overview(context) {
+  const board = load(() => get("/metrics/goals", { query: { unit: context.unit.code } }));
+  const week = weekCard(context);
+  const meetings = coming(context);
+  const year = yearCards(context);
+  const checklist = firstDay(context, board);
+  return () =>
+    page(
+      { title: t("overview.title"), subtitle: capitalise(formatLongDay(today())), actions: searchButton(context) },
+      html`${checklist()}${part(board, (shown) => html`${lagNotice(shown)}${mainGoals(shown)}`)}
+        <div class="split overview">${week()}${meetings()}</div>
+        <div class="split overview">${year()}</div>`,
+    );
+}

@@ -1,0 +1,84 @@
+/** A year in two cards: the path from curious to active, and what voters bring up. */
+
+/** @import { Context } from "../../types.js" */
+import { get } from "../../api/client.js";
+import { addressOf, addressWith } from "../../parts/address.js";
+import { redraw } from "../../parts/drawing.js";
+import { html, nothing } from "../../parts/html.js";
+import { card, countBars, empty, yearMenu } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { formatValue } from "../../subjects/goals/goal_card.js";
+import { readTopicsOfYear, topicBars } from "../../subjects/topics.js";
+import { formatNumber, thisYear } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+const STEPS = /** @type {const} */ (["interested", "joined", "welcomed", "educated", "attended", "took_task"]);
+const FIRST_YEAR = 2000;
+const MAX_TOPICS = 8;
+
+/** @param {Membership["Retention"]} retention */
+function stillMembers({ after_years, joined_in, members, stayed }) {
+  const values = { stayed: formatNumber(stayed), members: formatNumber(members), year: String(joined_in) };
+  const isOpen = joined_in + after_years === thisYear();
+  const about = members ? t(isOpen ? "path.stayed_so_far" : "path.stayed", values) : t("path.nobody_yet", values);
+  return html`<div>
+    <dt>${t(after_years === 1 ? "path.after_one" : "path.after_two")}</dt>
+    <dd><b>${formatValue({ kind: "share" }, members ? stayed / members : null)}</b> <small class="soft">${about}</small></dd>
+  </div>`;
+}
+
+/** @param {Membership["PathResponse"]} path */
+function pathView({ year, steps, imported, retention }) {
+  const notes = [
+    year === thisYear() ? t("path.not_over") : "",
+    imported ? t("path.imported", { count: imported }) : "",
+  ].join(" ");
+  const bars = steps.interested
+    ? countBars(STEPS.map((step) => ({ label: t(`path.step.${step}`), count: steps[step] })))
+    : empty(t(year === thisYear() ? "path.none_yet" : "path.none", { year: String(year) }));
+  return html`${bars}${notes.trim() ? html`<small class="soft">${notes}</small>` : nothing}
+    <dl class="retention">${retention.map(stillMembers)}</dl>
+    <details class="counting"><summary>${t("path.counting")}</summary>
+      <p>${t("path.counting.steps")}</p><p>${t("path.counting.retention")}</p><p>${t("path.counting.imported")}</p>
+    </details>`;
+}
+
+/**
+ * @param {Context} context
+ * @param {() => number} year
+ */
+function topicsCard({ session, unit }, year) {
+  if (!session.scopes.includes("campaign:read")) return null;
+  const topics = load(() => readTopicsOfYear(unit.code, year()));
+  const draw = () => {
+    const all = html`<a href=${addressOf("/doors/topics", { year: year() })}>${t("overview.all_topics")}</a>`;
+    const about = html`<small class="soft">${t("overview.topics_about", { year: String(year()) })}</small>`;
+    const none = empty(t("topics.none"));
+    return card(
+      { title: t("overview.topics"), actions: session.scopes.includes("campaign:write") && all },
+      part(topics, (rows) => (rows.length ? html`${topicBars(rows.slice(0, MAX_TOPICS))}${about}` : none)),
+    );
+  };
+  return { topics, draw };
+}
+
+/** Returns the function that draws both cards. The chosen year is in the address. @param {Context} context */
+export function yearCards(context) {
+  const asked = Number(context.query.get("year"));
+  let year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();
+  const path = load(() => get("/membership/path", { query: { unit: context.unit.code, year } }));
+  const voters = topicsCard(context, () => year);
+  /** @param {number} chosen */
+  function choose(chosen) {
+    year = chosen;
+    history.replaceState(history.state, "", addressWith({ year: year === thisYear() ? null : year }));
+    // The old numbers must not stand under the new year, also not while a service is down.
+    for (const resource of voters ? [path, voters.topics] : [path]) {
+      resource.value = undefined;
+      resource.reload();
+    }
+    redraw();
+  }
+  return () =>
+    html`${card({ title: t("path.title"), actions: yearMenu(year, choose) }, part(path, pathView))}${voters?.draw()}`;
+}

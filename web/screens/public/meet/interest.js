@@ -1,0 +1,105 @@
+/** The form with which a visitor asks to be contacted, and the receipts that let them take it back. */
+
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+/** @import { Meeting } from "./meetings.js" */
+import { post } from "../../../api/client.js";
+import { ApiError, newId, Unreachable } from "../../../api/requests.js";
+import { linkValue } from "../../../parts/address.js";
+import { Invalid } from "../../../parts/errors.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { nameIn } from "../../../parts/organisation.js";
+import { t } from "../../../texts/text.js";
+import { meetingFacts } from "./meetings.js";
+
+/** @typedef {Membership["InterestRequest"]["wish"]} Wish */
+/** @typedef {{key: string, unit: string, wish: Wish, meeting: Meeting | undefined}} Receipt */
+
+const RECEIPTS = "receipts";
+
+/** What this tab has sent, the latest first. A receipt holds no name or number. @returns {Receipt[]} */
+export const receipts = () => JSON.parse(sessionStorage.getItem(RECEIPTS) ?? "[]");
+
+/** Joining ends the requests, so their links would delete nothing. */
+export const forgetReceipts = () => sessionStorage.removeItem(RECEIPTS);
+
+/** Returns an id in the link, or null if it is missing or cut. @param {string} name */
+export const idInLink = (name) =>
+  /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/.exec(linkValue(name)?.toLowerCase() ?? "")?.[0] ?? null;
+
+/** Deletes the request that was sent with the key. @param {string} key */
+export async function withdraw(key) {
+  await post("/membership/interest/withdraw", { body: { key }, token: null });
+  sessionStorage.setItem(RECEIPTS, JSON.stringify(receipts().filter((receipt) => receipt.key !== key)));
+}
+
+/** A request that got no response. It may have arrived. @type {{id: string, key: string, content: string} | null} */
+let unanswered = null;
+
+/**
+ * Sends the request, and returns its key. A second try replaces the first, so the visitor counts once.
+ * @param {Omit<Membership["InterestRequest"], "id" | "key">} request
+ */
+async function register(request) {
+  const content = JSON.stringify(request);
+  if (unanswered && unanswered.content !== content) {
+    await withdraw(unanswered.key);
+    unanswered = null;
+  }
+  unanswered ??= { id: newId(), key: newId(), content };
+  const { id, key } = unanswered;
+  try {
+    await post("/membership/interest", { body: { ...request, id, key }, token: null });
+  } catch (error) {
+    if (error instanceof ApiError) unanswered = null;
+    throw error;
+  }
+  unanswered = null;
+  return key;
+}
+
+/** @param {unknown} error @returns {never} */
+export function explainLimit(error) {
+  if (!(error instanceof Unreachable && error.isOften)) throw error;
+  throw new Invalid({ limit: t(error.seconds > 60 ? "meet.full" : "meet.often") });
+}
+
+/**
+ * @param {Fields} fields
+ * @param {string} place
+ */
+const personFields = (fields, place) => html`
+  ${fields.input("name", t("meet.name"), { maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
+  <p class="soft">${t("meet.contact_hint")}</p>
+  ${fields.input("phone", t("meet.phone"), { type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid") })}
+  ${fields.input("email", t("meet.email"), { type: "email", autocomplete: "email", isOptional: true, invalid: t("form.email") })}
+  ${fields.checkbox("consent", t("meet.consent", { organisation: nameIn(place) }), { hint: t("meet.consent_hint") })}`;
+
+/**
+ * Opens the form. Returns whether it was sent.
+ * @param {Access["Branch"]} branch
+ * @param {Wish} wish
+ * @param {Meeting} [meeting]
+ */
+export async function askForContact({ code: unit, name: place }, wish, meeting) {
+  let isSent = false;
+  const save = async (/** @type {Values} */ values) => {
+    const person = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
+    if (!person.phone && !person.email) throw new Invalid({ phone: t("meet.no_contact") });
+    if (!values.isTicked("consent")) throw new Invalid({ consent: t("meet.no_consent") });
+    const origin = { activity_id: meeting?.id ?? null, conversation_id: idInLink("c") };
+    const key = await register({ unit, wish, ...person, consent: true, ...origin }).catch(explainLimit);
+    sessionStorage.setItem(RECEIPTS, JSON.stringify([{ key, unit, wish, meeting }, ...receipts()]));
+    isSent = true;
+  };
+  await openForm({
+    title: t(`meet.wish.${wish}`),
+    submit: t("meet.send"),
+    fields: (fields) => html`
+      ${meeting ? meetingFacts(meeting) : html`<p>${t(`meet.about.${wish}`)}</p>`}
+      ${meeting?.description ? html`<p class="description">${meeting.description}</p>` : nothing}
+      ${personFields(fields, place)}`,
+    save,
+  });
+  return isSent;
+}

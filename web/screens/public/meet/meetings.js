@@ -1,0 +1,71 @@
+/** The open meetings in and around a branch. */
+
+import { getAll } from "../../../api/client.js";
+import { redraw } from "../../../parts/drawing.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, dateBadge, facts, rows, tag } from "../../../parts/layout.js";
+import { organisation } from "../../../parts/organisation.js";
+import { startTimeOf } from "../../../subjects/meetings/times.js";
+import { capitalise, formatDate, formatLongDay } from "../../../texts/formats.js";
+import { t } from "../../../texts/text.js";
+
+/** @typedef {Campaign["OpenActivity"]} Meeting */
+
+const SHOWN_AT_FIRST = 5;
+let isWhole = false;
+
+/** Returns the meetings, the branch's own first. @param {string} unit */
+export async function readMeetings(unit) {
+  const meetings = await getAll("/campaign/activities/open", { query: { unit }, token: null });
+  return meetings.sort((a, b) => Number(Boolean(a.organiser)) - Number(Boolean(b.organiser)));
+}
+
+/** Every town has a library, so a meeting of another branch names its town. @param {Meeting} meeting */
+function placeOf({ place, organiser, mode }) {
+  const isRemote = mode === "remote";
+  const isInTown = organiser?.kind === "branch" && !isRemote;
+  const name = (organiser?.kind === "party" && organisation.name) || organiser?.name;
+  const host = name && (isInTown ? name : t("meet.organised_by", { name }));
+  return [isRemote ? t("meet.remote") : place, host].filter(Boolean).join(", ");
+}
+
+/** `tisdag 22 september 18:00` @param {Meeting} meeting */
+export const startOf = (meeting) => `${formatLongDay(meeting.starts_at)} ${startTimeOf(meeting).toLowerCase()}`;
+
+/** @param {Meeting} meeting */
+export const meetingFacts = (meeting) =>
+  facts([
+    [t("meet.meeting"), meeting.title],
+    [t("meet.when"), capitalise(startOf(meeting))],
+    [t("meet.where"), placeOf(meeting)],
+  ]);
+
+/** @param {Meeting} meeting */
+export const invitation = (meeting) => html`
+  <p><b>${capitalise(startOf(meeting))}</b><br>${placeOf(meeting)}</p>
+  ${meeting.description ? html`<p class="description">${meeting.description}</p>` : nothing}`;
+
+function showAll() {
+  isWhole = true;
+  redraw();
+  /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".meetings li button"))[SHOWN_AT_FIRST]?.focus();
+}
+
+/**
+ * @param {Meeting[]} meetings
+ * @param {(meeting: Meeting) => unknown} come
+ * @param {(meeting: Meeting) => boolean} isSignedUp
+ */
+export function meetingList(meetings, come, isSignedUp) {
+  const shown = isWhole ? meetings : meetings.slice(0, SHOWN_AT_FIRST);
+  const entries = shown.map((meeting) => ({
+    lead: dateBadge(meeting.starts_at),
+    title: meeting.title,
+    about: html`${capitalise(formatDate(meeting.starts_at, { weekday: "long" }))} ${startTimeOf(meeting).toLowerCase()}<br>${placeOf(meeting)}`,
+    end: isSignedUp(meeting)
+      ? tag(t("meet.signed_up"), "success")
+      : button(t("meet.come"), () => come(meeting), { about: meeting.title }),
+  }));
+  const all = button(t("meet.all_meetings", { count: meetings.length }), showAll, { variant: "tertiary" });
+  return html`<div class="meetings">${rows(entries)}</div>${shown.length < meetings.length ? all : nothing}`;
+}

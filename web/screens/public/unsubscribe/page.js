@@ -1,0 +1,51 @@
+/** The link in a message's footer. Opening it changes nothing, since mail scanners open links. */
+
+/** @import { PublicContext, Screen } from "../../../types.js" */
+import { patch, post } from "../../../api/client.js";
+import { ApiError } from "../../../api/requests.js";
+import { linkValue } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, deadEnd, page } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { choiceCards, choose } from "../../../subjects/mail/choices.js";
+import { t } from "../../../texts/text.js";
+
+const MAX_KEY_LENGTH = 100;
+
+/** Returns null if the link is wrong or too old. @param {string} key */
+async function read(key) {
+  try {
+    return key ? await post("/mail/choices/lookup", { body: { key }, token: null }) : null;
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 404) return null;
+    throw error;
+  }
+}
+
+/** @type {(key: string, choices: Mail["ChoicesResponse"]) => unknown} */
+function content(key, { group, ...wanted }) {
+  /** @type {import("../../../subjects/mail/choices.js").Save} */
+  const save = (changes) => patch("/mail/choices", { body: { key, ...changes }, token: null });
+  return html`${group ? thisKind(save, group, wanted[group]) : nothing}${choiceCards(save, wanted, group === "week")}`;
+}
+
+/** @type {(save: import("../../../subjects/mail/choices.js").Save, group: keyof Mail["Choices"], isWanted: boolean) => unknown} */
+function thisKind(save, group, isWanted) {
+  const what = t(`choices.what.${group}`);
+  if (!isWanted) return html`<p class="ds-alert" data-color="success">${t("choices.is_off", { what })}</p>`;
+  const stop = button(t("choices.stop", { what }), () => choose(save, group, false), { variant: "primary" });
+  return html`<div class="main-action">${stop}</div>`;
+}
+
+/** @type {Screen<PublicContext>} */
+export default function unsubscribe() {
+  addEventListener("hashchange", () => location.reload());
+  const key = linkValue("k")?.slice(0, MAX_KEY_LENGTH) ?? "";
+  const choices = load(() => read(key));
+  return () => {
+    if (choices.value === null)
+      return deadEnd(t("choices.bad_link"), t("choices.bad_link_about"), button(t("meet.to_meetings"), "/mot-oss"));
+    const view = part(choices, (value) => value && content(key, value));
+    return page({ title: t("choices.title"), subtitle: t("choices.subtitle") }, view);
+  };
+}

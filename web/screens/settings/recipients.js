@@ -1,0 +1,129 @@
+/** The two members who receive harassment reports, for the party and for each district. */
+
+import { get, getAll, post, put } from "../../api/client.js";
+import { ApiError } from "../../api/requests.js";
+import { PARTY } from "../../api/session.js";
+import { redraw } from "../../parts/drawing.js";
+import { Invalid } from "../../parts/errors.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, rows } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { askAndAct } from "../../parts/notice.js";
+import { pickMember } from "../../parts/pickers.js";
+import { Table } from "../../parts/table.js";
+import { compareTexts } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+/** @typedef {{id: string, name: string}} Recipient */
+/** @typedef {{code: string, name: string, recipients: Recipient[]}} Place */
+
+const PURPOSE = "Mottagare av anmälningar";
+
+/** A protected identity has no name here. @param {string} id */
+async function readRecipient(id) {
+  const member = await get("/membership/members/{member_id}", { path: { member_id: id }, purpose: PURPOSE }).catch(
+    (error) => {
+      if (!(error instanceof ApiError && [403, 404].includes(error.status))) throw error;
+    },
+  );
+  return { id, name: member?.personal?.name ?? t("posts.hidden_name") };
+}
+
+/** @returns {Promise<Place[]>} */
+async function readPlaces() {
+  const [units, contacts] = await Promise.all([
+    getAll("/membership/units", { query: { parent: PARTY } }),
+    getAll("/membership/harassment-contacts", {}),
+  ]);
+  const districts = units.filter((unit) => unit.open && unit.kind === "district");
+  districts.sort((a, b) => compareTexts(a.name, b.name));
+  return Promise.all(
+    [{ code: PARTY, name: t("unit.party") }, ...districts].map(async ({ code, name }) => {
+      const ids = contacts.find((each) => each.unit === code)?.members ?? [];
+      return { code, name, recipients: await Promise.all(ids.map(readRecipient)) };
+    }),
+  );
+}
+
+/**
+ * @param {string} code
+ * @param {Recipient[]} recipients
+ */
+const store = (code, recipients) =>
+  put("/membership/units/{code}/harassment-contacts", {
+    path: { code },
+    body: { members: recipients.map((each) => each.id) },
+  });
+
+/** @param {Place} place */
+function nameRecipients({ code, name, recipients }) {
+  const chosen = [recipients[0], recipients[1]];
+  /** @param {number} index */
+  async function choose(index) {
+    const member = await pickMember(t("recipients.number", { number: index + 1 }), { unit: PARTY, purpose: PURPOSE });
+    if (member) chosen[index] = { id: member.id, name: member.contact.name ?? t("posts.hidden_name") };
+    redraw();
+  }
+  const seats = () =>
+    chosen.map((recipient, index) => {
+      const seat = t("recipients.number", { number: index + 1 });
+      const isNamed = recipient && recipient === recipients[index];
+      const end = html`
+        ${isNamed ? button(t("recipients.invite"), () => inviteAgain(recipient), { variant: "tertiary", about: seat }) : nothing}
+        ${button(t("recipients.choose"), () => choose(index), { about: seat })}`;
+      return { title: recipient?.name ?? t("recipients.nobody"), about: seat, end };
+    });
+  return openForm({
+    title: t("recipients.of", { unit: name }),
+    fields: () => html`${rows(seats())}<p class="letter">${t("recipients.consequence")} ${t("recipients.passkey")}</p>`,
+    explain: ({ status, errors }) =>
+      errors.members ? t(status === 409 ? "posts.address.shared" : "recipients.two") : undefined,
+    save: async () => {
+      const [first, second] = chosen;
+      if (!first || !second || first.id === second.id) throw new Invalid({ members: t("recipients.two") });
+      await store(code, [first, second]);
+      const done = t("recipients.saved");
+      return recipients.length ? { done, undo: () => store(code, recipients) } : { done };
+    },
+  });
+}
+
+/** @param {Recipient} recipient */
+function inviteAgain({ id, name }) {
+  const action = t("recipients.invite");
+  return askAndAct({ title: `${action}: ${name}`, consequence: t("recipients.invite_about"), action }, async () => {
+    await post("/access/invitations", { body: { member_id: id } });
+    return { done: t("invite.done") };
+  });
+}
+
+/** Starts to load the recipients, and returns the function that draws their card. */
+export function recipientsCard() {
+  const places = load(readPlaces);
+  /** @param {Place} place */
+  const names = ({ recipients }) =>
+    recipients.map((each) => each.name).join(", ") || html`<span class="soft">${t("recipients.none")}</span>`;
+  /** @param {Place} place */
+  const change = (place) =>
+    button(t(place.recipients.length ? "recipients.change" : "posts.appoint"), () => nameRecipients(place), {
+      variant: "tertiary",
+      about: place.name,
+    });
+  /** @type {Table<Place>} */
+  const table = new Table({
+    label: t("recipients.title"),
+    key: (place) => place.code,
+    columns: [
+      { label: t("posts.unit"), cell: (place) => place.name },
+      { label: t("recipients.who"), cell: names },
+      { cell: change },
+    ],
+    empty: nothing,
+  });
+  return () =>
+    card(
+      { title: t("recipients.title") },
+      html`<p class="soft">${t("recipients.about")}</p>${part(places, (all) => table.view(all))}`,
+    );
+}

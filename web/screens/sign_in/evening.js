@@ -1,0 +1,52 @@
+/** Opens an evening at the doors on this device, with a link or a code. */
+
+import { ApiError, send } from "../../api/requests.js";
+import { enterEvening } from "../../evening/entry.js";
+import { id, key, readLink } from "../../evening/link.js";
+import { readState } from "../../evening/queue.js";
+import { formatEnd } from "../../evening/time.js";
+import { html, nothing } from "../../lib/lit-html/lit-html.js";
+import { t } from "../../texts/start/index.js";
+import { act, deadEnd, notice, placeOf, show, showOffline } from "./shell.js";
+
+/** @typedef {Access["SessionResponse"] | null} Evening The session that this device has already. */
+
+const CLOSED = /** @type {const} */ (["used", "ended", "revoked"]);
+
+/** Shows what the link gives, or leads on if the device has that already. */
+export async function showLink(answer = readLink()) {
+  try {
+    const [link, evening] = await answer;
+    const offersMore = link?.state === "open" && (link.unit !== evening?.unit || link.until !== evening.until);
+    if (evening && !offersMore) location.replace("/ute");
+    else if (link) show({ view: () => linkView(link, evening), notice: null });
+  } catch (error) {
+    if (error instanceof ApiError) show({ view: () => deadEnd(t("problem.incomplete")) });
+    else if (await readState("session")) location.replace("/ute");
+    else showOffline(showLink);
+  }
+}
+
+/** @type {(link: Access["LinkPreview"], evening: Evening) => unknown} */
+function linkView(link, evening) {
+  const closed = CLOSED.find((state) => state === link.state);
+  if (closed) return deadEnd(t(`link.${closed}`));
+  const begin = () =>
+    openEvening(key ?? "", evening).catch((error) => {
+      if (error instanceof ApiError) return showLink();
+      throw error;
+    });
+  return html`${notice()}<section class="card">
+    <p class="soft">${t("link.welcome")}</p>
+    <h1>${t("link.gives", { unit: placeOf(link), end: formatEnd(link.until) })}</h1>
+    ${evening ? html`<p>${t("link.replaces", { unit: placeOf(evening), next: placeOf(link) })}</p>` : nothing}
+    <button class="primary" @click=${() => act(begin, () => t("problem.offline"))}>${t("link.begin")}</button>
+  </section>`;
+}
+
+/**
+ * @param {string} secret A link's key, or a code.
+ * @param {Evening} evening
+ */
+export const openEvening = (secret, evening) =>
+  enterEvening(() => send("/access/sessions", { key: secret, id }), evening);

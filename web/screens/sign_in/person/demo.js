@@ -1,0 +1,52 @@
+/** The first step in the demo: one large button, and the other roles beside it. */
+
+/** @import { Offer } from "./welcome.js" */
+import { chooseRole, demo, describeProgress, describeRole, followDemo } from "../../../demo/roles.js";
+import { html, nothing } from "../../../lib/lit-html/lit-html.js";
+import { t as demoText } from "../../../texts/demo/index.js";
+import { t } from "../../../texts/sign_in/index.js";
+import { notice, show } from "../shell.js";
+import { choices, nextAddress, showStep } from "./steps.js";
+import { intro, welcome } from "./welcome.js";
+
+/**
+ * Returns the view, or null for a visitor on another computer, who cannot try roles.
+ * @param {Offer} offer
+ */
+export async function demoWelcome(offer) {
+  await followDemo(() => show({ notice: demo.hasFailed ? { text: demoText("failed") } : null }));
+  return demo.roles.length ? () => view(offer) : null;
+}
+
+/** @type {(offer: Offer) => unknown} */
+function view(offer) {
+  const [chair, ...others] = demo.roles;
+  const entries = others.map((role) => ({
+    title: role.title,
+    about: describeRole(role),
+    choose: () => chooseRole(role),
+  }));
+  const back = html`<button class="quiet" @click=${() => showStep(() => view(offer))}>${t("demo.back")}</button>`;
+  const signIn = () => {
+    demo.chosen = null;
+    showStep(() => welcome(offer, back));
+  };
+  return html`<div class="welcome">
+    ${intro()}
+    <div class="begin">
+      <button class="primary" @click=${() => chooseRole(chair, nextAddress())}>
+        ${t("demo.start")}<small aria-live="polite">${describeRole(chair)}</small>
+      </button>
+      ${notice()}
+      <p class="soft">${demoText("invented")}</p>
+      ${demo.progress < 1 ? progress() : nothing}
+    </div>
+    <section class="card trials"><h2>${t("demo.others")}</h2>${choices(entries)}</section>
+    <div class="others">
+      <a href="/mot-oss">${t("start.curious")}</a>
+      <button class="quiet" @click=${signIn}>${t("demo.sign_in")}</button>
+    </div>
+  </div>`;
+}
+
+const progress = () => html`<label>${describeProgress()}<progress value=${demo.progress}></progress></label>`;

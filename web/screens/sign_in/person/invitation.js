@@ -1,0 +1,55 @@
+/** An invitation to a post: it creates the passkey, and signs in. */
+
+import { createPasskey, PasskeyError } from "../../../api/passkeys.js";
+import { ApiError, send } from "../../../api/requests.js";
+import { html } from "../../../lib/lit-html/lit-html.js";
+import { t } from "../../../texts/sign_in/index.js";
+import { deadEnd, notice, placeOf, show } from "../shell.js";
+import { goOn, isOwnDevice, ownDeviceBox, passkeyButton, roleOf, run, wayToSite } from "./steps.js";
+
+/**
+ * Returns what an invitation gives. For one that no longer works, it shows that and returns null.
+ * @param {string} key
+ * @returns {Promise<Access["InvitationPreview"] | null>}
+ */
+async function preview(key) {
+  try {
+    return await send("/access/invitations/preview", { key });
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    show({ view: () => deadEnd(t("invitation.closed"), t("invitation.closed_about")) });
+    return null;
+  }
+}
+
+/** @param {string} key */
+async function accept(key) {
+  // The challenge of the first preview may have expired while the person read.
+  const invitation = await preview(key);
+  if (!invitation) return;
+  try {
+    const credential = await createPasskey(invitation.options);
+    await send("/access/invitations/accept", { key, credential, is_own_device: isOwnDevice() });
+  } catch (error) {
+    if (error instanceof PasskeyError && error.reason === "cancelled") return { text: t("invitation.cancelled") };
+    throw error;
+  }
+  return goOn();
+}
+
+/** @param {string} key */
+export async function showInvitation(key) {
+  /** @type {[Access["SignInOptions"], Access["InvitationPreview"] | null]} */
+  const [{ address }, invitation] = await Promise.all([send("/access/sign-in"), preview(key)]);
+  if (!invitation) return;
+  const role = roleOf(invitation);
+  const create = () => html`${passkeyButton(t("invitation.create"), () => run(() => accept(key)))}${ownDeviceBox()}`;
+  show({
+    view: () => html`<section class="card">
+      <h1>${t("invitation.title", { name: invitation.name })}</h1>
+      <p class="post"><strong>${t(`role.${role}`, { unit: placeOf(invitation) })}</strong><small>${t(`task.${role}`)}</small></p>
+      <p>${t("invitation.about")}</p>
+      ${notice()}${wayToSite(address) ?? create()}
+    </section>`,
+  });
+}

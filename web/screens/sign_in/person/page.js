@@ -1,0 +1,55 @@
+/** A person's sign-in: finds out where they are in it, and shows that step or leads on. */
+
+import { IS_DEMO } from "../../../api/demo.js";
+import { ApiError, isAboutSession, send } from "../../../api/requests.js";
+import { firstAnswer } from "../../../evening/link.js";
+import { readState } from "../../../evening/queue.js";
+import { t } from "../../../texts/sign_in/index.js";
+import { show, showOffline } from "../shell.js";
+import { showCodeStep } from "./code.js";
+import { showInvitation } from "./invitation.js";
+import { leaveForProvider, readOutcome } from "./party_account.js";
+import { goOn, isOwnDevice, run } from "./steps.js";
+import { welcome } from "./welcome.js";
+
+// Mail programs escape `=`, and take punctuation after a link as a part of it.
+const invitationKey = location.hash.match(/^#i(?:=|%3D)([\w-]*)/i)?.[1];
+
+const isSignedIn = () =>
+  send("/access/me/token", { is_active: false }).then(
+    () => true,
+    (error) => (isAboutSession(error, 401) ? false : Promise.reject(error)),
+  );
+
+export async function showSignIn() {
+  try {
+    await chooseStep();
+  } catch (error) {
+    if (error instanceof ApiError) reportError(error);
+    if (!location.search && !location.hash && (await readState("session"))) location.replace("/ute");
+    else showOffline(() => location.reload());
+  }
+}
+
+async function chooseStep() {
+  if (invitationKey !== undefined) return showInvitation(invitationKey);
+  const outcome = readOutcome();
+  const query = new URLSearchParams(location.search);
+  if (outcome === "account" && query.has("confirm")) return reportConfirmation();
+  /** @type {[Access["SignInOptions"], boolean, Awaited<typeof firstAnswer>]} */
+  const [site, hasSession, [, evening]] = await Promise.all([send("/access/sign-in"), isSignedIn(), firstAnswer]);
+  const wantsSignIn = query.has("again") || query.has("confirm") || outcome !== null;
+  if (hasSession && (outcome === "account" || !wantsSignIn)) return goOn();
+  const demoView = IS_DEMO && (await (await import("./demo.js")).demoWelcome({ site, evening }));
+  const view = demoView || (() => welcome({ site, evening }));
+  if (history.state === "code") return showCodeStep(null, view);
+  show({ view, notice: outcome && outcome !== "account" ? { text: t(`account.${outcome}`) } : null });
+  if (query.has("confirm") && !outcome) run(() => leaveForProvider(isOwnDevice()));
+}
+
+/** Tells the tab that asked for a confirmation, and closes this one. */
+function reportConfirmation() {
+  new BroadcastChannel("confirmation").postMessage(null);
+  window.close();
+  goOn();
+}

@@ -1,0 +1,30 @@
+/** Signing in with a party account, on the page of the party's provider. */
+
+import { send, Unreachable } from "../../../api/requests.js";
+import { t } from "../../../texts/sign_in/index.js";
+
+const PROBLEMS = /** @type {const} */ (["cancelled", "expired", "unavailable", "refused", "no_member"]);
+
+/** What the provider's answer came to, if it has just sent the browser back: `account`, or a problem. */
+export function readOutcome() {
+  const hash = new URLSearchParams(location.hash.slice(1));
+  const outcome = hash.has("account") ? "account" : PROBLEMS.find((each) => each === hash.get("problem"));
+  if (!outcome) return null;
+  // Reloading the page must not show it again.
+  history.replaceState(null, "", `/start${sessionStorage.getItem("start.query") ?? ""}`);
+  return outcome;
+}
+
+/** Goes to the provider's page. The tab keeps its query meanwhile. @param {boolean} isOwnDevice */
+export async function leaveForProvider(isOwnDevice) {
+  try {
+    /** @type {Access["ProviderResponse"]} */
+    const { url } = await send("/access/sign-in/begin", { is_own_device: isOwnDevice });
+    sessionStorage.setItem("start.query", location.search);
+    location.assign(url);
+  } catch (error) {
+    // With a time to wait, the service has answered, but not the provider.
+    if (error instanceof Unreachable && error.seconds && !error.isOften) return { text: t("account.unavailable") };
+    throw error;
+  }
+}

@@ -1,0 +1,89 @@
+/** What the steps of a person's sign-in share. */
+
+import { PasskeyError, supportsPasskeys } from "../../../api/passkeys.js";
+import { ApiError, Unreachable } from "../../../api/requests.js";
+import { html } from "../../../lib/lit-html/lit-html.js";
+import { t } from "../../../texts/sign_in/index.js";
+import { act, leave, show } from "../shell.js";
+
+/** @import { Notice } from "../shell.js" */
+
+const ROLES = /** @type {const} */ ([
+  "member",
+  "welcome_officer",
+  "programme_officer",
+  "study_organiser",
+  "union_leader",
+  "registrar",
+  "chair",
+  "harassment_recipient",
+]);
+
+/** @param {{role: string}} holder */
+export const roleOf = ({ role }) => ROLES.find((each) => each === role) ?? "member";
+
+/** Where the person was heading, if that is on this site. */
+export function nextAddress() {
+  const next = new URLSearchParams(location.search).get("next");
+  // After the origin, a path cannot name another site, whatever it contains.
+  return location.origin + (next && /^\/(?![/\\])/.test(next) ? next : "/");
+}
+
+export const goOn = () => leave(nextAddress());
+
+/**
+ * As `act`. `refusal` gives the sentence for a request that the server refuses.
+ * @param {() => Promise<Notice | void>} action
+ * @param {(error: ApiError) => string} refusal
+ */
+export const run = (action, refusal = () => t("problem.refused")) =>
+  act(action, (error) => {
+    if (error instanceof ApiError) return refusal(error);
+    if (error instanceof PasskeyError) return t(`passkey.${error.reason}`);
+    return t(error instanceof Unreachable && error.isOften ? "problem.too_often" : "problem.no_answer");
+  });
+
+/** Shows another step, and moves the focus to it. @param {() => unknown} view */
+export function showStep(view) {
+  show({ view, notice: null });
+  /** @type {HTMLElement | null} */ (document.querySelector("[autofocus]") ?? document.querySelector("h1"))?.focus();
+}
+
+/** Returns the listener of a form with one field. @param {(value: string) => unknown} use */
+export const onSubmit = (use) => (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
+  event.preventDefault();
+  use(event.target.querySelector("input")?.value.trim() ?? "");
+};
+
+/** @type {(entries: {title: string, about?: string, choose: () => unknown}[]) => unknown} */
+export const choices = (entries) => html`<ul class="roles">
+  ${entries.map(
+    ({ title, about, choose }) =>
+      html`<li><button @click=${choose}><strong>${title}</strong><small>${about}</small></button></li>`,
+  )}
+</ul>`;
+
+export const isOwnDevice = () => localStorage.getItem("own_device") === "true";
+
+export function ownDeviceBox() {
+  const store = (/** @type {Event & {target: HTMLInputElement}} */ event) =>
+    localStorage.setItem("own_device", String(event.target.checked));
+  return html`<label class="tick">
+    <input type="checkbox" .checked=${isOwnDevice()} @change=${store}>
+    <span>${t("device.own")}<small>${t("device.about")}</small></span>
+  </label>`;
+}
+
+/** A passkey works only at the site's own address. Returns the way there, or null if this is it. @param {string} address */
+export function wayToSite(address) {
+  if (location.origin === address) return null;
+  const { host } = new URL(address);
+  return html`<p>${t("site.elsewhere", { host })}</p>
+    <a class="primary" href="${address}/start${location.search}${location.hash}">${t("site.go", { host })}</a>`;
+}
+
+/** The primary button, or the reason why this browser has none. @type {(label: string, use: () => unknown) => unknown} */
+export const passkeyButton = (label, use) =>
+  supportsPasskeys()
+    ? html`<button class="primary" @click=${use}>${label}</button>`
+    : html`<p class="notice">${t("passkey.unsupported")}</p>`;

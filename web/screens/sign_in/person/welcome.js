@@ -1,0 +1,88 @@
+/** The first step: every way to sign in. */
+
+/** @import { Evening } from "../evening.js" */
+import { IS_DEMO } from "../../../api/demo.js";
+import { signInWithPasskey } from "../../../api/passkeys.js";
+import { html, nothing } from "../../../lib/lit-html/lit-html.js";
+import { t } from "../../../texts/sign_in/index.js";
+import { openEvening } from "../evening.js";
+import { notice, placeOf } from "../shell.js";
+import { requestCode } from "./code.js";
+import { leaveForProvider } from "./party_account.js";
+import { goOn, isOwnDevice, onSubmit, ownDeviceBox, passkeyButton, run, showStep, wayToSite } from "./steps.js";
+
+/** @typedef {{site: Access["SignInOptions"], evening: Evening}} Offer */
+
+export const intro = () =>
+  html`<div class="intro"><h1 tabindex="-1">${t("start.headline")}</h1><p class="soft">${t("start.about")}</p></div>`;
+
+/**
+ * @param {Offer} offer
+ * @param {unknown} way One more link among the others.
+ */
+export function welcome(offer, way = nothing) {
+  const { site, evening } = offer;
+  const back = () => welcome(offer, way);
+  return html`<div class="welcome">
+    ${intro()}
+    ${evening ? html`<a class="card" href="/ute"><strong>${t("evening.go_on", { unit: placeOf(evening) })}</strong></a>` : nothing}
+    ${site.has_chair || IS_DEMO ? nothing : setupCard()}
+    ${signInCard(site, back)}
+    <div class="others">
+      <button class="quiet" @click=${() => showStep(() => eveningCode(evening, back))}>${t("evening.have_code")}</button>
+      <a href="/mot-oss">${t("start.curious")}</a>
+      ${way}
+    </div>
+  </div>`;
+}
+
+const setupCard = () => html`<section class="card setup">
+  <h2>${t("setup.title")}</h2>
+  <p>${t("setup.about")}</p>
+  <code>samtal setup</code>
+</section>`;
+
+/** @type {(site: Access["SignInOptions"], back: () => unknown) => unknown} */
+function signInCard({ address, has_party_accounts: hasAccounts }, back) {
+  const usePasskey = () =>
+    run(
+      () => signInWithPasskey(isOwnDevice()).then(goOn),
+      () => t("passkey.refused"),
+    );
+  const useAccount = () => run(() => leaveForProvider(isOwnDevice()));
+  const forPosts = html`${passkeyButton(t("passkey.sign_in"), usePasskey)}
+    ${hasAccounts ? html`<button @click=${useAccount}>${t("account.sign_in")}</button>` : nothing}
+    ${ownDeviceBox()}`;
+  return html`<section class="card sign-in">
+    <div><h2>${t("start.sign_in")}</h2><p class="soft">${t("start.with_post")}</p></div>
+    ${notice()}${wayToSite(address) ?? forPosts}
+    <form class="inline" @submit=${onSubmit((email) => requestCode(email, back))}>
+      <div><h2>${t("code.for_members")}</h2><p class="soft">${t("code.about")}</p></div>
+      <label for="email">${t("code.email")}</label>
+      <input id="email" type="email" required maxlength="254" autocomplete="email">
+      <button>${t("code.send")}</button>
+    </form>
+  </section>`;
+}
+
+/** @type {(evening: Evening, back: () => unknown) => unknown} */
+function eveningCode(evening, back) {
+  /** @param {string} code */
+  const useCode = (code) =>
+    run(
+      () => openEvening(code.replace(/[^a-z0-9]/gi, "").toUpperCase(), evening),
+      () => t("evening.wrong_code"),
+    );
+  return html`<section class="card">
+    <h1>${t("evening.title")}</h1>
+    <p>${t("evening.about")}</p>
+    ${notice()}
+    <form @submit=${onSubmit(useCode)}>
+      <label for="code">${t("code.label")}</label>
+      <input id="code" class="code" required minlength="8" maxlength="12" autocapitalize="characters" autocomplete="off"
+        spellcheck="false" autofocus>
+      <button class="primary">${t("evening.open")}</button>
+    </form>
+    <div class="others"><button class="quiet" @click=${() => showStep(back)}>${t("start.back")}</button></div>
+  </section>`;
+}

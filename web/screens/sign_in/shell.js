@@ -1,0 +1,73 @@
+/** What surrounds every step of signing in. The page shows one view at a time. */
+
+import { mark, organisation } from "../../evening/mark.js";
+import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
+import { language, switchLanguage } from "../../texts/language.js";
+import { t } from "../../texts/start/index.js";
+
+/** @typedef {{text: string, retry?: () => unknown, isGood?: boolean}} Notice */
+
+/** @type {{view: (() => unknown) | null, notice: Notice | null, isBusy: boolean}} */
+const shown = { view: null, notice: null, isBusy: false };
+
+/** @param {Partial<typeof shown>} changes */
+export function show(changes) {
+  const { view, isBusy } = Object.assign(shown, changes);
+  if (!view) return;
+  const page = html`<header><div>
+      ${mark()}
+      <p><strong>Samtal</strong>${organisation?.name ? html`<small>${organisation.name}</small>` : nothing}</p>
+      <button class="quiet" lang=${language === "sv" ? "en" : "sv"} @click=${switchLanguage}>${t("start.language")}</button>
+    </div></header>
+    <main aria-busy=${isBusy}>${view()}</main>`;
+  render(page, document.body);
+}
+
+/** Each view places the notice beside its action. */
+export function notice() {
+  if (!shown.notice) return nothing;
+  const { text, retry, isGood } = shown.notice;
+  return html`<div class="notice row ${isGood ? "good" : ""}">
+    <p role="alert">${text}</p>
+    ${retry ? html`<button type="button" @click=${() => retry()}>${t("start.again")}</button>` : nothing}
+  </div>`;
+}
+
+/**
+ * Runs what a button asks for, and shows the notice that it returns. A second tap meanwhile is ignored.
+ * @param {() => Promise<Notice | void>} action
+ * @param {(error: unknown) => string} explain
+ */
+export async function act(action, explain) {
+  if (shown.isBusy) return;
+  show({ notice: null, isBusy: true });
+  const notice = await action().catch((error) => ({ text: explain(error) }));
+  show({ notice: notice ?? null, isBusy: false });
+  document.querySelector(".notice")?.scrollIntoView({ block: "nearest" });
+}
+
+/** Opens another page. The buttons stay off meanwhile. @type {(address: string) => Promise<never>} */
+export function leave(address) {
+  location.replace(address);
+  return new Promise(() => {});
+}
+
+/** A link that leads nowhere. @type {(title: string, about?: string) => unknown} */
+export const deadEnd = (title, about) => html`<section class="card">
+  <div role="alert"><h1>${title}</h1></div>
+  ${about ? html`<p>${about}</p>` : nothing}
+  <a href="/start">${t("link.other_ways")}</a>
+</section>`;
+
+/** @param {() => unknown} retry */
+export const showOffline = (retry) =>
+  show({
+    view: () => html`<h1>${t("start.title")}</h1>${notice()}`,
+    notice: { text: t("problem.offline"), retry },
+  });
+
+/**
+ * The party is no place, so "i Partiet" would not be Swedish.
+ * @param {{unit: string, unit_name: string}} holder
+ */
+export const placeOf = ({ unit, unit_name: name }) => (unit === "SE" ? t("start.party") : name);

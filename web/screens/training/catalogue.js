@@ -1,0 +1,136 @@
+/** `/courses/catalogue`: the courses that the unit can hold. */
+
+/** @import { Screen, Unit } from "../../types.js" */
+/** @import { Fields, Values } from "../../parts/fields.js" */
+import { getAll, patch, post, put } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { difference, openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { Table } from "../../parts/table.js";
+import { unitName } from "../../parts/unit_name.js";
+import { compareTexts, formatNumber } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { sectionPage } from "./sections.js";
+
+/** @typedef {Training["CourseResponse"]} Course */
+
+const KINDS = /** @type {const} */ ([
+  "member_education",
+  "leader_education",
+  "digital_introduction",
+  "conversation_campaign",
+  "argument_training",
+  "union_political",
+  "study_circle",
+  "social_media",
+  "digital_tools",
+  "academy",
+]);
+
+/** @type {Screen} */
+export default function catalogue({ unit }) {
+  const courses = load(async () =>
+    (await getAll("/training/courses", { query: { unit: unit.code } })).sort((a, b) => compareTexts(a.title, b.title)),
+  );
+  /** @type {Table<Course>} */
+  const table = new Table({
+    label: t("courses.section.catalogue"),
+    key: (each) => each.id ?? "",
+    empty: empty(t("courses.no_course")),
+    columns: [
+      { label: t("invite.which.course"), cell: titleCell, sortBy: (each) => each.title },
+      { label: t("courses.kind"), cell: (each) => t(`courses.kind.${each.kind}`), sortBy: (each) => each.kind },
+      { label: t("courses.owner"), cell: (each) => unitName(each.unit ?? "") },
+      { label: t("courses.grade"), cell: ({ grade }) => grade && formatNumber(grade), isNumber: true },
+      { cell: (each) => (each.unit === unit.code ? changeButton(each, courses) : nothing) },
+    ],
+  });
+  return () => {
+    const all = courses.value;
+    const actions =
+      all && button(t("courses.new_course"), () => create(unit, all), { variant: "primary", icon: "plus" });
+    return sectionPage(
+      { section: "catalogue", unit, actions },
+      card(
+        {},
+        part(courses, (rows) => table.view(rows)),
+      ),
+    );
+  };
+}
+
+/** @param {Course} course */
+const titleCell = ({ title, always_open }) =>
+  html`${title}${always_open ? html`<small class="detail">${t("invite.any_time")}</small>` : nothing}`;
+
+/** @type {(course: Course, courses: {value: Course[] | undefined}) => unknown} */
+const changeButton = (course, { value: all }) =>
+  all && button(t("courses.change"), () => change(course, all), { variant: "tertiary", about: course.title });
+
+/** @type {(fields: Fields, course: Partial<Course>, all: Course[]) => unknown} */
+function courseFields(fields, { id, description, partners, always_open, link, required = [] }, all) {
+  const others = all.filter((each) => each.id !== id).map((each) => ({ value: each.id ?? "", label: each.title }));
+  const linkOptions = {
+    type: "url",
+    value: link,
+    isOptional: true,
+    maxLength: 500,
+    invalid: t("courses.link_invalid"),
+  };
+  const requiredOptions = { values: required, isOptional: true, invalid: t("courses.required_invalid") };
+  return html`
+    ${fields.textarea("description", t("courses.description"), { value: description, isOptional: true, maxLength: 20_000 })}
+    ${fields.input("partners", t("courses.partners"), { value: partners?.join(", "), isOptional: true })}
+    ${fields.checkbox("always_open", t("courses.always_open"), { value: always_open })}
+    ${fields.input("link", t("courses.course_link"), linkOptions)}
+    ${others.length ? fields.choices("required", t("courses.required"), others, requiredOptions) : nothing}`;
+}
+
+/** @param {Values} values */
+const readCourse = (values) => ({
+  title: values.text("title"),
+  description: values.optional("description"),
+  partners: [...new Set(values.text("partners").split(/\s*,\s*/))].filter(Boolean),
+  always_open: values.isTicked("always_open"),
+  link: values.optional("link"),
+});
+
+/** @type {(unit: Unit, all: Course[]) => Promise<unknown>} */
+function create(unit, all) {
+  const id = newId();
+  const kinds = KINDS.map((value) => ({ value, label: t(`courses.kind.${value}`) }));
+  return openForm({
+    title: t("courses.new_course"),
+    fields: (fields) => html`${fields.input("title", t("calls.name"), { maxLength: 200 })}
+      ${fields.select("kind", t("courses.kind"), kinds, { hint: t("courses.kind_hint") })}${courseFields(fields, {}, all)}`,
+    save: async (values) => {
+      const kind = KINDS.find((each) => each === values.text("kind")) ?? KINDS[0];
+      const body = { id, unit: unit.code, kind, required: values.all("required"), ...readCourse(values) };
+      await post("/training/courses", { body });
+      return { done: t("courses.created") };
+    },
+  });
+}
+
+/** @type {(course: Course, all: Course[]) => Promise<unknown>} */
+function change(course, all) {
+  const path = { course_id: course.id ?? "" };
+  const { title, description = null, partners = [], always_open = false, link = null, required = [] } = course;
+  /** @type {(body: Training["CourseChange"], required: string[]) => Promise<unknown>} */
+  const save = async (body, required) => {
+    await put("/training/courses/{course_id}/required", { path, body: { required } });
+    return patch("/training/courses/{course_id}", { path, body });
+  };
+  return openForm({
+    title,
+    fields: (fields) =>
+      html`${fields.input("title", t("calls.name"), { value: title, maxLength: 200 })}${courseFields(fields, course, all)}`,
+    save: async (values) => {
+      const { changes, earlier } = difference({ title, description, partners, always_open, link }, readCourse(values));
+      await save(changes, values.all("required"));
+      return { done: t("courses.changed"), undo: () => save(earlier, required) };
+    },
+  });
+}

@@ -1,0 +1,8 @@
+/** @import { Unit } from "../../types.js" */
+import { get } from "../../api/client.js";
+
+/** Returns how many offers of member education are late, or due within 30 days. @param {Unit} unit */
+export async function count(unit) {
+  const owed = await get("/training/obligations/summary", { query: { unit: unit.code, kind: "member_education" } });
+  return owed.overdue + owed.due_in_30_days;
+}

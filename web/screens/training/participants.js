@@ -1,0 +1,166 @@
+/** A session's participants and waiting list: enrol, withdraw, and record who completed it. */
+
+import { getAll, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, tag } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { act, askAndAct } from "../../parts/notice.js";
+import { pick } from "../../parts/pickers.js";
+import { Table } from "../../parts/table.js";
+import { PURPOSES, withNames } from "../../subjects/courses/names.js";
+/** @import { Session } from "../../subjects/courses/session_form.js" */
+/** @import { Column } from "../../parts/table.js" */
+import { explainEnrolment } from "../../subjects/courses/offers.js";
+import { dayCell, personLink } from "../../subjects/posts/cells.js";
+import { dayOf, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+/** @typedef {Training["ListedEnrolment"] & {name: string | undefined, guestName?: string | undefined}} Participant */
+
+const purpose = PURPOSES.participants;
+const MAX_BATCH = 1000;
+
+/** @param {Session} session */
+export const hasBegun = ({ starts_at, starts_on }) =>
+  starts_at ? Date.parse(starts_at) <= Date.now() : (starts_on ?? "") <= today();
+
+/** @type {(session_id: string, member_id: string, mistake: boolean) => Promise<unknown>} */
+const withdraw = (session_id, member_id, mistake) =>
+  post("/training/sessions/{session_id}/enrolments/{member_id}/withdraw", {
+    path: { session_id, member_id },
+    body: { mistake },
+  });
+
+/** @param {Session} session */
+export async function addParticipant({ id }) {
+  const member = await pick({
+    title: t("courses.add_participant"),
+    label: t("calls.name"),
+    search: async (name) =>
+      name.length < 2 ? null : (await post("/membership/member-list/search", { body: { name }, purpose })).items,
+    name: (hit) => hit.name,
+    about: (hit) => hit.unit_name,
+  });
+  if (!member) return;
+  const asked = Date.now();
+  await act(async () => {
+    const request = { path: { session_id: id }, body: { member_ids: [member.id] } };
+    const [enrolment] = (await post("/training/sessions/{session_id}/enrolments", request)).items;
+    const done = t(enrolment?.state === "waiting" ? "courses.now_waits" : "courses.now_seated", { name: member.name });
+    // An earlier enrolment is not this action's to take back.
+    const isNew = Date.parse(enrolment?.enrolled_at ?? "") > asked - 60_000;
+    return isNew ? { done, undo: () => withdraw(id, member.id, true) } : { done };
+  }, explainEnrolment);
+}
+
+/** A guest from another unit has no page here, and only their own unit withdraws them. @param {Participant} participant */
+const nameOf = ({ name, guestName, number }) => name ?? guestName ?? t("courses.unnamed", { number });
+
+/** @type {(session: Session, participant: Participant) => Promise<void>} */
+function askToWithdraw(session, participant) {
+  const name = nameOf(participant);
+  const isReplaced = participant.state === "enrolled" && session.waiting > 0;
+  const question = {
+    title: t("courses.withdraw_title", { name }),
+    consequence: t(isReplaced ? "courses.withdraw_replaced" : "courses.withdraw_about"),
+    action: t("courses.withdraw"),
+  };
+  return askAndAct(question, async () => {
+    await withdraw(session.id, participant.member_id ?? "", false);
+    return { done: t("courses.withdrawn", { name }) };
+  });
+}
+
+/** @param {string} completion_id */
+const voidCompletion = (completion_id) =>
+  post("/training/completions/{completion_id}/void", { path: { completion_id }, body: {} });
+
+/** @type {(session: Session, participants: Participant[]) => Promise<import("../../parts/notice.js").Outcome>} */
+async function complete({ id: session_id, starts_on, ends_at }, participants) {
+  const lastDay = ends_at ? dayOf(ends_at) : (starts_on ?? today());
+  const [completed_on = lastDay] = [lastDay, today()].sort();
+  const items = participants.map(({ member_id }) => ({
+    id: newId(),
+    member_id: member_id ?? "",
+    session_id,
+    completed_on,
+  }));
+  const { results } = await post("/training/completions/batch", { body: { items } });
+  const saved = items.filter((_, index) => results[index]?.status !== "rejected");
+  const refused = items.length - saved.length;
+  const done = [
+    t("courses.completed", { count: saved.length }),
+    refused && t("courses.not_completed", { count: refused }),
+  ];
+  const undo = async () => {
+    for (const { id } of saved) await voidCompletion(id);
+  };
+  return { done: done.filter(Boolean).join(" "), undo };
+}
+
+/** @type {(session: Session, participant: Participant) => unknown} */
+function rowButtons(session, participant) {
+  const { member_id, completion_id, state, name } = participant;
+  if (!member_id) return nothing;
+  const look = /** @type {const} */ ({ variant: "tertiary", about: nameOf(participant) });
+  if (completion_id) {
+    const takeBack = async () => {
+      await voidCompletion(completion_id);
+      return { done: t("courses.voided", { name: look.about }), undo: () => complete(session, [participant]) };
+    };
+    return button(t("courses.void"), () => act(takeBack), look);
+  }
+  const canComplete = state === "enrolled" && hasBegun(session);
+  return html`
+    ${canComplete ? button(t("courses.complete"), () => act(() => complete(session, [participant])), { ...look, icon: "check" }) : nothing}
+    ${name === undefined ? nothing : button(t("courses.withdraw"), () => askToWithdraw(session, participant), look)}`;
+}
+
+/** @type {(state: "enrolled" | "waiting", latest: () => Session) => Table<Participant>} */
+function newTable(state, latest) {
+  /** @type {Column<Participant>[]} */
+  const columns = [
+    {
+      label: t("calls.name"),
+      cell: (each) => html`${each.name ? personLink(each.member_id ?? "", each.name) : nameOf(each)}
+        ${each.completion_id ? tag(t("courses.has_completed"), "success") : nothing}`,
+    },
+    { label: t("courses.enrolled_on"), cell: (each) => dayCell(each.enrolled_at) },
+    { cell: (each) => rowButtons(latest(), each) },
+  ];
+  const key = (/** @type {Participant} */ each) => String(each.number);
+  return new Table({ label: t(`courses.list.${state}`), key, columns, empty: empty(t("courses.no_participants")) });
+}
+
+/**
+ * Starts to load a session's participants, and returns the function that draws them.
+ * @param {Session} first
+ * @returns {(session: Session) => unknown}
+ */
+export function participantCards(first) {
+  let session = first;
+  const participants = load(async () => {
+    const all = await getAll("/training/sessions/{session_id}/enrolments", { path: { session_id: first.id } });
+    const current = all.filter(({ state }) => state !== "withdrawn");
+    const rows = await withNames(current, purpose);
+    const unnamed = rows.filter(({ name }) => name === undefined);
+    const guests = new Map((await withNames(unnamed, purpose, first.id)).map(({ number, name }) => [number, name]));
+    return rows.map((row) => ({ ...row, guestName: guests.get(row.number) }));
+  });
+  const [seats, queue] = [newTable("enrolled", () => session), newTable("waiting", () => session)];
+  return (latest) => {
+    session = latest;
+    return part(participants, (all) => {
+      const [seated = [], waiting = []] = ["enrolled", "waiting"].map((state) =>
+        all.filter((each) => each.state === state),
+      );
+      const left = seated.filter((each) => each.member_id && !each.completion_id).slice(0, MAX_BATCH);
+      const completeAll = button(t("courses.complete_all"), () => act(() => complete(session, left)));
+      const actions = hasBegun(session) && left.length > 1 && completeAll;
+      const queueView = html`<p class="soft">${t("courses.queue_about")}</p>${queue.view(waiting)}`;
+      return html`${card({ title: t("courses.list.enrolled"), actions }, seats.view(seated))}
+        ${waiting.length ? card({ title: t("courses.list.waiting") }, queueView) : nothing}`;
+    });
+  };
+}

@@ -1,0 +1,103 @@
+/** `/courses/sessions/{id}`: one session, with its participants. */
+
+/** @import { Screen } from "../../types.js" */
+/** @import { Session } from "../../subjects/courses/session_form.js" */
+import { download, get, post } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, facts, page } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { unitName } from "../../parts/unit_name.js";
+import { changeSession } from "../../subjects/courses/session_form.js";
+import { whenOf } from "../../subjects/courses/words.js";
+import { dayOf, formatInstant, formatNumber, formatTime } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { addParticipant, participantCards } from "./participants.js";
+
+const REASONS = /** @type {const} */ (["too_few", "illness", "weather", "premises", "moved", "other"]);
+
+/** @type {Screen} */
+export default function sessionScreen({ path }) {
+  const session_id = path.id ?? "";
+  const session = load(async () => ({
+    ...(await get("/training/sessions/{session_id}", { path: { session_id } })),
+    id: session_id,
+  }));
+  /** @type {ReturnType<typeof participantCards> | undefined} */
+  let participants;
+  /** @param {Session} shown */
+  const content = (shown) => {
+    if (shown.cancel_reason) {
+      const reason = t(`courses.reason.${shown.cancel_reason}`);
+      return html`<p class="ds-alert" data-color="warning">${t("courses.cancelled_because", { reason })}</p>${card({}, details(shown))}`;
+    }
+    participants ??= participantCards(shown);
+    return html`${card({}, html`<div class="stack">${details(shown)}${moreButtons(shown)}</div>`)}${participants(shown)}`;
+  };
+  return () => {
+    const shown = session.value;
+    const add =
+      shown?.status === "planned" &&
+      button(t("courses.add_participant"), () => addParticipant(shown), { variant: "primary", icon: "plus" });
+    const back = { label: t("courses.section.sessions"), address: addressOf("/courses/sessions") };
+    const heading = { title: shown?.title ?? t("courses.session"), subtitle: shown && unitName(shown.unit) };
+    return page({ ...heading, back, actions: add }, part(session, content));
+  };
+}
+
+/** @param {Session} session */
+function timesOf(session) {
+  const { starts_on, ends_at } = session;
+  if (!ends_at) return whenOf(session);
+  return `${whenOf(session)}–${dayOf(ends_at) === starts_on ? formatTime(ends_at) : formatInstant(ends_at)}`;
+}
+
+/** @param {Session} session */
+function details(session) {
+  const { mode, address, place, link, capacity, enrolled, open, grade, reviews } = session;
+  const seats = capacity ? t("goals.part_of", { part: enrolled, whole: capacity }) : formatNumber(enrolled);
+  return facts([
+    [t("courses.when"), timesOf(session)],
+    [t("courses.where"), [t(`courses.mode.${mode}`), address, place && unitName(place)].filter(Boolean).join(", ")],
+    [t("courses.link"), link && html`<a class="anywhere" href=${link} rel="noreferrer">${link}</a>`],
+    [t("courses.list.enrolled"), seats],
+    [t("courses.open_to"), t(open ? "courses.open_to_all" : "courses.open_to_own")],
+    [t("courses.grade"), grade && t("courses.mean_grade", { grade: formatNumber(grade), reviews: reviews ?? 0 })],
+  ]);
+}
+
+/** @param {Session} session */
+function moreButtons(session) {
+  const { id, kind, completed, ends_at } = session;
+  const isOver = Date.parse(ends_at ?? "") < Date.now();
+  const saveCalendar = async () => {
+    await download("/training/sessions/{session_id}/calendar.ics", { path: { session_id: id } }, "kurs.ics");
+    return { done: t("goals.downloaded") };
+  };
+  const isOwed = kind === "member_education" || kind === "leader_education" || kind === "digital_introduction";
+  const invite = isOwed ? addressOf("/courses", { kind }) : addressOf("/members");
+  return html`<div class="buttons">
+    ${completed || isOver ? nothing : button(t("courses.choose_invited"), invite, { icon: "mail" })}
+    ${button(t("courses.change"), () => changeSession(session), { icon: "pencil" })}
+    ${button(t("courses.calendar"), () => act(saveCalendar), { variant: "tertiary", icon: "download" })}
+    ${completed ? nothing : button(t("courses.cancel"), () => cancel(id), { variant: "tertiary", isDestructive: true })}
+  </div>`;
+}
+
+/** @param {string} session_id */
+function cancel(session_id) {
+  const reasons = REASONS.map((value) => ({ value, label: t(`courses.reason.${value}`) }));
+  return openForm({
+    title: t("courses.cancel"),
+    submit: t("courses.cancel"),
+    fields: (fields) =>
+      html`<p>${t("courses.cancel_about")}</p>${fields.choices("reason", t("courses.reason"), reasons)}`,
+    save: async (values) => {
+      const reason = REASONS.find((each) => each === values.text("reason")) ?? "other";
+      await post("/training/sessions/{session_id}/cancel", { path: { session_id }, body: { reason } });
+      return { done: t("courses.cancelled") };
+    },
+  });
+}

@@ -1,0 +1,108 @@
+/** An area with doors to knock on. By default the server gets numbers, and in others each door. */
+
+import { ApiError, newId, sendSigned } from "../../api/requests.js";
+import { html, nothing } from "../../lib/lit-html/lit-html.js";
+import { t } from "../../texts/volunteer/index.js";
+import { keepSession, sendNow } from "./sender.js";
+
+/** @import { Area, Outcome, Session, Tally, Visit } from "../../evening/types.js" */
+
+/** @type {Outcome[]} */
+const OUTCOMES = ["conversation", "no_answer", "return_later", "declined"];
+const LONGEST_MS = 12 * 3600_000;
+
+/**
+ * The area that the volunteer has, or the next free one of the unit.
+ * @param {Session} session
+ */
+export async function getArea({ unit, activity_id, subject, until, difference }) {
+  const held = await readHeld();
+  if (held) return held;
+  const end = new Date(Math.min(Date.parse(until), Date.now() + difference + LONGEST_MS));
+  const place = activity_id ? { activity_id } : { unit };
+  /** @type {Campaign["HandOutRequest"]} */
+  const body = { id: newId(), ...place, assignee: subject, until: end.toISOString() };
+  await sendSigned(keepSession, "/campaign/areas/hand-out", body);
+  return readHeld();
+}
+
+/** @returns {Promise<Area | null>} */
+async function readHeld() {
+  /** @type {Campaign["HeldAreaPage"]} */
+  const { items } = await sendSigned(keepSession, "/campaign/areas/held");
+  // Doors that nobody has listed can't be shown, so their areas are for other tools.
+  const held = items.find((area) => area.mode === "tally" || area.entrances.length);
+  if (!held) return null;
+  const { campaign, round, ...rest } = held;
+  const area = { ...rest, advice: campaign?.text };
+  if (area.mode === "tally") return { ...area, doors: 0, open: [], later: [] };
+  const { doorsLeft } = await import("./stairwell.js");
+  const left = doorsLeft(held);
+  return { ...area, ...left, doors: left.households - left.open.length };
+}
+
+/**
+ * Whether the volunteer is done with the area. They may not get it back.
+ * @param {Area} area
+ */
+export function isDone({ doors, households }) {
+  const count = households - doors;
+  return count <= 0 || confirm(t("area.doors_left", { count }));
+}
+
+/**
+ * Gives the area back. The next volunteer gets it if doors are left.
+ * @param {Area} area
+ */
+export async function releaseArea({ area_id, assignment_id, mode, doors, households }) {
+  /** @param {Campaign["ReleaseRequest"]} body */
+  const release = (body) => sendSigned(keepSession, `/campaign/areas/${area_id}/release`, body);
+  // An area is done only if the server has a door of it.
+  await sendNow();
+  try {
+    await release({ assignment_id, reason: mode === "visits" && doors < households ? "unfinished" : "done" });
+  } catch (error) {
+    if (!(error instanceof ApiError && error.errors.reason)) throw error;
+    await release({ assignment_id, reason: "unfinished" });
+  }
+}
+
+/** @type {(area: Area, outcome: Outcome, household: string, visited_at: string) => Visit} */
+export const visitReport = ({ area_id, assignment_id, unit }, outcome, household, visited_at) => ({
+  area_id,
+  unit,
+  body: { area_id, assignment_id, household, visited_at, outcome },
+});
+
+/** @type {(area: Area, outcome: Outcome, on: string) => Tally} */
+export const tallyReport = ({ area_id, assignment_id, unit }, outcome, on) => ({
+  area_id,
+  unit,
+  body: { assignment_id, on, conversation: 0, no_answer: 0, return_later: 0, declined: 0, [outcome]: 1 },
+});
+
+/**
+ * Where each door is reported, the stairwell shows the addresses.
+ * @param {Area} area
+ */
+const addresses = ({ entrances }) => html`<ul class="addresses" aria-label=${t("area.addresses")}>
+  ${entrances.map(({ label }) => html`<li>${label}</li>`)}
+</ul>`;
+
+/** @param {Area} area */
+export const areaProgress = (area) => html`
+  <div class="area">
+    <h2>${area.name}</h2>
+    <span id="doors">${t("area.progress", { doors: area.doors, households: area.households })}</span>
+    <progress aria-labelledby="doors" max=${area.households} value=${area.doors}></progress>
+  </div>
+  ${area.mode === "tally" && area.entrances.length ? addresses(area) : nothing}
+  ${area.advice ? html`<details><summary>${t("area.advice")}</summary><p>${area.advice}</p></details>` : nothing}`;
+
+/** @param {(outcome: Outcome) => void} onOutcome */
+export const outcomeButtons = (onOutcome) => html`<div class="outcomes">
+  ${OUTCOMES.map(
+    (outcome) => html`<button class=${outcome === "conversation" ? "primary" : ""} @click=${() => onOutcome(outcome)}
+      >${t(`outcome.${outcome}`)}</button>`,
+  )}
+</div>`;

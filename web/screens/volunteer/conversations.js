@@ -1,0 +1,133 @@
+/** The form for conversations, and what can follow one at a door: its topics, and a code for the person. */
+
+import { html, nothing } from "../../lib/lit-html/lit-html.js";
+import { language } from "../../texts/language.js";
+import { t } from "../../texts/volunteer/index.js";
+
+/** @import { Area, Arena, Last } from "../../evening/types.js" */
+
+/** @type {Arena[]} */
+const ARENAS = ["door", "workplace", "neighbourhood", "own_network", "phone", "online", "member_activity"];
+const MAX_COUNT = 300;
+
+/**
+ * After a conversation: topics to choose, and the code to show. The code is an entry in the history, so Back closes it.
+ * @param {{last: Last | null, area: Area, unit: string}} shown
+ * @param {(topic: string) => void} onTopic
+ * @param {() => void} redraw
+ */
+export function afterConversation({ last, area, unit }, onTopic, redraw) {
+  if (!last?.count) return nothing;
+  const [id] = last.ids;
+  const showCode = () => {
+    if (history.state !== id) history.pushState(id, "");
+    redraw();
+  };
+  return html`<div class="more">
+      <button @click=${showCode}>${t("after.wants_more")}</button>
+      ${area.topics.length ? topicPicker(area.topics, last.topics, onTopic) : nothing}
+    </div>
+    ${history.state === id ? code(`${location.origin}/mot-oss/${unit}#c=${id}`) : nothing}`;
+}
+
+/**
+ * Choosing a topic again takes it back. The first option shows what is chosen.
+ * @param {string[]} topics
+ * @param {string[]} chosen
+ * @param {(topic: string) => void} onTopic
+ */
+function topicPicker(topics, chosen, onTopic) {
+  /** @param {{target: HTMLSelectElement}} event */
+  const choose = ({ target }) => {
+    const topic = target.value;
+    target.value = "";
+    onTopic(topic);
+  };
+  // The server sorts the Swedish words.
+  const sorted = language === "sv" ? topics : [...topics].sort();
+  return html`<select aria-label=${t("after.topic")} @change=${choose}>
+    <option value="">${chosen.join(", ") || t("after.topic")}</option>
+    ${sorted.map((topic) => html`<option value=${topic}>${chosen.includes(topic) ? "✓ " : ""}${topic}</option>`)}
+  </select>`;
+}
+
+/**
+ * The code fills the screen. The phone draws it, so that it also works offline.
+ * @param {string} address
+ */
+function code(address) {
+  drawCode(address);
+  return html`<dialog aria-label=${t("after.wants_more")} @close=${() => history.state && history.back()}>
+    <form method="dialog">
+      <p>${t("after.scan")}</p>
+      <canvas role="img" aria-label=${t("after.wants_more")}></canvas>
+      <button>${t("after.close")}</button>
+    </form>
+  </dialog>`;
+}
+
+/**
+ * Draws the code and opens its dialog, unless the reader has gone back since.
+ * @param {string} address
+ */
+async function drawCode(address) {
+  const { generate } = await import("../../lib/lean-qr/nano.mjs");
+  const canvas = document.querySelector("canvas");
+  if (!canvas) return;
+  generate(address).toCanvas(canvas, { on: [0, 0, 0], off: [255, 255, 255, 255] });
+  const dialog = canvas.closest("dialog");
+  if (!dialog?.open) dialog?.showModal();
+}
+
+/**
+ * @param {{arena: Arena, count: number}} form what the reader has chosen, which this changes
+ * @param {unknown} last the line about the last report
+ * @param {() => void} onSave
+ * @param {() => void} redraw
+ */
+export function reportForm(form, last, onSave, redraw) {
+  const { arena, count } = form;
+  /** @param {number} value */
+  const setCount = (value) => {
+    form.count = Math.min(Math.max(1, Math.trunc(value)), MAX_COUNT);
+    redraw();
+  };
+  /** @param {{target: HTMLSelectElement}} event */
+  const setArena = ({ target }) => Object.assign(form, { arena: ARENAS[target.selectedIndex] });
+  /** @param {SubmitEvent} event */
+  const submit = (event) => {
+    event.preventDefault();
+    onSave();
+  };
+  return html`<form @submit=${submit}>
+    <div class="card">
+      <div class="field">
+        <label for="arena">${t("form.where")}</label>
+        <select id="arena" @change=${setArena}>
+          ${ARENAS.map((each) => html`<option value=${each} .selected=${each === arena}>${t(`arena.${each}`)}</option>`)}
+        </select>
+      </div>
+      ${countField(count, setCount)}
+    </div>
+    <div class="thumb">
+      <p class="last" role="status">${last}</p>
+      <button class="primary">${t("form.save", { count })}</button>
+    </div>
+  </form>`;
+}
+
+/**
+ * @param {number} count
+ * @param {(count: number) => void} setCount
+ */
+const countField = (count, setCount) => html`<div class="field">
+  <label for="count">${t("form.how_many")}</label>
+  <div class="row">
+    <button type="button" aria-label=${t("form.fewer")} ?disabled=${count <= 1}
+      @click=${() => setCount(count - 1)}>−</button>
+    <input id="count" type="number" inputmode="numeric" min="1" max=${MAX_COUNT} required .value=${String(count)}
+      @change=${(/** @type {{target: HTMLInputElement}} */ event) => setCount(event.target.valueAsNumber || 1)}>
+    <button type="button" aria-label=${t("form.more")} ?disabled=${count >= MAX_COUNT}
+      @click=${() => setCount(count + 1)}>+</button>
+  </div>
+</div>`;

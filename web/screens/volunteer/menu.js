@@ -1,0 +1,47 @@
+/** The page's header, with a menu for what a volunteer seldom needs. */
+
+import { IS_DEMO } from "../../api/demo.js";
+import { send } from "../../api/requests.js";
+import { mark } from "../../evening/mark.js";
+import { deleteAll, readQueue } from "../../evening/queue.js";
+import { formatEnd } from "../../evening/time.js";
+import { html, nothing } from "../../lib/lit-html/lit-html.js";
+import { phoneCode } from "../../parts/phone_code.js";
+import { language, switchLanguage } from "../../texts/language.js";
+import { t } from "../../texts/volunteer/index.js";
+
+/** @import { Session } from "../../evening/types.js" */
+
+async function signOut() {
+  const count = (await readQueue()).filter((entry) => !entry.problem).length;
+  if (count && !confirm(t("menu.sign_out_anyway", { count }))) return;
+  await send("/access/leave", {});
+  await deleteAll();
+  location.replace("/start");
+}
+
+async function describeCode() {
+  /** @type {Access["CodeResponse"]} */
+  const { code } = await send("/access/codes", {});
+  return t("menu.code", { address: location.host, code: code.replace(/^(.{4})/, "$1 ") });
+}
+
+const demoBar = () => html`<p class="demo"><b>Demo</b><a href="/start?again">${t("menu.switch_role")}</a></p>`;
+
+/**
+ * @param {Session} session
+ * @param {boolean} isEnded
+ * @param {(request: () => Promise<unknown>) => void} ask runs what needs coverage, and shows the text that it returns
+ */
+export const header = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBar() : nothing}<div>
+  ${mark()}
+  <p><strong>${session.unit_name}</strong>
+    <small>${isEnded ? t("page.ended") : t("page.until", { end: formatEnd(session.until) })}</small></p>
+  <button class="quiet" popovertarget="menu">${t("menu.title")}</button>
+  <div id="menu" class="card" popover>
+    <p>${t("menu.phone", { code: phoneCode(session.subject) })}</p>
+    <button lang=${language === "sv" ? "en" : "sv"} @click=${switchLanguage}>${t("menu.language")}</button>
+    <button popovertarget="menu" @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>
+    <button popovertarget="menu" @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>
+  </div>
+</div></header>`;

@@ -1,0 +1,177 @@
+/** The page of volunteers who are out: it logs conversations, online and offline. */
+
+import { ApiError } from "../../api/requests.js";
+import { refreshMark } from "../../evening/mark.js";
+import { deleteAll, isConversation, readQueue, readState } from "../../evening/queue.js";
+import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
+import { t } from "../../texts/volunteer/index.js";
+import { areaProgress, isDone, outcomeButtons } from "./area.js";
+import { afterConversation, reportForm } from "./conversations.js";
+import { header } from "./menu.js";
+import { notices, queueState, refusedReports, unreachable, withdrawn } from "./notices.js";
+import { start, status } from "./sender.js";
+import * as day from "./today.js";
+
+/** @import { Area, Conversation, Entry, Queued, Session } from "../../evening/types.js" */
+
+const DOUBLE_TAP_MS = 400;
+const FORGET_AFTER_MS = 30 * 24 * 3600_000;
+
+const form = { arena: day.today.arena ?? "door", count: 1, isElsewhere: false };
+/** @type {Entry[]} */
+let waiting = [];
+let savedAt = 0;
+/** The page's answer to the last tap. */
+let hint = "";
+
+/** @param {Session} session */
+const isEnded = (session) => day.now() >= Date.parse(session.until);
+
+async function redraw() {
+  waiting = await readQueue();
+  if (!status.session && status.access === "closed") location.replace("/start");
+  else render(page(), document.body);
+}
+
+/**
+ * Runs an action, and shows the text that it returns, if any.
+ * @param {() => unknown} action
+ */
+async function act(action) {
+  hint = "";
+  const result = await action();
+  if (typeof result === "string") hint = result;
+  await redraw();
+}
+
+/**
+ * As `act`, for what needs coverage.
+ * @param {() => Promise<unknown>} request
+ */
+const ask = (request) => act(() => request().catch(explain));
+
+/** @param {unknown} error */
+function explain(error) {
+  if (error instanceof ApiError && error.errors.assignee) return t("area.limit");
+  return t(error instanceof ApiError && error.status === 409 ? "area.none_free" : "page.no_coverage");
+}
+
+/**
+ * Saves a report, unless this tap follows the last one so soon that the volunteer did not mean it.
+ * @param {() => Promise<void>} save
+ */
+async function report(save) {
+  if (Date.now() - savedAt < DOUBLE_TAP_MS) return;
+  savedAt = Date.now();
+  await act(save);
+  document.querySelector("[aria-current=true]")?.scrollIntoView({ block: "nearest" });
+}
+
+/**
+ * Puts a refused report back into the form.
+ * @param {Queued<Conversation>} refused
+ */
+function correct(refused) {
+  Object.assign(form, { isElsewhere: true, arena: refused.body.arena, count: refused.body.count });
+  act(() => day.removeRefused(refused));
+}
+
+function switchPlace() {
+  form.isElsewhere = !form.isElsewhere;
+  redraw();
+}
+
+function page() {
+  const { session, access, refusal } = status;
+  if (access === "withdrawn") return withdrawn();
+  if (!session) return status.isOnline ? nothing : unreachable();
+  const unsent = waiting.filter((entry) => !entry.problem);
+  const refused = waiting.filter(isConversation).filter((entry) => entry.problem);
+  const count = Math.max(0, day.countToday() - day.countRefused(refused));
+  return html`${header(session, isEnded(session), ask)}
+    <main>
+      <div class="row today"><h1>${t("page.today", { count })}</h1>${queueState(unsent)}</div>
+      <p class="hint" role="status">${refusal ? t(`refusal.${refusal}`) : hint || nothing}</p>
+      ${notices(unsent, isEnded(session))}
+      ${refusedReports(refused, correct, (entry) => act(() => day.removeRefused(entry)))}
+      ${isEnded(session) || access === "closed" ? nothing : reports(session)}
+    </main>`;
+}
+
+/**
+ * The doors of the area, or the form for conversations elsewhere.
+ * @param {Session} session
+ */
+function reports(session) {
+  const area = day.heldArea();
+  if (area && !form.isElsewhere) return doors(area, session);
+  const save = () => {
+    const { arena, count } = form;
+    form.count = 1;
+    return day.saveElsewhere(session.unit, arena, count);
+  };
+  const toArea = area
+    ? html`<button @click=${switchPlace}>${t("area.back", { area: area.name })}</button>`
+    : html`<button @click=${() => ask(() => day.beginArea(session))}>${t("area.get")}</button>`;
+  return html`${toArea}${reportForm(form, lastReport(), () => report(save), redraw)}`;
+}
+
+/**
+ * @param {Area} area
+ * @param {Session} session
+ */
+function doors(area, { unit }) {
+  const entrance = () =>
+    day.stairwell.entrance(
+      area,
+      (door) => day.selectDoor(door).then(redraw),
+      (floor) => report(() => day.saveDoors(floor, "no_answer")),
+    );
+  const hasDoor = area.mode === "tally" || day.stairwell.selectedDoor(area);
+  return html`<div class="card">${areaProgress(area)} ${area.mode === "visits" ? entrance() : nothing}</div>
+    <div class="row others">
+      <button class="quiet" @click=${switchPlace}>${t("area.elsewhere")}</button>
+      <button class="quiet" @click=${() => isDone(area) && ask(() => day.endArea(area))}>${t("area.done")}</button>
+    </div>
+    <div class="thumb">
+      ${afterConversation({ last: day.today.last, area, unit }, (topic) => act(() => day.chooseTopic(topic)), redraw)}
+      <p class="last" role="status">${lastReport()}</p>
+      ${hasDoor ? outcomeButtons((outcome) => report(() => day.saveDoor(outcome))) : nothing}
+    </div>`;
+}
+
+function lastReport() {
+  const { last } = day.today;
+  if (!last) return nothing;
+  return html`<span>${t("page.saved", { what: last.what.join(" – ") })}</span>
+    <button type="button" class="quiet" @click=${() => act(day.undo)}>${t("page.undo")}</button>`;
+}
+
+async function prepareOffline() {
+  const { installWorker, persistStorage } = await import("../../evening/offline.js");
+  await Promise.all([installWorker(), persistStorage()]);
+}
+
+// A new version of the page begins at once: nothing is lost, since every report is stored.
+// A withdrawn phone loses its worker too, but must not load while the browser deletes its storage.
+const workers = navigator.serviceWorker;
+if (workers?.controller) workers.addEventListener("controllerchange", () => workers.controller && location.reload());
+document.title = `${t("page.title")} – Samtal`;
+document.body.replaceChildren();
+status.session = (await readState("session")) ?? null;
+if ((status.session?.seen_at ?? Infinity) < Date.now() - FORGET_AFTER_MS) {
+  await deleteAll();
+  location.replace("/start");
+}
+await redraw();
+addEventListener("popstate", redraw);
+// The time may end while the page is open.
+setInterval(redraw, 60_000);
+await start(redraw);
+if (status.access === "open" && status.session && !isEnded(status.session)) {
+  await day.beginFirstArea(status.session);
+  await redraw();
+}
+// A phone whose access was withdrawn stores nothing.
+if (status.access !== "withdrawn") prepareOffline().catch(() => {});
+if (status.access === "open") await refreshMark().then(redraw);

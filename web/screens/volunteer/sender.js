@@ -1,0 +1,85 @@
+/** Sends the queue whenever that may succeed, and knows what hinders it. */
+
+import { ApiError, isAboutSession, renewToken, Unreachable } from "../../api/requests.js";
+import { sendQueue } from "../../evening/deliveries.js";
+import { deleteAll, readQueue, saveState } from "../../evening/queue.js";
+
+/** @import { Refusal, Session } from "../../evening/types.js" */
+
+const AFTER_TAP_SECONDS = 5;
+/** After a conversation, the volunteer may add topics. A report that was sent never changes. */
+const AFTER_CONVERSATION_SECONDS = 30;
+const MAX_WAIT_SECONDS = 60;
+
+/**
+ * @typedef {object} Status
+ * @property {Session | null} session
+ * @property {"unknown" | "open" | "closed" | "withdrawn"} access unknown until the server has answered
+ * @property {boolean} isOnline
+ * @property {Refusal | null} refusal why the last report at a door was refused
+ * @property {string | null} returned the assignment that had ended then
+ */
+
+/** @type {Status} */
+export const status = { session: null, access: "unknown", isOnline: true, refusal: null, returned: null };
+
+let onChange = () => {};
+let timer = 0;
+let failures = 0;
+
+/**
+ * Sends now, and again after taps, with coverage, when the page comes to the front, and every minute.
+ * @param {() => void} redraw
+ */
+export function start(redraw) {
+  onChange = redraw;
+  addEventListener("online", sendNow);
+  document.addEventListener("visibilitychange", () => document.hidden || sendNow());
+  return sendNow();
+}
+
+export const sendSoon = (canChange = false) => schedule(canChange ? AFTER_CONVERSATION_SECONDS : AFTER_TAP_SECONDS);
+
+/** @param {number} seconds */
+function schedule(seconds) {
+  clearTimeout(timer);
+  timer = setTimeout(sendNow, seconds * 1000);
+}
+
+export async function sendNow() {
+  clearTimeout(timer);
+  let wait = MAX_WAIT_SECONDS;
+  try {
+    if (status.access === "unknown") await keepSession(await renewToken());
+    await sendQueue(keepSession, (refusal, returned = status.returned) => Object.assign(status, { refusal, returned }));
+    failures = 0;
+    status.isOnline = true;
+  } catch (error) {
+    failures += 1;
+    wait = Math.max(error instanceof Unreachable ? error.seconds : 0, Math.min(2 ** failures, MAX_WAIT_SECONDS));
+    await handle(error);
+  }
+  if ((await readQueue()).some((entry) => !entry.problem)) schedule(wait);
+  onChange();
+}
+
+/**
+ * Keeps what the server says about this device's session.
+ * @param {Access["TokenResponse"]} response
+ */
+export async function keepSession({ token, now, ...session }) {
+  status.access = "open";
+  status.session = { ...session, difference: Date.parse(now) - Date.now(), seen_at: Date.now() };
+  await saveState("session", status.session);
+}
+
+/** @param {unknown} error */
+async function handle(error) {
+  status.isOnline = error instanceof ApiError;
+  if (isAboutSession(error, 401)) status.access = "closed";
+  if (isAboutSession(error, 403)) {
+    status.access = "withdrawn";
+    // The browser may be deleting the same: the server asks it to.
+    await deleteAll().catch(() => {});
+  }
+}

@@ -1,0 +1,122 @@
+/** The doors of an entrance, floor by floor, where each door is reported. The phone keeps no names. */
+
+import { html, nothing } from "../../lib/lit-html/lit-html.js";
+import { t } from "../../texts/volunteer/index.js";
+
+/**
+ * @import { Area, Outcome } from "../../evening/types.js"
+ * @typedef {(door: string) => void} OnSelect
+ */
+
+/**
+ * `2.3.1` is the first door on the third floor of the second entrance.
+ * @param {string} door
+ */
+const partsOf = (door) => door.split(".").map(Number);
+/** @param {string} door */
+const placeOf = (door) => partsOf(door).reduce((sum, part) => sum * 100 + part, 0);
+/** @param {string} door */
+const floorOf = (door) => Math.floor(placeOf(door) / 100);
+/** @param {number} length */
+const range = (length) => Array.from({ length }, (_, index) => index + 1);
+
+/**
+ * The doors on each floor of an entrance. A floor can have none.
+ * @param {Campaign["Entrance"]} entrance
+ * @param {number} number
+ */
+const floorsOf = ({ floors, doors, doors_by_floor }, number) =>
+  range(floors).map((floor) =>
+    range(doors_by_floor?.[floor - 1] ?? doors ?? 0).map((door) => `${number}.${floor}.${door}`),
+  );
+
+/**
+ * The number of doors, and of the next ones that the server lists: those nobody has visited in this round, and
+ * those to come back to. Other tools may have listed households that are no door of an entrance.
+ * @param {Campaign["HeldAreaResponse"]} held
+ */
+export function doorsLeft({ doors, round, entrances }) {
+  const all = new Set(entrances.flatMap((entrance, index) => floorsOf(entrance, index + 1).flat()));
+  const listed = doors.filter((door) => all.has(door.household));
+  return {
+    households: all.size,
+    open: listed.filter((door) => door.round !== round).map((door) => door.household),
+    later: listed.filter((door) => door.round === round).map((door) => door.household),
+  };
+}
+
+/** @type {(area: Area) => string | undefined} */
+export const selectedDoor = ({ selected, open, later }) => selected ?? open[0] ?? later[0];
+
+/**
+ * The area after an outcome at these doors. The next one is selected.
+ * @param {Area} area
+ * @param {string[]} doors
+ * @param {Outcome} outcome
+ */
+export function leaveDoors(area, doors, outcome) {
+  const open = area.open.filter((door) => !doors.includes(door));
+  const later = [...area.later.filter((door) => !doors.includes(door)), ...(outcome === "return_later" ? doors : [])];
+  const selected = open.find((door) => placeOf(door) > placeOf(doors[doors.length - 1]));
+  return { ...area, open, later, selected, doors: area.doors + area.open.length - open.length };
+}
+
+/** @param {string} door */
+export function describeDoor(door) {
+  const [, floor, number] = partsOf(door);
+  return t("stairwell.door", { floor, door: number });
+}
+
+/**
+ * The entrance of the selected door.
+ * @param {Area} area
+ * @param {OnSelect} onSelect
+ * @param {(doors: string[]) => void} onFloorDone gets all open doors of a floor
+ */
+export function entrance(area, onSelect, onFloorDone) {
+  const selected = selectedDoor(area);
+  if (!selected) return html`<p role="status">${t("stairwell.all_done")}</p>`;
+  const [number, floor] = partsOf(selected);
+  const { label } = area.entrances[number - 1];
+  const floors = floorsOf(area.entrances[number - 1], number).filter((doors) => doors.length);
+  const openOnFloor = area.open.filter((door) => floorOf(door) === floorOf(selected));
+  const rows = floors.map(
+    (doors) => html`<li><span>${t("stairwell.floor", { floor: partsOf(doors[0])[1] })}</span>
+      ${doors.map((door) => doorButton(area, door, onSelect))}</li>`,
+  );
+  const wholeFloor = html`<button class="quiet" @click=${() => onFloorDone(openOnFloor)}
+    >${t("stairwell.whole_floor", { floor })}</button>`;
+  return html`${area.entrances.length > 1 ? entrancePicker(area, number, onSelect) : html`<h3>${label}</h3>`}
+    <ol class="floors">${rows}</ol>
+    ${openOnFloor.length > 1 ? wholeFloor : nothing}`;
+}
+
+/**
+ * @param {Area} area
+ * @param {number} number
+ * @param {OnSelect} onSelect
+ */
+function entrancePicker(area, number, onSelect) {
+  /** @param {{target: HTMLSelectElement}} event */
+  const choose = ({ target }) => {
+    const doors = floorsOf(area.entrances[target.selectedIndex], target.selectedIndex + 1).flat();
+    onSelect([...area.open, ...area.later].find((door) => doors.includes(door)) ?? doors[0]);
+  };
+  const options = area.entrances.map(
+    ({ label }, index) => html`<option value=${index + 1} .selected=${index + 1 === number}>${label}</option>`,
+  );
+  return html`<label class="field">${t("stairwell.entrance")} <select @change=${choose}>${options}</select></label>`;
+}
+
+/**
+ * @param {Area} area
+ * @param {string} door
+ * @param {OnSelect} onSelect
+ */
+function doorButton(area, door, onSelect) {
+  const state = area.open.includes(door) ? "open" : area.later.includes(door) ? "later" : "done";
+  const label = state === "open" ? describeDoor(door) : `${describeDoor(door)}, ${t(`door.${state}`)}`;
+  const mark = { open: partsOf(door)[2], later: "↻", done: "✓" }[state];
+  return html`<button class=${state} aria-label=${label} aria-current=${door === selectedDoor(area)}
+    @click=${() => onSelect(door)}>${mark}</button>`;
+}

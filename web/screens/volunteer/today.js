@@ -1,0 +1,161 @@
+/** What the volunteer has reported today, and the taps that change it. Each change is stored before it returns. */
+
+import { addReports, changeQueue, readState, saveState, setTopics, undoReports } from "../../evening/queue.js";
+import { dayOf } from "../../evening/time.js";
+import { t } from "../../texts/volunteer/index.js";
+import { getArea, releaseArea, tallyReport, visitReport } from "./area.js";
+import { sendSoon, status } from "./sender.js";
+
+/** @import { Area, Arena, Conversation, Outcome, Queued, Report, Session, Today } from "../../evening/types.js" */
+
+/** @type {Today} */
+export let today = (await readState("today")) ?? { day: "", count: 0, last: null, area: null };
+
+/**
+ * Loaded only for areas where each door is reported.
+ * @type {typeof import("./stairwell.js")}
+ */
+export let stairwell;
+await loadStairwell(today.area);
+
+/** The server's time. */
+export const now = () => Date.now() + (status.session?.difference ?? 0);
+
+export function heldArea() {
+  const { area } = today;
+  return area && area.assignment_id !== status.returned && now() < Date.parse(area.until) ? area : null;
+}
+
+export const countToday = () => (today.day === dayOf(now()) ? today.count : 0);
+
+/** @param {Queued<Conversation>[]} refused */
+export const countRefused = (refused) =>
+  refused.filter((entry) => dayOf(entry.made_at) === today.day).reduce((sum, { body }) => sum + (body.count ?? 1), 0);
+
+/**
+ * @param {Report[]} reports
+ * @param {string[]} what what the page says of them
+ * @param {number} count the conversations in them
+ * @param {Area | null} area the area after them
+ */
+async function save(reports, what, count, area) {
+  const before = { area: today.area, count: countToday() };
+  status.refusal = null;
+  const after = { ...today, area, day: dayOf(now()), count: before.count + count };
+  today = await addReports(reports, after, { what, count, before, topics: [] });
+  sendSoon(count > 0 && area !== before.area);
+}
+
+/**
+ * @param {string} unit
+ * @param {Arena} arena
+ * @param {number} count
+ */
+export function saveElsewhere(unit, arena, count) {
+  today.arena = arena;
+  const body = { unit, arena, count, held_on: dayOf(now()) };
+  return save([{ body }], [`${count} × ${t(`arena.${arena}`)}`], count, today.area);
+}
+
+/**
+ * Reports the selected door, or only that there was one more.
+ * @param {Outcome} outcome
+ */
+export async function saveDoor(outcome) {
+  const { area } = today;
+  if (area?.mode === "tally") {
+    const report = tallyReport(area, outcome, dayOf(now()));
+    await save([report], [t(`outcome.${outcome}`)], Number(outcome === "conversation"), {
+      ...area,
+      doors: area.doors + 1,
+    });
+  } else {
+    const door = area && stairwell.selectedDoor(area);
+    if (door) await saveDoors([door], outcome);
+  }
+}
+
+/**
+ * @param {string[]} doors
+ * @param {Outcome} outcome
+ */
+export async function saveDoors(doors, outcome) {
+  const { area } = today;
+  if (!area) return;
+  const at = new Date(now()).toISOString();
+  const reports = doors.map((door) => visitReport(area, outcome, door, at));
+  const what = [t(`outcome.${outcome}`), stairwell.describeDoor(doors[doors.length - 1])];
+  await save(reports, what, Number(outcome === "conversation"), stairwell.leaveDoors(area, doors, outcome));
+}
+
+/** @param {Partial<Today>} fields */
+async function change(fields) {
+  today = { ...today, ...fields };
+  await saveState("today", today);
+}
+
+/** @param {string} selected */
+export const selectDoor = (selected) => change({ area: today.area && { ...today.area, selected } });
+
+export async function undo() {
+  if (!today.last) return;
+  const { ids, before } = today.last;
+  today = { ...today, ...before, last: null };
+  await undoReports(ids, today);
+  sendSoon();
+}
+
+/**
+ * Adds a topic to the last conversation, or takes it back. Returns a message if the report was sent already.
+ * @param {string} topic
+ */
+export async function chooseTopic(topic) {
+  const { last } = today;
+  if (!last) return "";
+  const topics = last.topics.includes(topic) ? last.topics.filter((each) => each !== topic) : [...last.topics, topic];
+  const isChanged = await setTopics(last.ids[0], topics);
+  if (isChanged) await change({ last: { ...last, topics } });
+  sendSoon(true);
+  return isChanged ? "" : t("after.too_late");
+}
+
+/**
+ * Deletes a refused report, and takes it out of the day's count.
+ * @param {Queued<Conversation>} report
+ */
+export async function removeRefused(report) {
+  today = { ...today, count: today.count - countRefused([report]), last: null };
+  await changeQueue(() => ({ ids: [report.id] }), today);
+}
+
+/** @param {Area | null} area */
+async function loadStairwell(area) {
+  if (area?.mode === "visits") stairwell ??= await import("./stairwell.js");
+}
+
+/**
+ * The last report can still be undone, which no longer brings back the area of then.
+ * @param {Area | null} area
+ */
+async function changeArea(area) {
+  await loadStairwell(area);
+  Object.assign(status, { refusal: null, returned: null });
+  await change({ area, last: today.last && { ...today.last, before: { ...today.last.before, area } } });
+}
+
+/** @param {Session} session */
+export const beginArea = async (session) => changeArea(await getArea(session));
+
+/** @param {Area} area */
+export const endArea = (area) => releaseArea(area).then(() => changeArea(null));
+
+/**
+ * Whoever opens a link begins at a door, if an area is free. The volunteer need not ask for one.
+ * @param {Session} session
+ */
+export async function beginFirstArea(session) {
+  if (today.hasAsked || heldArea()) return;
+  const area = await getArea(session).catch(() => null);
+  today = { ...today, hasAsked: true };
+  await changeArea(area);
+}

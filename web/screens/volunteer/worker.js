@@ -1,0 +1,64 @@
+/** Keeps the files of `/ute` on the phone, so that the page opens without coverage. Nothing else. */
+
+// The server replaces it. It changes with every file below, so a browser that is online finds a new worker.
+const VERSION = "{version}";
+const FILES = [
+  "/ute",
+  "/web/screens/volunteer/app.webmanifest",
+  "/web/screens/volunteer/area.js",
+  "/web/screens/volunteer/conversations.js",
+  "/web/evening/deliveries.js",
+  "/web/evening/mark.js",
+  "/web/screens/volunteer/menu.js",
+  "/web/screens/volunteer/notices.js",
+  "/web/screens/volunteer/page.css",
+  "/web/screens/volunteer/page.js",
+  "/web/evening/queue.js",
+  "/web/screens/volunteer/sender.js",
+  "/web/screens/volunteer/stairwell.js",
+  "/web/texts/volunteer/en.js",
+  "/web/texts/volunteer/index.js",
+  "/web/texts/volunteer/sv.js",
+  "/web/evening/time.js",
+  "/web/screens/volunteer/today.js",
+  "/web/lib/idb/index.js",
+  "/web/lib/lean-qr/nano.mjs",
+  "/web/lib/lit-html/lit-html.js",
+  "/web/evening/base.css",
+  "/web/frame/icon.png",
+  "/web/frame/icon.svg",
+  "/web/evening/offline.js",
+  "/web/api/demo.js",
+  "/web/api/requests.js",
+  "/web/parts/phone_code.js",
+  "/web/texts/language.js",
+];
+
+const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
+
+async function install() {
+  const cache = await caches.open(VERSION);
+  await cache.addAll(FILES);
+  await worker.skipWaiting();
+}
+
+async function activate() {
+  for (const name of await caches.keys()) if (name !== VERSION) await caches.delete(name);
+  await worker.clients.claim();
+}
+
+/**
+ * @param {Request} request
+ * @param {string} path
+ */
+async function answer(request, path) {
+  const cache = await caches.open(VERSION);
+  return (await cache.match(path)) ?? fetch(request);
+}
+
+worker.addEventListener("install", (event) => event.waitUntil(install()));
+worker.addEventListener("activate", (event) => event.waitUntil(activate()));
+worker.addEventListener("fetch", (event) => {
+  const { origin, pathname } = new URL(event.request.url);
+  if (origin === worker.location.origin && FILES.includes(pathname)) event.respondWith(answer(event.request, pathname));
+});

@@ -1,5 +1,0 @@
-import { language, translator } from "../../../texts/language.js";
-import en from "./en.js";
-import sv from "./sv.js";
-
-export const t = translator(language === "sv" ? sv : en);

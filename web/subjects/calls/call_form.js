@@ -1,0 +1,183 @@
+/** The form for what came of a call: the answer, and for a new member the interests, the offers, a task and a mentor. */
+
+/** @import { Fields, Values } from "../../parts/fields.js" */
+/** @import { Person } from "./cells.js" */
+/** @import { Answer, Entry } from "./entries.js" */
+import { getAll, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { redraw } from "../../parts/drawing.js";
+import { Invalid } from "../../parts/errors.js";
+import { Form } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { addDays, formatPhone, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { nearestFirst, sessionChoice } from "../courses/words.js";
+import { missingSteps, nameOf } from "./cells.js";
+import { callEntry, interestsEntry, KINDS, mentorEntry, offerEntry, taskEntry } from "./entries.js";
+import { InterestsField } from "./interests.js";
+import { MentorField } from "./mentors.js";
+
+const NEW_MEMBER_DAYS = 366;
+
+/**
+ * @param {Person} person
+ * @returns {Answer[]}
+ */
+function answersFor({ member }) {
+  if (!member) return ["joined", "later", "no_reply", "declined"];
+  /** @type {Answer[]} */
+  const others = ["later", "no_reply", "wants_to_leave"];
+  return member.fee_due_on ? ["will_pay", "reached", ...others] : ["reached", ...others];
+}
+
+/** @param {Person["member"]} member */
+const isNew = (member) => Boolean(member && member.joined_on >= addDays(today(), -NEW_MEMBER_DAYS));
+
+export class CallForm {
+  #answer = "";
+  #mentor;
+  #interests;
+  /** @type {import("../../parts/loading.js").Resource<Training["UpcomingSession"][]> | undefined} */
+  #sessions;
+  /** The ids are made once, so that a second attempt saves nothing twice. */
+  #ids = {
+    member: newId(),
+    call: newId(),
+    joined: newId(),
+    interests: newId(),
+    task: newId(),
+    mentor: newId(),
+    introduction: newId(),
+    education: newId(),
+  };
+  /** What has been saved so far, by id. @type {Map<string, Entry>} */
+  #saved = new Map();
+  /** Whether an attempt failed after it had saved something. */
+  isHalfSaved = false;
+
+  /**
+   * @param {Person} person
+   * @param {string} caller
+   */
+  constructor(person, caller) {
+    this.person = person;
+    this.caller = caller;
+    this.#mentor = new MentorField(person.id);
+    this.#interests = new InterestsField(person.member?.interests ?? []);
+    this.form = new Form({
+      fields: (fields) => this.#fields(fields),
+      save: (values) => (this.#answer === "joined" ? this.#register(values) : this.#save(values)),
+    });
+  }
+
+  undo = async () => {
+    for (const [id, entry] of this.#saved) await entry.remove(id);
+  };
+
+  /** @param {Fields} fields */
+  #fields(fields) {
+    const onChange = (/** @type {string} */ answer) => {
+      this.#answer = answer;
+      this.form.options.submit = t(answer === "joined" ? "calls.register" : "action.save");
+      redraw();
+    };
+    const isWelcome = isNew(this.person.member);
+    const answers = answersFor(this.person).map((value) => ({ value, label: t(`calls.answer.${value}`) }));
+    return html`
+      ${fields.choices("answer", t("calls.what_happened"), answers, { onChange, isOptional: isWelcome })}
+      ${this.#answer === "joined" ? this.#joinFields(fields) : nothing} ${isWelcome ? this.#welcomeFields(fields) : nothing}`;
+  }
+
+  /** @param {Fields} fields */
+  #joinFields(fields) {
+    const { name, phone, email } = this.person.contact ?? {};
+    const number = phone && formatPhone(phone);
+    return html`
+      ${fields.input("name", t("calls.name"), { value: name, maxLength: 200, invalid: t("calls.name_invalid") })}
+      ${fields.input("phone", t("calls.phone"), { value: number, type: "tel", isOptional: true, invalid: t("calls.phone_invalid") })}
+      ${fields.input("email", t("calls.email"), { value: email, type: "email", isOptional: true, invalid: t("form.email") })}
+      <p class="ds-alert" data-color="info">${t("calls.register_about")}</p>`;
+  }
+
+  /** @param {Fields} fields */
+  #welcomeFields(fields) {
+    const { member } = this.person;
+    const task = { isOptional: true, maxLength: 80, hint: t("calls.task_hint"), invalid: t("calls.task_invalid") };
+    return html`
+      ${this.#interests.view(fields)}
+      ${this.#offerFields(fields)}
+      ${member?.task ? nothing : fields.input("title", t("calls.task"), task)}
+      ${member?.mentorship ? nothing : this.#mentor.view(fields)}`;
+  }
+
+  /** An offer is always of a real session. @param {Fields} fields */
+  #offerFields(fields) {
+    const steps = missingSteps(this.person);
+    if (!steps.length) return nothing;
+    this.#sessions ??= loadOnce(() => getAll("/training/upcoming-sessions", { query: { unit: this.person.unit } }));
+    return part(this.#sessions, (all) =>
+      steps.map((step) => {
+        const label = t("calls.offered", { training: t(`calls.${step}`).toLowerCase() });
+        const choices = nearestFirst(all, KINDS[step]).map(sessionChoice);
+        if (!choices.length) return html`<p class="soft">${t(`calls.${step}`)}: ${t("invite.none.course")}</p>`;
+        return fields.select(step, label, [{ value: "", label: "–" }, ...choices], { isOptional: true });
+      }),
+    );
+  }
+
+  /**
+   * @param {string} id
+   * @param {Entry} entry
+   */
+  async #add(id, entry) {
+    await entry.add(id);
+    this.#saved.set(id, entry);
+    this.isHalfSaved = true;
+  }
+
+  /** @param {Values} values */
+  async #register(values) {
+    const { id: prospect_id, unit, prospect } = this.person;
+    if (!prospect) return;
+    const contact = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
+    const member = { id: this.#ids.member, unit, joined_on: today(), source: prospect.source, prospect_id };
+    // A prospect's calls cannot be changed once they have joined, so the call comes first.
+    await this.#add(this.#ids.joined, callEntry(this.person, { called_on: today(), answer: "joined" }, this.caller));
+    await post("/membership/members", { body: { ...member, ...contact } });
+    this.isHalfSaved = false;
+    return { done: t("calls.registered", { name: contact.name }) };
+  }
+
+  /**
+   * Returns the entries by id. Those that the service can reject come first, so that a rejection saves nothing.
+   * @param {Values} values
+   */
+  #entries(values) {
+    const { person } = this;
+    const [ids, day, title, mentor] = [this.#ids, today(), values.text("title"), this.#mentor.chosen];
+    /** @type {Map<string, Entry>} */
+    const entries = new Map();
+    if (title) entries.set(ids.task, taskEntry(person, { unit: person.unit, title, started_on: day }));
+    if (mentor)
+      entries.set(ids.mentor, mentorEntry(person, { unit: mentor.unit, mentor_id: mentor.member_id, started_on: day }));
+    const { changes } = this.#interests;
+    if (changes.added.length || changes.removed.length) entries.set(ids.interests, interestsEntry(person, changes));
+    for (const step of missingSteps(person)) {
+      const session_id = values.text(step);
+      if (session_id) entries.set(ids[step], offerEntry(person, step, { session_id, offered_on: day }));
+    }
+    const answer = answersFor(person).find((each) => each === this.#answer);
+    if (answer) entries.set(ids.call, callEntry(person, { called_on: day, answer }, this.caller));
+    return entries;
+  }
+
+  /** @param {Values} values */
+  async #save(values) {
+    const entries = this.#entries(values);
+    if (!entries.size) throw new Invalid({ answer: t("calls.choose_something") });
+    for (const [id, entry] of entries) await this.#add(id, entry);
+    this.isHalfSaved = false;
+    return { done: t("calls.saved", { name: nameOf(this.person) }), undo: this.undo };
+  }
+}

@@ -1,0 +1,157 @@
+/** What the lists say about a person. */
+
+/** @import { Column } from "../../parts/table.js" */
+import { get } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { redraw } from "../../parts/drawing.js";
+import { html, nothing } from "../../parts/html.js";
+import { mailLink, phoneLink, tag } from "../../parts/layout.js";
+import { formatDate, formatDay, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { STEPS } from "./entries.js";
+
+/** @typedef {Membership["PersonToCall"]} Person */
+
+/** People can read these in their access log, so they are Swedish in both languages. */
+export const PURPOSES = {
+  prospects: "Samtal med intresserade",
+  newcomers: "Samtal med nya medlemmar",
+  fees: "Samtal om medlemsavgiften",
+  leaving: "Uppföljning av samtal",
+  done: "Uppföljning av samtal",
+  requests: "Rensning av skräp",
+  search: "Sökning inför ett samtal",
+  mentors: "Val av mentor",
+};
+
+/** @param {Pick<Person, "contact">} person */
+export const nameOf = ({ contact }) => contact?.name ?? t("calls.unnamed");
+
+/** @param {Person} person */
+const nameLink = (person) =>
+  html`<a href=${addressOf(`/${person.member ? "members" : "prospects"}/${person.id}`)}>${nameOf(person)}</a>`;
+
+/** @param {Person} person */
+export const missingSteps = ({ member }) =>
+  STEPS.filter((step) => member?.[step] && !member[step].offered_on && !member[step].completed_on);
+
+/** @param {Person} person */
+function contactLink({ contact, do_not_call: doNotCall, email_bounced: hasBounced }) {
+  if (contact?.phone && !doNotCall) return phoneLink(contact.phone);
+  if (contact?.email && !hasBounced)
+    return html`<span .style=${"overflow-wrap: anywhere"}>${mailLink(contact.email)}</span>`;
+  return doNotCall || hasBounced ? nothing : html`<span class="soft">${t("calls.no_contact")}</span>`;
+}
+
+/**
+ * Shows the best way to reach a person, and tags the ways that must not be used.
+ * @param {Person} person
+ */
+export function contactCell(person) {
+  const marks = [];
+  if (person.do_not_call) marks.push(tag(t("calls.do_not_call"), "danger"));
+  if (person.email_bounced) marks.push(tag(t("calls.bounced"), "warning"));
+  return html`${contactLink(person)}${tags(marks)}`;
+}
+
+/** @param {string} when */
+const day = (when) => html`<span class="nowrap">${formatDay(when)}</span>`;
+
+/** @param {unknown[]} all */
+const tags = (all) => (all.length ? html`<div class="buttons">${all}</div>` : null);
+
+/** @type {Intl.DateTimeFormatOptions} */
+const MEETING_TIME = { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" };
+
+/** @type {Map<string, Campaign["ActivityResponse"] | null>} */
+const meetings = new Map();
+
+/**
+ * Names a meeting once it has been fetched. The list never waits for that, and does without it if it fails.
+ * @param {string} activity_id
+ */
+function describeMeeting(activity_id) {
+  if (!meetings.has(activity_id)) {
+    meetings.set(activity_id, null);
+    get("/campaign/activities/{activity_id}", { path: { activity_id } })
+      .then((meeting) => meetings.set(activity_id, meeting))
+      .then(redraw, () => {});
+  }
+  const meeting = meetings.get(activity_id);
+  if (!meeting) return nothing;
+  const isOver = Date.parse(meeting.ends_at) < Date.now();
+  const key =
+    meeting.status === "cancelled" ? "calls.meeting_cancelled" : isOver ? "calls.meeting_over" : "calls.meeting";
+  return html`<small class="detail">${t(key, { title: meeting.title, time: formatDate(meeting.starts_at, MEETING_TIME) })}</small>`;
+}
+
+const WISH_COLOURS = /** @type {const} */ ({ join: "success", come: "info", know_more: "neutral" });
+
+/** @param {Person} person */
+function wishes({ prospect }) {
+  if (!prospect) return null;
+  const kinds = new Set(prospect.wishes.map(({ wish }) => wish));
+  if (!kinds.size) kinds.add("know_more");
+  const ids = prospect.wishes.flatMap(({ wish, activity_id: id }) => (wish === "come" && id ? [id] : []));
+  return html`${tags([...kinds].map((wish) => tag(t(`calls.wish.${wish}`), WISH_COLOURS[wish])))}${ids.map(describeMeeting)}`;
+}
+
+/**
+ * @param {string} step
+ * @param {string | null | undefined} dueOn
+ */
+const stepTag = (step, dueOn, late = t("calls.late", { step })) =>
+  dueOn && dueOn < today() ? tag(late, "warning") : tag(step, "info");
+
+/** @param {Person} person */
+function toDo(person) {
+  const dueOn = person.member?.welcome_due_on;
+  const offers = missingSteps(person).map((step) => stepTag(t(`calls.${step}`), person.member?.[step]?.due_on));
+  return tags(dueOn ? [stepTag(t("calls.welcome_call"), dueOn, t("calls.welcome_late")), ...offers] : offers);
+}
+
+/** @param {Person} person */
+function fee({ member }) {
+  const dueOn = member?.fee_due_on;
+  if (!dueOn || member.left) return null;
+  const hasLapsed = dueOn < today();
+  return tag(
+    t(hasLapsed ? "calls.fee_lapsed" : "calls.fee_due", { day: formatDay(dueOn) }),
+    hasLapsed ? "warning" : "info",
+  );
+}
+
+/** @param {Person} person */
+function status({ prospect, member }) {
+  if (prospect) return prospect.declined ? tag(t("calls.status.declined")) : tag(t("calls.status.prospect"), "info");
+  return member?.left ? tag(t("calls.status.left")) : tag(t("calls.status.member"), "success");
+}
+
+/** @param {Person} person */
+function task({ member }) {
+  if (!member?.task && !member?.mentorship) return null;
+  return html`${member.task?.title}${member.mentorship ? html`<small class="detail">${t("calls.has_mentor")}</small>` : nothing}`;
+}
+
+/** @param {Person} person */
+const latest = ({ call }) =>
+  call &&
+  html`${t(`calls.answer.${call.answer}`)}<small class="detail">${day(call.called_on)}${call.caller_name ? `, ${call.caller_name}` : nothing}</small>`;
+
+/** @satisfies {Record<string, Column<Person>>} */
+export const COLUMNS = {
+  name: { label: t("calls.name"), cell: nameLink },
+  branch: { label: t("unit.branch"), cell: (person) => person.branch_name },
+  contact: { label: t("calls.contact"), cell: contactCell },
+  wishes: { label: t("calls.wish"), cell: wishes },
+  since: {
+    label: t("calls.since"),
+    cell: ({ prospect }) => prospect && day(prospect.wishes[0]?.sent_on ?? prospect.registered_on),
+  },
+  joined: { label: t("calls.joined_on"), cell: ({ member }) => member && day(member.joined_on) },
+  toDo: { label: t("calls.to_do"), cell: toDo },
+  fee: { label: t("calls.fee"), cell: fee },
+  status: { label: t("calls.status"), cell: status },
+  task: { label: t("calls.tasks"), cell: task },
+  latest: { label: t("calls.latest"), cell: latest },
+};

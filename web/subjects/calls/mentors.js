@@ -1,0 +1,64 @@
+/** The field for choosing a new member's mentor. */
+
+/** @import { Fields } from "../../parts/fields.js" */
+import { get } from "../../api/client.js";
+import { redraw } from "../../parts/drawing.js";
+import { html } from "../../parts/html.js";
+import { button } from "../../parts/layout.js";
+import { pick } from "../../parts/pickers.js";
+import { t } from "../../texts/text.js";
+import { nameOf, PURPOSES } from "./cells.js";
+
+/** @param {string} member_id */
+export const readMentors = async (member_id) =>
+  (await get("/membership/members/{member_id}/mentors", { path: { member_id }, purpose: PURPOSES.mentors })).mentors;
+
+export class MentorField {
+  /** @type {Membership["Mentor"] | undefined} */
+  chosen;
+  #hasNone = false;
+  #memberId;
+
+  /** @param {string} memberId */
+  constructor(memberId) {
+    this.#memberId = memberId;
+  }
+
+  async #choose() {
+    /** @type {Membership["Mentor"][] | undefined} */
+    let mentors;
+    const search = async (/** @type {string} */ text) => {
+      mentors ??= await readMentors(this.#memberId);
+      this.#hasNone = !mentors.length;
+      return mentors.filter((mentor) => nameOf(mentor).toLowerCase().includes(text.toLowerCase()));
+    };
+    const about = (/** @type {Membership["Mentor"]} */ { mentees: count }) =>
+      count ? t("calls.mentees", { count }) : t("calls.mentor_free");
+    const label = t("calls.mentor_search");
+    const [title, none] = [t("calls.mentor_choose"), t("calls.mentor_not_found")];
+    this.chosen = (await pick({ title, label, none, search, name: nameOf, about })) ?? this.chosen;
+    redraw();
+  }
+
+  #clear() {
+    this.chosen = undefined;
+    redraw();
+  }
+
+  /** @param {Fields} fields */
+  view(fields) {
+    const hint = this.#hasNone ? t("calls.mentor_none") : null;
+    const field = fields.declare("mentor_id", t("calls.mentor"), {
+      isOptional: true,
+      hint,
+      invalid: t("calls.mentor_invalid"),
+    });
+    const { chosen } = this;
+    return html`<fieldset class="choices" id=${field.id} tabindex="-1" aria-describedby=${field.describedBy}>
+      <legend class="ds-label">${field.label}</legend>${field.hint}
+      <div class="buttons">
+        ${button(chosen ? nameOf(chosen) : t("calls.mentor_choose"), () => this.#choose(), { icon: "users" })}
+        ${chosen && button(t("calls.mentor_clear"), () => this.#clear(), { variant: "tertiary", icon: "x", isIconOnly: true })}
+      </div>${field.error}</fieldset>`;
+  }
+}

@@ -1,0 +1,174 @@
+/** The dialog about one person: how to reach them, what has been recorded, and what came of this call. */
+
+/** @import { Session } from "../../types.js" */
+/** @import { Person } from "./cells.js" */
+/** @import { Entry } from "./entries.js" */
+import { post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { openDialog } from "../../parts/dialog.js";
+import { redraw } from "../../parts/drawing.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, facts, mailLink, phoneLink, rows } from "../../parts/layout.js";
+import { act, askAndAct, report } from "../../parts/notice.js";
+import { formatDay } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { inviteToCourse, inviteToMeeting } from "../members/invite.js";
+import { CallForm } from "./call_form.js";
+import { COLUMNS, nameOf } from "./cells.js";
+import { callEntry, mentorEntry, STEPS, taskEntry, withdrawOffers } from "./entries.js";
+import { readMentors } from "./mentors.js";
+
+/**
+ * @typedef {{id: string, title: string, day: string, by?: string | null, entry: Entry | (() => Promise<void>)}} Recorded
+ * A function as `entry` removes it for good.
+ */
+
+/**
+ * Returns what has been recorded about a person, and can be removed.
+ * @param {Person} person
+ * @param {string} caller
+ * @param {string | undefined} mentorName
+ */
+function recordedAbout(person, caller, mentorName) {
+  const { call, member } = person;
+  const { task, mentorship } = member ?? {};
+  /** @type {Recorded[]} */
+  const all = [];
+  if (member?.left) return all;
+  if (call)
+    all.push({
+      id: call.id,
+      title: t(`calls.answer.${call.answer}`),
+      day: call.called_on,
+      by: call.caller_name,
+      entry: callEntry(person, call, caller),
+    });
+  for (const step of STEPS) {
+    const { offered_on: day, completed_on: completedOn } = member?.[step] ?? {};
+    const title = t("calls.offer_made", { training: t(`calls.${step}`) });
+    if (day && !completedOn) all.push({ id: step, title, day, entry: () => withdrawOffers(person, step) });
+  }
+  if (task)
+    all.push({
+      id: task.id,
+      title: `${t("calls.task")}: ${task.title}`,
+      day: task.started_on,
+      entry: taskEntry(person, task),
+    });
+  if (mentorship) {
+    const title = mentorName ? `${t("calls.mentor")}: ${mentorName}` : t("calls.has_mentor");
+    all.push({ id: mentorship.id, title, day: mentorship.started_on, entry: mentorEntry(person, mentorship) });
+  }
+  return all;
+}
+
+/**
+ * @param {Person} person
+ * @param {Recorded} recorded
+ */
+function removeRecorded(person, { id, title, entry }) {
+  const done = t("calls.removed", { name: nameOf(person), what: title });
+  if (typeof entry === "function") {
+    const question = { title, consequence: t("calls.withdraw_offer"), action: t("calls.remove") };
+    return askAndAct(question, () => entry().then(() => ({ done })));
+  }
+  return act(async () => {
+    await entry.remove(id);
+    const againId = newId();
+    return { done, undo: () => entry.add(againId) };
+  });
+}
+
+/**
+ * @param {Recorded[]} all
+ * @param {(recorded: Recorded) => unknown} remove
+ */
+function history(all, remove) {
+  const entries = all.map((each) => ({
+    title: each.title,
+    about: [formatDay(each.day), each.by].filter(Boolean).join(", "),
+    end: button(t("calls.remove"), () => remove(each), { variant: "tertiary", about: each.title }),
+  }));
+  return all.length ? html`<section><h3>${t("calls.so_far")}</h3>${rows(entries)}</section>` : nothing;
+}
+
+/** @param {Person} person */
+const warnings = (person) => html`
+  ${person.do_not_call ? html`<p class="ds-alert" data-color="danger">${t("calls.do_not_call_about")}</p>` : nothing}
+  ${person.email_bounced ? html`<p class="ds-alert" data-color="warning">${t("calls.bounced_about")}</p>` : nothing}`;
+
+/** @param {Person} person */
+function details(person) {
+  const { phone, email } = person.contact ?? {};
+  const columns = [COLUMNS.wishes, COLUMNS.joined, COLUMNS.fee];
+  return facts([
+    [t("calls.phone"), phone && (person.do_not_call ? phone : phoneLink(phone))],
+    [t("calls.email"), email && (person.email_bounced ? email : mailLink(email))],
+    ...columns.map(({ label, cell }) => /** @type {[string, unknown]} */ ([label, cell(person)])),
+  ]);
+}
+
+/**
+ * Returns the function that draws the ways to invite a member by mail.
+ * @param {Person} person
+ * @param {string[]} scopes
+ */
+function invitations({ id, unit, member, contact, email_bounced: hasBounced }, scopes) {
+  if (!member || member.left || !contact?.email || hasBounced || !scopes.includes("mail:invite")) return () => nothing;
+  let isSent = false;
+  const open = (/** @type {typeof inviteToCourse} */ invite) => async () => {
+    isSent = false;
+    isSent = Boolean(await invite([id], unit));
+    redraw();
+  };
+  // This dialog covers the page's own notice.
+  return () => html`<div>
+    <div class="buttons">
+      ${scopes.includes("training:offer") ? button(t("invite.title.course"), open(inviteToCourse)) : nothing}
+      ${button(t("invite.title.meeting"), open(inviteToMeeting))}
+    </div>
+    <p class="soft" role="status">${isSent ? t("invite.done") : nothing}</p></div>`;
+}
+
+/**
+ * @param {Person} person
+ * @param {Session} session
+ */
+export async function openPerson(person, { subject: caller, scopes }) {
+  const { member, prospect } = person;
+  const invite = invitations(person, scopes);
+  const call = new CallForm(person, caller);
+  /** @type {string | undefined} */
+  let mentorName;
+  if (member?.mentorship) {
+    const showName = (/** @type {Membership["Mentor"][]} */ mentors) => {
+      mentorName = mentors.find((each) => each.member_id === member.mentorship?.mentor_id)?.contact?.name ?? undefined;
+      redraw();
+    };
+    readMentors(person.id).then(showName, () => {});
+  }
+  await openDialog(nameOf(person), (close) => {
+    const remove = (/** @type {Recorded} */ recorded) => close().then(() => removeRecorded(person, recorded));
+    const spam = () => close().then(() => discard([person]));
+    return html`
+      ${warnings(person)} ${details(person)} ${invite()} ${history(recordedAbout(person, caller, mentorName), remove)}
+      ${member?.left || prospect?.declined ? nothing : call.form.view(close)}
+      ${prospect?.wishes.length ? html`<div>${button(t("calls.spam_one"), spam, { variant: "tertiary", icon: "trash", isDestructive: true })}</div>` : nothing}`;
+  });
+  if (call.isHalfSaved) await report({ done: t("calls.saved_partly", { name: nameOf(person) }), undo: call.undo });
+}
+
+/**
+ * Discards requests that are spam. Nothing of them is kept, so it asks first.
+ * @param {Person[]} people
+ */
+export async function discard(people) {
+  const count = people.length;
+  const title = t("calls.spam_question", { count });
+  await askAndAct({ title, consequence: t("calls.spam_consequence"), action: t("calls.spam_one") }, async () => {
+    for (const { id } of people) {
+      await post("/membership/prospects/{prospect_id}/discard", { path: { prospect_id: id }, body: {} });
+    }
+    return { done: t("calls.spam_done", { count }) };
+  });
+}

@@ -1,0 +1,102 @@
+/** The three ways to offer chosen members a session: an invitation, a conversation and a seat. */
+
+/** @import { ApiError } from "../../api/requests.js" */
+/** @import { Outcome } from "../../parts/notice.js" */
+/** @import { Upcoming } from "./words.js" */
+import { post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { openDialog } from "../../parts/dialog.js";
+import { Invalid } from "../../parts/errors.js";
+import { Form } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, empty } from "../../parts/layout.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { sessionChoice } from "./words.js";
+
+/**
+ * @typedef {object} Offer
+ * @property {string} unit
+ * @property {"owed" | "offered"} stage
+ * @property {string[]} chosen The members' ids.
+ * @property {() => Promise<Upcoming[]>} sessions The first one is chosen at first.
+ * @property {() => void} chooseAll
+ * @property {() => void} onDone
+ */
+
+/** @param {Offer} offer */
+export function offerButtons(offer) {
+  const count = offer.chosen.length;
+  const buttons = html`<b>${t("courses.chosen", { count })}</b>
+    ${button(t("courses.way.invite"), () => openOffer("invite", offer), { icon: "mail" })}
+    ${offer.stage === "owed" ? button(t("courses.way.talked"), () => openOffer("talked", offer)) : nothing}
+    ${button(t("courses.way.enrol"), () => openOffer("enrol", offer))}`;
+  const hint = html`<p class="soft">${t("courses.choose_members")}</p>
+    ${button(t("courses.choose_all"), offer.chooseAll)}`;
+  return html`<div class="toolbar list-actions ${count ? "chosen" : ""}">${count ? buttons : hint}</div>`;
+}
+
+/**
+ * @param {"invite" | "talked" | "enrol"} way
+ * @param {Pick<Offer, "unit" | "chosen" | "sessions"> & Partial<Offer>} offer
+ */
+export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
+  const sessions = loadOnce(read);
+  // The ids are made once, so that a second attempt saves nothing twice.
+  const [id, offers] = [newId(), chosen.map((member_id) => ({ id: newId(), member_id }))];
+  /** @type {Record<typeof way, (session_id: string, text: string | null) => Promise<Outcome>>} */
+  const ways = {
+    invite: async (about_id, text) => {
+      await post("/mail/invitations", { body: { id, unit, kind: "course", about_id, text, member_ids: chosen } });
+      return { done: t("courses.invited") };
+    },
+    talked: (session_id) => recordOffers(offers.map((each) => ({ ...each, session_id, offered_on: today() }))),
+    enrol: (session_id) => enrolMembers(session_id, chosen),
+  };
+  const form = new Form({
+    submit: t(`courses.submit.${way}`, { count: chosen.length }),
+    fields: (fields) => html`
+      ${fields.select("session_id", t("courses.session"), sessions.value?.map(sessionChoice) ?? [])}
+      ${way === "invite" ? fields.textarea("text", t("invite.text"), { isOptional: true, maxLength: 2000 }) : nothing}
+      <p class="soft">${t(`courses.about.${way}`)}</p>`,
+    save: async (values) => {
+      const outcome = await ways[way](values.text("session_id"), values.optional("text"));
+      onDone?.();
+      return outcome;
+    },
+    explain: explainEnrolment,
+  });
+  return openDialog(t(`courses.way.${way}`), (close) =>
+    part(sessions, (all) => (all.length ? form.view(close) : empty(t("courses.none_near")))),
+  );
+}
+
+/** @param {(Training["OfferRequest"] & {id: string})[]} items */
+async function recordOffers(items) {
+  const { results } = await post("/training/offers/batch", { body: { items } });
+  const saved = items.filter((_, index) => results[index]?.status !== "rejected");
+  if (!saved.length) throw new Invalid({ session_id: t("invite.over") });
+  const undo = async () => {
+    for (const { id } of saved)
+      await post("/training/offers/{offer_id}/withdraw", { path: { offer_id: id }, body: {} });
+  };
+  return { done: t("courses.talked", { count: saved.length }), undo };
+}
+
+/** @param {ApiError} error */
+export function explainEnrolment({ status, errors }) {
+  if (Object.keys(errors).some((name) => name.startsWith("member_ids"))) return t("courses.cannot_enrol");
+  return status === 409 ? t("invite.over") : undefined;
+}
+
+/**
+ * @param {string} session_id
+ * @param {string[]} member_ids
+ */
+export async function enrolMembers(session_id, member_ids) {
+  const path = { session_id };
+  const { items } = await post("/training/sessions/{session_id}/enrolments", { path, body: { member_ids } });
+  const waiting = items.filter(({ state }) => state === "waiting").length;
+  return { done: t("courses.enrolled", { seated: items.length - waiting, waiting }) };
+}

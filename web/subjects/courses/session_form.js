@@ -1,0 +1,146 @@
+/** The forms that plan and change a course session. */
+
+/** @import { Unit } from "../../types.js" */
+/** @import { Fields, Values } from "../../parts/fields.js" */
+import { get, getAll, patch, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { addressOf } from "../../parts/address.js";
+import { openDialog } from "../../parts/dialog.js";
+import { redraw } from "../../parts/drawing.js";
+import { Invalid } from "../../parts/errors.js";
+import { difference, Form } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, empty } from "../../parts/layout.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { leaveFor } from "../../parts/notice.js";
+import { compareTexts, dayOf, instantOf, timeOf } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+/** @typedef {Training["SessionResponse"] & {id: string}} Session */
+/** @typedef {Session["mode"]} Mode */
+/** @typedef {{value: string, label: string}[]} Places */
+
+const MODES = /** @type {const} */ (["physical", "remote", "hybrid"]);
+
+/** @returns {Promise<Places>} */
+async function readPlaces() {
+  const { items } = await get("/access/branches", { token: null });
+  const places = items.map(({ code, name }) => ({ value: code, label: name }));
+  return [{ value: "", label: "–" }, ...places.sort((a, b) => compareTexts(a.label, b.label))];
+}
+
+/** @type {(fields: Fields, session: Partial<Session>) => unknown} */
+function timeFields(fields, { starts_on, starts_at, ends_at }) {
+  const lastDay = ends_at && dayOf(ends_at) !== starts_on ? dayOf(ends_at) : null;
+  const day = { type: "date", value: starts_on, apiNames: ["starts_at", "starts_on", "unit"] };
+  return html`${fields.input("day", t("courses.day"), day)}
+  <div class="columns">
+    ${fields.input("from", t("courses.from"), { type: "time", value: starts_at ? timeOf(starts_at) : "18:00" })}
+    ${fields.input("until", t("courses.until"), { type: "time", value: ends_at ? timeOf(ends_at) : "21:00" })}
+  </div>
+  ${fields.input("ends_at", t("courses.last_day"), { type: "date", value: lastDay, isOptional: true, invalid: t("courses.too_long") })}`;
+}
+
+/** @type {(fields: Fields, mode: Mode, places: Places, session: Partial<Session>) => unknown} */
+function venueFields(fields, mode, places, { address, place, link, capacity, open = true }) {
+  const venue = () => html`<div class="columns">
+    ${fields.input("address", t("courses.address"), { value: address, isOptional: true, maxLength: 200 })}
+    ${fields.select("place", t("courses.municipality"), places, { value: place, isOptional: true })}</div>`;
+  const linkOptions = { type: "url", value: link, maxLength: 500, invalid: t("courses.link_invalid") };
+  const seats = {
+    type: "number",
+    value: capacity,
+    min: 1,
+    max: 10_000,
+    isOptional: true,
+    hint: t("courses.seats_hint"),
+  };
+  return html`${mode === "remote" ? nothing : venue()}
+    ${mode === "physical" ? nothing : fields.input("link", t("courses.link"), linkOptions)}
+    ${fields.input("capacity", t("courses.seats"), seats)}
+    ${fields.checkbox("open", t("courses.open_hint"), { value: open })}`;
+}
+
+/** @param {Values} values */
+function readDetails(values) {
+  const starts_at = instantOf(values.text("day"), values.text("from"));
+  const ends_at = instantOf(values.optional("ends_at") ?? values.text("day"), values.text("until"));
+  if (ends_at <= starts_at) throw new Invalid({ until: t("courses.ends_early") });
+  return {
+    starts_at,
+    ends_at,
+    address: values.optional("address"),
+    place: values.optional("place"),
+    link: values.optional("link"),
+    capacity: values.number("capacity") || null,
+    open: values.isTicked("open"),
+  };
+}
+
+/**
+ * @param {Unit} unit
+ * @param {string} [kind] The kind of the course that is chosen at first.
+ */
+export function planSession(unit, kind = "member_education") {
+  const choices = loadOnce(async () => {
+    const [all, places] = await Promise.all([
+      getAll("/training/courses", { query: { unit: unit.code } }),
+      readPlaces(),
+    ]);
+    const courses = all.filter((each) => !each.always_open).sort((a, b) => compareTexts(a.title, b.title));
+    return { courses, places };
+  });
+  const id = newId();
+  /** @type {Mode} */
+  let mode = "physical";
+  const onChange = (/** @type {string} */ value) => {
+    mode = MODES.find((each) => each === value) ?? mode;
+    redraw();
+  };
+  const form = new Form({
+    submit: t("courses.plan"),
+    fields: (fields) => {
+      const { courses = [], places = [] } = choices.value ?? {};
+      const titles = courses.map((each) => ({ value: each.id ?? "", label: each.title }));
+      const modes = MODES.map((value) => ({ value, label: t(`courses.mode.${value}`) }));
+      return html`${fields.select("course_id", t("invite.which.course"), titles, { value: courses.find((each) => each.kind === kind)?.id })}
+        ${timeFields(fields, {})}${fields.select("mode", t("courses.mode"), modes, { onChange })}
+        ${venueFields(fields, mode, places, { place: unit.code })}`;
+    },
+    save: async (values) => {
+      const body = { id, unit: unit.code, course_id: values.text("course_id"), mode, ...readDetails(values) };
+      await post("/training/sessions", { body });
+      return leaveFor(addressOf(`/courses/sessions/${id}`), t("courses.planned"));
+    },
+  });
+  const noCourse = empty(
+    t("courses.no_course"),
+    button(t("courses.section.catalogue"), addressOf("/courses/catalogue")),
+  );
+  return openDialog(t("courses.plan_session"), (close) =>
+    part(choices, ({ courses }) => (courses.length ? form.view(close) : noCourse)),
+  );
+}
+
+/** @param {Session} session */
+export function changeSession(session) {
+  const places = loadOnce(readPlaces);
+  const { id: session_id, address = null, place = null, link = null, capacity = null, open = true } = session;
+  const [starts_at = "", ends_at = ""] = [session.starts_at, session.ends_at].map((at) =>
+    at ? new Date(at).toISOString() : "",
+  );
+  const form = new Form({
+    fields: (
+      fields,
+    ) => html`${timeFields(fields, session)}${venueFields(fields, session.mode, places.value ?? [], session)}
+      <p class="soft">${t("courses.change_about")}</p>`,
+    save: async (values) => {
+      const { changes } = difference({ starts_at, ends_at, address, place, link, capacity, open }, readDetails(values));
+      if (changes.capacity && changes.capacity < session.enrolled)
+        throw new Invalid({ capacity: t("courses.too_few_seats") });
+      await patch("/training/sessions/{session_id}", { path: { session_id }, body: changes });
+      return { done: t("courses.changed") };
+    },
+  });
+  return openDialog(t("courses.change"), (close) => part(places, () => form.view(close)));
+}

@@ -1,0 +1,114 @@
+/** Dialogs that invite members to a meeting or a course. Each resolves when it has closed, to true if it invited. */
+
+/** @import { Unit } from "../../types.js" */
+/** @import { Selection } from "../mail/selection.js" */
+import { getAll, post } from "../../api/client.js";
+import { ApiError, newId } from "../../api/requests.js";
+import { openDialog } from "../../parts/dialog.js";
+import { Form } from "../../parts/form.js";
+import { html } from "../../parts/html.js";
+import { empty } from "../../parts/layout.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { formatInstant } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+import { aboutSession } from "../courses/words.js";
+
+/** @typedef {string[] | {selection: Selection, count: number}} Invited Members' ids, or a whole list with its size. */
+/** @typedef {{id: string, title: string, when: string, where: string | null | undefined}} Occasion */
+
+const MAX_RADIO_BUTTONS = 6;
+
+/**
+ * Returns the unit's own meetings, and the open ones around it. Not every post may read the former.
+ * @param {string} unit
+ * @returns {Promise<Occasion[]>}
+ */
+async function readMeetings(unit) {
+  const query = /** @type {const} */ ({ unit, stage: "upcoming", own: true });
+  const [own, open] = await Promise.all([
+    getAll("/campaign/activities", { query }).catch((error) => {
+      if (error instanceof ApiError && error.status === 403) return [];
+      throw error;
+    }),
+    getAll("/campaign/activities/open", { query: { unit }, token: null }),
+  ]);
+  const ownIds = new Set(own.map(({ id }) => id));
+  const others = open.filter(({ id }) => !ownIds.has(id)).map((each) => ({ ...each, unit_name: each.organiser?.name }));
+  return [...own, ...others].map(({ id, title, starts_at, unit_name, place }) => ({
+    id,
+    title,
+    when: formatInstant(starts_at),
+    where: [place, unit_name].filter(Boolean).join(", "),
+  }));
+}
+
+/**
+ * @param {string} unit
+ * @returns {Promise<Occasion[]>}
+ */
+async function readSessions(unit) {
+  const sessions = await getAll("/training/upcoming-sessions", { query: { unit } });
+  return sessions.map((session) => ({
+    id: session.id,
+    title: session.title,
+    when: aboutSession(session),
+    where: null,
+  }));
+}
+
+/**
+ * @param {import("../../parts/fields.js").Fields} fields
+ * @param {string} label
+ * @param {Occasion[]} occasions
+ */
+function occasionField(fields, label, occasions) {
+  const choices = occasions.map(({ id, title, when, where }) => ({
+    value: id,
+    label: title,
+    hint: [when, where].filter(Boolean).join(" · "),
+  }));
+  if (choices.length <= MAX_RADIO_BUTTONS) return fields.choices("about_id", label, choices);
+  const options = choices.map(({ value, label, hint }) => ({ value, label: `${label} · ${hint}` }));
+  return fields.select("about_id", label, [{ value: "", label: "–" }, ...options]);
+}
+
+/**
+ * @param {"meeting" | "course"} kind
+ * @param {Invited} invited
+ * @param {Pick<Unit, "code"> | string} within
+ */
+function invite(kind, invited, within) {
+  const unit = typeof within === "string" ? within : within.code;
+  const { selection, count } = Array.isArray(invited)
+    ? { selection: { member_ids: invited }, count: invited.length }
+    : invited;
+  const occasions = loadOnce(() => (kind === "meeting" ? readMeetings(unit) : readSessions(unit)));
+  const id = newId();
+  let isSent = false;
+  const form = new Form({
+    submit: t("invite.send", { count }),
+    fields: (fields) => html`
+      ${occasionField(fields, t(`invite.which.${kind}`), occasions.value ?? [])}
+      ${fields.textarea("text", t("invite.text"), { isOptional: true, maxLength: 2000 })}
+      <p class="soft">${t("invite.about")}</p>`,
+    save: async (values) => {
+      const about = { kind, about_id: values.text("about_id"), text: values.optional("text") };
+      await post("/mail/invitations", { body: { id, unit, ...about, ...selection } });
+      isSent = true;
+      return { done: t("invite.done") };
+    },
+    explain: ({ status, errors }) => {
+      if (errors.member_ids) return t("invite.not_members");
+      return status === 409 ? t("invite.over") : undefined;
+    },
+  });
+  return openDialog(t(`invite.title.${kind}`), (close) =>
+    part(occasions, (all) => (all.length ? form.view(() => close(isSent)) : empty(t(`invite.none.${kind}`)))),
+  );
+}
+
+/** Needs `mail:invite`, and `mail:send` for a whole list. @type {(invited: Invited, unit: Pick<Unit, "code"> | string) => Promise<unknown>} */
+export const inviteToMeeting = (invited, unit) => invite("meeting", invited, unit);
+
+/** Also needs `training:offer`. @type {typeof inviteToMeeting} */
+export const inviteToCourse = (invited, unit) => invite("course", invited, unit);

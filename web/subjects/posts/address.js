@@ -1,0 +1,36 @@
+/** Where an invitation would go. Whoever changed that address could take the post, so a change stands out. */
+
+import { get } from "../../api/client.js";
+import { html, nothing } from "../../parts/html.js";
+import { loadOnce } from "../../parts/loading.js";
+import { addDays, dayOf, formatInstant, today } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+/** @typedef {Membership["AddressResponse"]} Address */
+
+const RECENT_DAYS = 30;
+
+/** @param {string} member_id */
+export const readAddress = (member_id) =>
+  loadOnce(() => get("/membership/members/{member_id}/address", { path: { member_id } }));
+
+/** @param {string} text */
+const warning = (text) => html`<p class="ds-alert" data-color="warning">${text}</p>`;
+
+/** @param {Address} address */
+function origin({ set_in, set_at, set_by, set_by_name }) {
+  if (!set_at) return html`<p class="soft">${t("posts.address.unchanged")}</p>`;
+  const who = set_by === "person" && set_by_name ? set_by_name : t(`posts.address.by_${set_by}`);
+  const words = { time: formatInstant(set_at), who };
+  const text = t(`posts.address.${set_in}`, words);
+  const isRecent = dayOf(set_at) >= addDays(today(), -RECENT_DAYS);
+  return isRecent ? warning(`${text} ${t("posts.address.recent")}`) : html`<p class="soft">${text}</p>`;
+}
+
+/** @param {Address} address */
+export function addressFacts(address) {
+  if (!address.email) return warning(t("posts.address.none"));
+  return html`<p>${t("posts.address.goes_to")} <b class="anywhere">${address.email}</b></p>${origin(address)}
+    ${address.is_shared ? warning(t("posts.address.shared")) : nothing}
+    ${address.has_bounced ? warning(t("posts.address.bounced")) : nothing}`;
+}

@@ -1,0 +1,54 @@
+/** What the lists of tasks, mentors and nominations show about people, units and interests. */
+
+/** @import { Content } from "../../types.js" */
+/** @import { Place } from "./holders.js" */
+import { getAll } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { unitName } from "../../parts/unit_name.js";
+import { capitalise, compareTexts, formatDay } from "../../texts/formats.js";
+import { t } from "../../texts/text.js";
+
+/** People can read these in their access log, so they are Swedish in both languages. */
+export const PURPOSES = { tasks: "Ideella uppdrag", mentors: "Mentorskap", nominations: "Valberedning" };
+
+/** @typedef {string | null | undefined} Name It is missing if the person is protected, or belongs to another unit. */
+
+/** @param {Name} name */
+export const shown = (name) => name ?? t("posts.hidden_name");
+
+/**
+ * @param {string} id
+ * @param {Name} name
+ */
+export const personLink = (id, name) =>
+  name ? html`<a href=${addressOf(`/members/${id}`)}>${name}</a>` : html`<span class="soft">${shown(name)}</span>`;
+
+/**
+ * Names a row's unit beneath the content, unless it is the screen's own.
+ * @param {Content} content
+ * @param {string} code
+ * @param {Place} unit
+ */
+export const withUnit = (content, code, unit) =>
+  html`${content}${code === unit.code ? nothing : html`<small class="detail">${unitName(code)}</small>`}`;
+
+/** @param {string | null | undefined} day */
+export const dayCell = (day) => day && html`<span class="nowrap">${formatDay(day)}</span>`;
+
+/**
+ * Returns the party's interests or competences, as choices.
+ * @param {"interest" | "competence"} kind
+ */
+export async function readWords(kind) {
+  const words = await getAll("/membership/vocabulary", { query: { kind } });
+  const choices = words.map(({ word, label }) => ({ value: word, label: capitalise(label) }));
+  return choices.sort((a, b) => compareTexts(a.label, b.label));
+}
+
+/**
+ * @param {string[]} words
+ * @param {{value: string, label: string}[] | undefined} choices
+ */
+export const labelsOf = (words, choices) =>
+  words.map((word) => choices?.find(({ value }) => value === word)?.label ?? capitalise(word)).join(", ");

@@ -1,0 +1,64 @@
+/** The dialogs that the week's buttons open. */
+
+/** @import { Unit } from "../../types.js" */
+import { get, getAll } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { openDialog } from "../../parts/dialog.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, empty, rows } from "../../parts/layout.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { t } from "../../texts/text.js";
+import { PURPOSES, withNames } from "../courses/names.js";
+import { openOffer } from "../courses/offers.js";
+import { nearestFirst } from "../courses/words.js";
+import { openAppointment } from "../posts/appoint.js";
+import { shown } from "../posts/cells.js";
+import { POSTS, PURPOSE, placeName, postName } from "../posts/holders.js";
+
+export { planSession } from "../courses/session_form.js";
+export { planMeeting } from "../meetings/meeting_form.js";
+
+const KIND = "member_education";
+const MAX_INVITED = 1000;
+const MAX_WILLING = 10;
+
+/** Opens an invitation to the nearest session, for everybody who is owed member education. @param {Unit} unit */
+export async function inviteOwed({ code: unit }) {
+  /** @type {string[]} */
+  let chosen = [];
+  await act(async () => {
+    const owed = await getAll("/training/obligations", { query: { unit, kind: KIND, stage: "owed" } });
+    // A member without a name is a protected identity of a unit below.
+    const named = (await withNames(owed.slice(0, MAX_INVITED), PURPOSES.owed)).filter(({ name }) => name !== undefined);
+    chosen = named.map(({ member_id }) => member_id);
+  });
+  const sessions = async () => nearestFirst(await getAll("/training/upcoming-sessions", { query: { unit } }), KIND);
+  if (chosen.length) await openOffer("invite", { unit, chosen, sessions });
+}
+
+/**
+ * Lists the members who want a task, each with a button that appoints them.
+ * @param {Unit} unit
+ * @param {string | null | undefined} post
+ */
+export async function chooseWilling(unit, post) {
+  const role = POSTS.find((each) => each === post);
+  const query = { unit: unit.code, tasks: true, limit: MAX_WILLING };
+  const willing = loadOnce(() => get("/membership/willing-members", { query, purpose: PURPOSE }));
+  const all = html`<p><a href=${addressOf("/posts/tasks", { list: "willing" })}>${t("week.all_willing")}</a></p>`;
+  /** @type {Membership["WillingMember"] | undefined} */
+  const member = await openDialog(
+    t("posts.appoint_to", { post: postName(role ?? ""), unit: placeName(unit) }),
+    (close) =>
+      part(willing, ({ items, next }) => {
+        const entries = items.map((each) => ({
+          title: shown(each.name),
+          about: each.assignments ? t("tasks.held", { count: each.assignments }) : undefined,
+          end: button(t("posts.appoint"), () => close(each), { about: shown(each.name) }),
+        }));
+        return entries.length ? html`${rows(entries)}${next ? all : nothing}` : empty(t("tasks.empty.willing"));
+      }),
+  );
+  if (member) await openAppointment({ ...member, id: member.member_id, contact: member }, unit, role);
+}

@@ -1,5 +1,5 @@
 import type icons from "./lib/lucide/icons.js";
-import type { TextKey } from "./texts/text.js";
+import type { catalogue } from "./texts/common/index.js";
 
 export type IconName = keyof typeof icons;
 
@@ -43,7 +43,7 @@ export type Screen<C = Context> = (context: C) => () => Content;
 
 interface Address {
   path: string;
-  title: TextKey;
+  title: keyof typeof catalogue;
 }
 
 export interface OfficerRoute extends Address {

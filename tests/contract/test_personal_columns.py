@@ -297,8 +297,8 @@ def keys_in(value: object) -> Iterator[str]:
 
 
 def test_readable_export_has_words_for_every_section_and_field(store: Store) -> None:
-    source = (PROJECT / "web/subjects/members/words.js").read_text("utf-8")
-    words = re.findall(r"^  (\w+): \[", source.partition("const WORDS")[0], re.MULTILINE)
+    source = (PROJECT / "web/texts/export/en.js").read_text("utf-8")
+    words = re.findall(r'"(?:title|label)\.(\w+)":', source)
     exports = [store.export(each, person_in(each)) for each in store.columns.values()]
     keys = {key for key in keys_in(exports) if not key.endswith("_id")}
     unprinted = {"id", "member", "merged_into", "options", "personal", "prospect", "revision"}

@@ -1,5 +1,7 @@
 """Tests that scripts/check-web finds each kind of mistake, in a web folder of a few files."""
 
+import os
+import re
 import shutil
 import subprocess
 import sys
@@ -22,7 +24,7 @@ ENGLISH = """export default {
   "a.unused": "Unused",
 };
 """
-PAGE = """import sv from "../texts/sv.js";
+PAGE = """import sv from "../texts/app/index.js";
 
 /** @param {keyof typeof sv} key */
 const t = (key) => sv[key];
@@ -35,8 +37,9 @@ export const missing = t("a.missing");
 export const names = (unit) => [unit.name.length, unit.former_name];
 """
 FILES = {
-    "texts/sv.js": SWEDISH,
-    "texts/en.js": ENGLISH,
+    "texts/app/sv.js": SWEDISH,
+    "texts/app/en.js": ENGLISH,
+    "texts/app/index.js": 'export { default } from "./sv.js";\n',
     "a/page.js": PAGE,
     "a/untidy.js": "export const a =  1\n",
     "screens/volunteer/worker.js": "export const title = document.title;\n",
@@ -46,9 +49,9 @@ FILES = {
 FINDINGS = (
     "Property 'former_name' does not exist",
     """Argument of type '"a.missing"' is not assignable""",
-    "web/texts/sv.js: a.unused is not used",
-    "web/texts/en.js: a.swedish is missing",
-    "web/texts/en.js: a.hello has other placeholders",
+    "web/texts/app/sv.js: a.unused is not used",
+    "web/texts/app/en.js: a.swedish is missing",
+    "web/texts/app/en.js: a.hello has other placeholders",
     "Cannot find name 'document'",
     "web/lib/a/changed.js: differs from versions.json",
     "untidy.js",
@@ -61,7 +64,7 @@ def test_each_mistake_is_reported_and_nothing_else(tmp_path: Path) -> None:
     for name, text in FILES.items():
         (tmp_path / "web" / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / "web" / name).write_text(text, "utf-8")
-    for name in ("biome.json", "tsconfig.json", "tsconfig.worker.json"):
+    for name in ("biome.json", "package.json", "tsconfig.json", "tsconfig.worker.json"):
         shutil.copy(PROJECT / "web" / name, tmp_path / "web")
     (tmp_path / "scripts").mkdir()
     for name in ("node", "servers-install"):
@@ -77,3 +80,39 @@ def test_each_mistake_is_reported_and_nothing_else(tmp_path: Path) -> None:
     assert result.returncode == 1
     assert [finding for finding in FINDINGS if finding not in printed] == [], printed
     assert len([line for line in printed.splitlines() if line.startswith("web/")]) == 7, printed
+
+
+def test_import_rules_refuse_other_places_higher_layers_and_cycles(tmp_path: Path) -> None:
+    allowed = {
+        "screens/calls/a.js": "subjects/calls/target.js",
+        "screens/calls/deep/b.js": "screens/calls/target.js",
+        "screens/calls/deep/c.js": "parts/target.js",
+        "parts/d.js": "api/target.js",
+    }
+    refused = {
+        "screens/calls/e.js": "screens/new_place/target.js",
+        "screens/calls/deep/f.js": "screens/members/deep/target.js",
+        "screens/calls/g.js": "frame/target.js",
+        "frame/h.js": "screens/calls/target.js",
+        "demo/i.js": "routes.js",
+        "subjects/calls/j.js": "screens/calls/target.js",
+        "parts/k.js": "subjects/calls/target.js",
+        "evening/l.js": "parts/target.js",
+        "api/m.js": "evening/target.js",
+        "texts/n.js": "api/target.js",
+        "parts/cycle/first.js": "parts/second.js",
+        "parts/second.js": "parts/cycle/first.js",
+    }
+    for name, target in (allowed | refused).items():
+        path = tmp_path / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        relative = os.path.relpath(tmp_path / target, path.parent)
+        prefix = "" if relative.startswith("..") else "./"
+        path.write_text(f'import "{prefix}{relative}";\n', "utf-8")
+    shutil.copy(PROJECT / "web/biome.json", tmp_path)
+    subprocess.run([PROJECT / "scripts/servers-install", "node"], check=True)
+
+    command = [str(PROJECT / "scripts/node/node_modules/.bin/biome"), "lint", "--reporter=concise"]
+    result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+
+    assert set(re.findall(r"([\w/]+\.js):\d", result.stdout + result.stderr)) == set(refused)

@@ -13,7 +13,7 @@ KEYS = {*GOALS, *SUMMED_MEASURES, *YEARLY_TOTALS, *SEGMENTS, "days_to_first_task
 
 
 def texts(language: str, kind: str) -> dict[str, str]:
-    catalogue = (PROJECT / f"web/texts/{language}.js").read_text(encoding="utf-8")
+    catalogue = (PROJECT / f"web/texts/app/{language}.js").read_text(encoding="utf-8")
     return dict(re.findall(rf'"goals\.{kind}\.(\w+)":\s+"(.+)"', catalogue))
 
 

@@ -10,8 +10,8 @@ import { load } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
 /** @import { Content, Post, Session } from "../types.js" */
 import { roleName } from "../subjects/posts/own_posts.js";
+import { t } from "../texts/common/index.js";
 import { language, switchLanguage } from "../texts/language.js";
-import { t } from "../texts/text.js";
 
 /** @typedef {() => Promise<unknown>} Close Closes the dialog around a button, which would hide a failure. */
 

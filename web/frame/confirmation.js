@@ -9,7 +9,7 @@ import { redraw } from "../parts/drawing.js";
 import { describeError } from "../parts/errors.js";
 import { html, nothing } from "../parts/html.js";
 import { button } from "../parts/layout.js";
-import { t } from "../texts/text.js";
+import { t } from "../texts/common/index.js";
 
 /** @type {Promise<boolean> | null} */
 let pending = null;

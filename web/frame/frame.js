@@ -12,8 +12,8 @@ import { notice } from "../parts/notice.js";
 import { mark, nameIn, organisation } from "../parts/organisation.js";
 import { pickUnit } from "../parts/pickers.js";
 import { ROUTES } from "../routes.js";
+import { t } from "../texts/common/index.js";
 import { formatNumber } from "../texts/formats.js";
-import { t } from "../texts/text.js";
 import { accountMenu, languageButton, signOutButton } from "./account.js";
 
 const GROUPS = /** @type {const} */ ([undefined, "people", "activity", "organisation"]);

@@ -11,7 +11,7 @@ import { button, deadEnd } from "../parts/layout.js";
 import { loadOrganisation } from "../parts/organisation.js";
 import { ROUTES } from "../routes.js";
 import { lockedPosts } from "../subjects/posts/own_posts.js";
-import { t } from "../texts/text.js";
+import { t } from "../texts/common/index.js";
 /** @import { Content, OfficerRoute, PublicContext, PublicRoute, Session } from "../types.js" */
 import { confirmIdentity } from "./confirmation.js";
 import { memberFrame, officerFrame, publicFrame } from "./frame.js";

@@ -1,6 +1,6 @@
 /** Dialogs. An open dialog is a step in the history, so "Back" closes it and stays on the page. */
 
-import { t } from "../texts/text.js";
+import { t } from "../texts/common/index.js";
 /** @import { Content } from "../types.js" */
 import { redraw } from "./drawing.js";
 import { html, repeat } from "./html.js";

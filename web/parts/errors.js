@@ -2,7 +2,7 @@
 
 import { PasskeyError } from "../api/passkeys.js";
 import { ApiError, isAboutSession, Unreachable } from "../api/requests.js";
-import { t } from "../texts/text.js";
+import { t } from "../texts/common/index.js";
 import { html } from "./html.js";
 
 /** @typedef {(error: ApiError) => string | undefined} Explain A screen's own sentence for an error, if it has one. */

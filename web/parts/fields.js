@@ -1,8 +1,8 @@
 /** A form's fields, their values and their errors. */
 
+import { t } from "../texts/common/index.js";
 /** @import { Content } from "../types.js" */
 import { formatDay } from "../texts/formats.js";
-import { t } from "../texts/text.js";
 import { Invalid } from "./errors.js";
 import { html, nothing } from "./html.js";
 

@@ -4,7 +4,7 @@
 /** @import { Explain } from "./errors.js" */
 /** @import { Outcome } from "./notice.js" */
 import { ApiError, Unreachable } from "../api/requests.js";
-import { t } from "../texts/text.js";
+import { t } from "../texts/common/index.js";
 import { openDialog } from "./dialog.js";
 import { redraw } from "./drawing.js";
 import { describeFailedChange, Invalid } from "./errors.js";

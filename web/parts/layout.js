@@ -1,8 +1,8 @@
 /** The small pieces that screens are made of. */
 
+import { t } from "../texts/common/index.js";
 /** @import { Content, IconName } from "../types.js" */
 import { formatDate, formatNumber, formatPhone, thisYear } from "../texts/formats.js";
-import { t } from "../texts/text.js";
 import { html, keyed, nothing } from "./html.js";
 import { icon } from "./icon.js";
 

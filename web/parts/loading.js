@@ -3,7 +3,7 @@
 /** @import { Content } from "../types.js" */
 import { isAboutSession, Unreachable } from "../api/requests.js";
 import { leaveEndedSession } from "../api/session.js";
-import { t } from "../texts/text.js";
+import { t } from "../texts/common/index.js";
 import { redraw } from "./drawing.js";
 import { describeError } from "./errors.js";
 import { html, nothing } from "./html.js";

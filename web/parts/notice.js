@@ -1,6 +1,6 @@
 /** Changes, and the notice that reports them and offers to undo them. */
 
-import { t } from "../texts/text.js";
+import { t } from "../texts/common/index.js";
 import { confirm } from "./dialog.js";
 /** @import { Content } from "../types.js" */
 /** @import { Question } from "./dialog.js" */

@@ -1,7 +1,7 @@
 /** The organisation's name, logo and colour. */
 
 import { get } from "../api/client.js";
-import { t } from "../texts/text.js";
+import { t } from "../texts/common/index.js";
 import { html } from "./html.js";
 import { icon } from "./icon.js";
 

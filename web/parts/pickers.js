@@ -2,7 +2,7 @@
 
 /** @import { Content, Unit } from "../types.js" */
 import { get, post } from "../api/client.js";
-import { t } from "../texts/text.js";
+import { t } from "../texts/common/index.js";
 import { openDialog } from "./dialog.js";
 import { redraw } from "./drawing.js";
 import { describeError } from "./errors.js";

@@ -1,7 +1,7 @@
 /** A link to give to somebody: as a code for their camera, and as text to copy. */
 
 import { generate } from "../lib/lean-qr/nano.mjs";
-import { t } from "../texts/text.js";
+import { t } from "../texts/common/index.js";
 import { redraw } from "./drawing.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";

@@ -1,7 +1,7 @@
 /** The table. It pages, sorts and selects, and becomes cards on a phone. */
 
+import { t } from "../texts/common/index.js";
 import { compareTexts, formatNumber } from "../texts/formats.js";
-import { t } from "../texts/text.js";
 /** @import { Content } from "../types.js" */
 import { redraw } from "./drawing.js";
 import { html, nothing, repeat } from "./html.js";

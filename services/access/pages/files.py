@@ -41,7 +41,9 @@ FOLDER = Path(__file__).resolve().parents[3] / "web"
 WORKER = "screens/volunteer/worker.js"
 FRAMELESS_PAGES = {"/ute": "screens/volunteer/page.html", "/start": "screens/sign_in/page.html"}
 DEMO_TAG = b'<meta name="demo" content="true">'
-PRELOADED = re.compile(r"(api|frame|parts|lib/lit-html|lib/lucide)/.*\.js|routes\.js")
+PRELOADED = re.compile(
+    r"((api|frame|parts|lib/lit-html|lib/lucide)/.*|routes|texts/(\w+|common/index))\.js"
+)
 """The modules that every screen needs. Browsers would otherwise find them level by level."""
 
 

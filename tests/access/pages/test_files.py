@@ -12,6 +12,7 @@ from tests.conftest import System
 
 UTE = "screens/volunteer/page.html"
 IMPORT = re.compile(r'(?:^import [^;]*?|await import\(|^ *import\()"(\.[^"]+)"', re.MULTILINE)
+STATIC_IMPORT = re.compile(r'^(?:import|export) [^;(]*?"(\.\.?/[^"]+)"', re.MULTILINE)
 
 
 def content(name: str) -> bytes:
@@ -24,7 +25,7 @@ def text(name: str) -> str:
     return content(name).decode(errors="replace")
 
 
-def files_of(page: str) -> set[str]:
+def files_of(page: str, imports: re.Pattern[str] = IMPORT) -> set[str]:
     """The files that a page loads, each through the one that names it."""
     names, new = set(), {page}
     while new:
@@ -32,7 +33,7 @@ def files_of(page: str) -> set[str]:
         found: set[str] = set()
         for name in new:
             found |= set(re.findall(r'"/web/([^"]+)"', text(name)))
-            for path in IMPORT.findall(text(name)):
+            for path in imports.findall(text(name)):
                 found.add(posixpath.normpath(f"{name}/../{path}"))
         new = found - names
     return names
@@ -56,6 +57,13 @@ def test_worker_caches_every_file_that_the_page_loads() -> None:
 def test_the_page_for_volunteers_has_at_most_60_kb() -> None:
     size = sum(len(gzip.compress(content(name))) for name in files_of(UTE))
     assert size < 60_000
+
+
+def test_public_pages_load_only_their_own_texts() -> None:
+    screens = [name for name in read_files() if re.fullmatch(r"screens/public/.*page\.js", name)]
+    loaded = set().union(*(files_of(name, STATIC_IMPORT) for name in ["frame/main.js", *screens]))
+    catalogues = {name for name in loaded if re.fullmatch(r"texts/\w+/index\.js", name)}
+    assert catalogues == {"texts/common/index.js", "texts/public/index.js"}
 
 
 def test_worker_has_a_version_and_controls_one_page(embedded: System) -> None:

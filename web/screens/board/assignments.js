@@ -11,8 +11,8 @@ import { act, askAndAct } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { shown } from "../../subjects/posts/cells.js";
 import { placeName } from "../../subjects/posts/holders.js";
+import { isTextKey, t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { isTextKey, t } from "../../texts/text.js";
 
 /** @typedef {Membership["ListedAssignment"]} Assignment */
 /** @typedef {Omit<Membership["AssignmentRequest"], "started_on">} Start */

@@ -12,8 +12,8 @@ import { loadOnce, part } from "../../parts/loading.js";
 import { leaveFor } from "../../parts/notice.js";
 import { addressFacts, readAddress } from "../../subjects/posts/address.js";
 import { nameOf, placeName, postName } from "../../subjects/posts/holders.js";
+import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { describeLeftover, endLeftover, readLeftovers, unknownKinds } from "./leftovers.js";
 
 /** @param {ApiError} error */

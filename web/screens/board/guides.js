@@ -9,9 +9,9 @@ import { openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { button, card, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
 import { compareTexts, formatDay } from "../../texts/formats.js";
 import { language } from "../../texts/language.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {Campaign["GuideResponse"]} Guide */
 

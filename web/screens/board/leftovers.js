@@ -8,8 +8,8 @@ import { load } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { unitName } from "../../parts/unit_name.js";
 import { nameOf, PURPOSE, readHolders } from "../../subjects/posts/holders.js";
+import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {{kind: keyof typeof KINDS, id: string, unit: string, creator: string, time: string}} Leftover */
 

@@ -10,8 +10,8 @@ import { button, tag } from "../../parts/layout.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { dayCell, PURPOSES, personLink, shown, withUnit } from "../../subjects/posts/cells.js";
+import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { addTo, endButton } from "./assignments.js";
 import { listsScreen, pagedList } from "./sections.js";
 

@@ -14,7 +14,7 @@ import { loadOnce, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { personQuery, pick } from "../../parts/pickers.js";
 import { PURPOSES, readWords, shown } from "../../subjects/posts/cells.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { give } from "./assignments.js";
 
 /** @typedef {Membership["OpenTaskResponse"]} Task */

@@ -9,7 +9,7 @@ import { html } from "../../parts/html.js";
 import { card, empty, page, tabs } from "../../parts/layout.js";
 import { load, loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 /** @typedef {keyof Membership["TaskCounts"]} ListName */
 /** @typedef {(total: number | undefined) => Content} ListView */

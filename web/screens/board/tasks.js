@@ -9,7 +9,7 @@ import { html, nothing } from "../../parts/html.js";
 import { button, tag } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { endButton, evaluate, titleOf } from "./assignments.js";
 import { changeTask, chooseHolder, chooseTask, createTask, withdrawTask } from "./open_tasks.js";
 import { listsScreen, pagedList } from "./sections.js";

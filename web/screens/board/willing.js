@@ -9,8 +9,8 @@ import { openForm } from "../../parts/form.js";
 import { button } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { dayCell, labelsOf, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
+import { t } from "../../texts/app/index.js";
 import { instantOf, today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { chooseMember } from "./assignments.js";
 
 /** @typedef {Membership["WillingMember"]} Willing */

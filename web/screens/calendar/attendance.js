@@ -10,8 +10,8 @@ import { Form } from "../../parts/form.js";
 import { html, nothing, repeat } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
 import { formatLongDay } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { postVoid } from "./outcomes.js";
 import { findMembers, idsOf, readParticipants } from "./people.js";
 

@@ -11,7 +11,7 @@ import { html } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { MAIL_LISTS } from "../../subjects/mail/selection.js";
 import { readWords } from "../../subjects/posts/cells.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 /** @param {Meeting} meeting */
 export function inviteMembers({ id: about_id, unit, unit_name }) {

@@ -12,8 +12,8 @@ import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/meeting
 import { changeMeeting, copyMeeting } from "../../subjects/meetings/meeting_form.js";
 import { readDates, seriesCard } from "../../subjects/meetings/series.js";
 import { hoursOf } from "../../subjects/meetings/times.js";
+import { t } from "../../texts/app/index.js";
 import { capitalise, formatLongDay, formatNumber } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { reportAttendance } from "./attendance.js";
 import { inviteMembers } from "./invite.js";
 import { cancelMeeting, evaluate, removeReport, restoreMeeting } from "./outcomes.js";

@@ -8,7 +8,7 @@ import { act, askAndAct } from "../../parts/notice.js";
 import { REASONS, reasonOf } from "../../subjects/meetings/details.js";
 import { signupNotice } from "../../subjects/meetings/meeting_form.js";
 import { reachField, readLaterDates } from "../../subjects/meetings/series.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 const GRADES = /** @type {const} */ ([5, 4, 3, 2, 1]);
 

@@ -13,8 +13,8 @@ import { Table } from "../../parts/table.js";
 import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/meetings/details.js";
 import { planMeeting } from "../../subjects/meetings/meeting_form.js";
 import { startTimeOf } from "../../subjects/meetings/times.js";
+import { t } from "../../texts/app/index.js";
 import { formatDate, formatNumber } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { reportAttendance } from "./attendance.js";
 import { calendarCard } from "./calendar.js";
 

@@ -1,7 +1,7 @@
 /** Campaign knows people only by id, so their names come from the register. */
 
 import { get, getAll, post } from "../../api/client.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 /** People can read this in their access log, so it is Swedish in both languages. */
 const PURPOSE = "Anmälan och närvaro vid möte";

@@ -11,7 +11,7 @@ import { load, loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { COLUMNS, contactCell, nameOf, PURPOSES } from "../../subjects/calls/cells.js";
 import { openPerson } from "../../subjects/calls/person.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { readCounts, waiting } from "./counts.js";
 import { posterButton } from "./poster.js";
 import { Search } from "./search.js";

@@ -5,7 +5,7 @@ import { openDialog } from "../../parts/dialog.js";
 import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { sharedLink } from "../../parts/share.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 /** @param {Unit} unit */
 export function posterButton(unit) {

@@ -11,7 +11,7 @@ import { COLUMNS, nameOf, PURPOSES } from "../../subjects/calls/cells.js";
 /** @import { Unit } from "../../types.js" */
 /** @import { Person } from "../../subjects/calls/cells.js" */
 import { discard } from "../../subjects/calls/person.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { readCounts } from "./counts.js";
 
 /**

@@ -10,15 +10,15 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, deadEnd, empty, facts, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { askAndAct, leaveFor } from "../../parts/notice.js";
-import { phoneName } from "../../parts/phone_name.js";
 import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
+import { t } from "../../texts/app/index.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { openAreaForm } from "./area_form.js";
 import { figures } from "./figures.js";
 import { describeFloors } from "./floors.js";
 import { openAddressForm } from "./import/addresses.js";
+import { phoneName } from "./phone_name.js";
 import { beginRound, formatNear, reopen, statusTag, takeBack } from "./status.js";
 
 await loadStyles(new URL("doors.css", import.meta.url));

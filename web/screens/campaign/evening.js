@@ -9,11 +9,11 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, empty } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
-import { phoneName } from "../../parts/phone_name.js";
 import { sharedLink } from "../../parts/share.js";
 import { Table } from "../../parts/table.js";
+import { t } from "../../texts/app/index.js";
 import { addDays, instantOf, today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
+import { phoneName } from "./phone_name.js";
 import { areaLink, formatNear, takeBack } from "./status.js";
 
 /** @typedef {Campaign["UnitProgressResponse"] | undefined} Totals */

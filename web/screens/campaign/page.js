@@ -7,14 +7,14 @@ import { addressOf, addressWith } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { bar, button, card, empty, tabs } from "../../parts/layout.js";
 import { load, loadPages, part, reloadAll } from "../../parts/loading.js";
-import { phoneName } from "../../parts/phone_name.js";
 import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
+import { t } from "../../texts/app/index.js";
 import { formatNumber, formatShare } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { openAreaForm } from "./area_form.js";
 import { Evening } from "./evening.js";
 import { figures } from "./figures.js";
+import { phoneName } from "./phone_name.js";
 import { sectionPage } from "./sections.js";
 import { areaLink, reopen, statusTag, takeBack } from "./status.js";
 

@@ -7,11 +7,11 @@ import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, empty, page } from "../../parts/layout.js";
 import { load, loadPages, part } from "../../parts/loading.js";
-import { phoneName } from "../../parts/phone_name.js";
 import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
+import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
+import { phoneName } from "./phone_name.js";
 import { withdrawPhone } from "./withdraw.js";
 
 /** @typedef {Access["DeviceResponse"]} Device */

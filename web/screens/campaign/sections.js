@@ -6,7 +6,7 @@ import { addressOf } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
 import { html } from "../../parts/html.js";
 import { page, tabs } from "../../parts/layout.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 await loadStyles(new URL("doors.css", import.meta.url));
 

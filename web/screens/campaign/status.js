@@ -5,9 +5,9 @@ import { addressOf } from "../../parts/address.js";
 import { html } from "../../parts/html.js";
 import { tag } from "../../parts/layout.js";
 import { askAndAct } from "../../parts/notice.js";
-import { phoneName } from "../../parts/phone_name.js";
+import { t } from "../../texts/app/index.js";
 import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
+import { phoneName } from "./phone_name.js";
 
 /** @typedef {Campaign["AreaResponse"]} Area */
 

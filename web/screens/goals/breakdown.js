@@ -8,8 +8,8 @@ import { card, rows } from "../../parts/layout.js";
 import { part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { figure, formatValue, goalBar, statusTag } from "../../subjects/goals/goal_card.js";
+import { t } from "../../texts/app/index.js";
 import { compareTexts, formatNumber } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @param {Metrics["UnitResponse"]} unit */
 const unitLink = ({ unit, name }) => html`<a href=${addressWith({ unit })}>${name}</a>`;

@@ -17,9 +17,9 @@ import {
   statusTag,
 } from "../../subjects/goals/goal_card.js";
 import { poll } from "../../subjects/goals/live_board.js";
+import { t } from "../../texts/app/index.js";
 import { formatNumber } from "../../texts/formats.js";
 import { language } from "../../texts/language.js";
-import { t } from "../../texts/text.js";
 import { unitsBehind, unitsBelow } from "./breakdown.js";
 import { goalMap } from "./map.js";
 import { trend } from "./trend.js";

@@ -9,7 +9,7 @@ import { html, nothing, svg } from "../../parts/html.js";
 import { card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { formatValue, STATES, stateOf } from "../../subjects/goals/goal_card.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { withMembers } from "./breakdown.js";
 
 const MARGIN = 0.08;

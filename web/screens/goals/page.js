@@ -14,8 +14,8 @@ import { pickUnit } from "../../parts/pickers.js";
 import { goalAddress, goalRows, MAIN_GOALS, mainGoals, meaningOf, nameOf } from "../../subjects/goals/goal_card.js";
 import { lagNotice, loadBoard, updateControl } from "../../subjects/goals/live_board.js";
 import { targetsAddress } from "../../subjects/goals/target_links.js";
+import { t } from "../../texts/app/index.js";
 import { formatDay, formatNumber, thisYear } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { goalDetail } from "./detail.js";
 
 const GROUPS = /** @type {const} */ (["members", "learning", "officers", "local", "panel"]);

@@ -7,8 +7,8 @@ import { card, empty } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { formatValue, isShare, isSum, nameOf } from "../../subjects/goals/goal_card.js";
+import { t } from "../../texts/app/index.js";
 import { dayOf, formatDate, formatDay } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { lineChart } from "./chart.js";
 
 /**

@@ -16,8 +16,8 @@ import { load, part } from "../../parts/loading.js";
 import { act, leaveFor, reportFailure } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
 import { describeSelection, draftKey, MAIL_LISTS, readWords } from "../../subjects/mail/selection.js";
+import { t } from "../../texts/app/index.js";
 import { formatNumber } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import "./results.js";
 
 /** @typedef {{id: string, selection: Selection, subject: string, text: string}} Draft */

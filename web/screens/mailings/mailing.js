@@ -9,8 +9,8 @@ import { button, card, facts, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { describeSelection } from "../../subjects/mail/selection.js";
+import { isTextKey, t } from "../../texts/app/index.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
-import { isTextKey, t } from "../../texts/text.js";
 import { countOf, isSending, nameOf, refreshWhile, statusOf, tally, withUnitName } from "./results.js";
 
 /** @type {State[]} */

@@ -9,8 +9,8 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, empty, page } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
+import { t } from "../../texts/app/index.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { countOf, isSending, nameOf, refreshWhile, statusOf, withUnitName } from "./results.js";
 
 /** @param {Mailing} mailing */

@@ -6,7 +6,7 @@ import { post } from "../../api/client.js";
 import { forgetSession } from "../../api/session.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 /** @type {Explain} */
 function explain({ status, message, more }) {

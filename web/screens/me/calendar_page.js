@@ -3,7 +3,7 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Card } from "./cards.js" */
 import { page } from "../../parts/layout.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { subscriptionCard } from "./calendar.js";
 import { columns } from "./cards.js";
 import { coursesCard } from "./courses.js";

@@ -8,8 +8,8 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, dateBadge, empty } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
+import { t } from "../../texts/app/index.js";
 import { addDays, capitalise, compareTexts, formatDay, thisYear, today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { shortList } from "./short_list.js";
 
 /** @typedef {Campaign["OwnConversation"]} Report */

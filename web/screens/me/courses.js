@@ -8,8 +8,8 @@ import { button, card, dateBadge, empty, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { besideDate } from "../../subjects/courses/words.js";
+import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { shortList } from "./short_list.js";
 
 /** @typedef {Training["OwnSession"]} Session */

@@ -7,8 +7,8 @@ import { html } from "../../parts/html.js";
 import { button, card, facts } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { Vocabulary, wordsAfter } from "../../subjects/members/vocabulary.js";
+import { t } from "../../texts/app/index.js";
 import { formatDay, formatPhone } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { changeAddress } from "./address.js";
 
 /** @typedef {Membership["MeResponse"]} Me */

@@ -4,7 +4,7 @@ import { html, nothing } from "../../parts/html.js";
 import { card, page, rows, tag } from "../../parts/layout.js";
 /** @import { Screen, Session } from "../../types.js" */
 import { lockedPosts, roleName } from "../../subjects/posts/own_posts.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { columns } from "./cards.js";
 import { choicesCard } from "./choices.js";
 import { detailsCard } from "./details.js";

@@ -6,8 +6,8 @@ import { icon } from "../../parts/icon.js";
 import { button, card, empty, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, reportFailure } from "../../parts/notice.js";
+import { t } from "../../texts/app/index.js";
 import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {Access["OwnEvening"]} Evening */
 

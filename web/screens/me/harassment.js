@@ -7,7 +7,7 @@ import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 const PURPOSE = "Mottagare av anmälningar";
 

@@ -6,8 +6,8 @@ import { ApiError } from "../../api/requests.js";
 import { html } from "../../parts/html.js";
 import { button, card, empty, page, tag } from "../../parts/layout.js";
 import { load, part, reloadAll } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** Returns the reports, the latest first, or null if the sign-in does not open them. */
 async function readReports() {

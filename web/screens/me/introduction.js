@@ -7,9 +7,9 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
+import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
 import { language } from "../../texts/language.js";
-import { t } from "../../texts/text.js";
 
 export const loadIntroduction = () => load(() => get("/training/me/introduction", {}));
 

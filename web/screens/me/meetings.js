@@ -8,8 +8,8 @@ import { button, card, dateBadge, empty, facts, rows, tag } from "../../parts/la
 import { load, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { organisation } from "../../parts/organisation.js";
+import { t } from "../../texts/app/index.js";
 import { capitalise, dayOf, formatDate, formatLongDay, formatTime } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { shortList } from "./short_list.js";
 
 /** @typedef {Campaign["OwnMeeting"]} Meeting */

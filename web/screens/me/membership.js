@@ -6,7 +6,7 @@ import { forgetSession } from "../../api/session.js";
 import { button, card, rows } from "../../parts/layout.js";
 import { askAndAct, leaveFor } from "../../parts/notice.js";
 import { exportOwnData } from "../../subjects/members/rights.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 /** @param {Session} session */
 function leaveParty({ posts }) {

@@ -4,7 +4,7 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card } from "../../parts/layout.js";
 /** @import { Content } from "../../types.js" */
 import { aboutSession } from "../../subjects/courses/words.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { enrol, loadNextCourse } from "./courses.js";
 import { loadIntroduction } from "./introduction.js";
 import { loadTasks } from "./tasks.js";

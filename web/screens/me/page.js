@@ -7,7 +7,7 @@ import { html } from "../../parts/html.js";
 import { page } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { lockedPosts } from "../../subjects/posts/own_posts.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { columns } from "./cards.js";
 import { nearCard } from "./meetings.js";
 import { nextStepCard } from "./next_step.js";

@@ -8,7 +8,7 @@ import { html } from "../../parts/html.js";
 import { button, card } from "../../parts/layout.js";
 import { loadOnce, loadPages, part } from "../../parts/loading.js";
 import { inputFields, inputList } from "../../subjects/consultations/views.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 function propose() {
   const id = newId();

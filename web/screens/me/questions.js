@@ -8,8 +8,8 @@ import { html } from "../../parts/html.js";
 import { button, card, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { formatMoment, nameOfUnit, resultBars } from "../../subjects/consultations/views.js";
+import { t } from "../../texts/app/index.js";
 import { formatLongDay } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {Campaign["OwnQuestionResponse"]} Question */
 

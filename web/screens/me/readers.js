@@ -6,8 +6,8 @@ import { card, empty } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { roleName } from "../../subjects/posts/own_posts.js";
+import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {Membership["AccessResponse"] & {index: number}} Reading */
 

@@ -6,8 +6,8 @@ import { button, card, empty, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { switches } from "../../parts/switches.js";
+import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 export const loadTasks = () => load(() => get("/membership/me/tasks", {}));
 

@@ -8,8 +8,8 @@ import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { leaveFor } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
+import { t } from "../../texts/app/index.js";
 import { addDays, today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 const RECENT_DAYS = 30;
 const SOURCES = /** @type {const} */ (["recruiter", "conversation", "activity", "union", "digital"]);

@@ -11,8 +11,8 @@ import { icon } from "../../parts/icon.js";
 import { bar, button, card, rows, tag } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { organisation } from "../../parts/organisation.js";
+import { t } from "../../texts/app/index.js";
 import { thisYear } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 await loadStyles(new URL("first_day.css", import.meta.url));
 

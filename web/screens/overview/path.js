@@ -9,8 +9,8 @@ import { card, countBars, empty, yearMenu } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { formatValue } from "../../subjects/goals/goal_card.js";
 import { readTopicsOfYear, topicBars } from "../../subjects/topics.js";
+import { t } from "../../texts/app/index.js";
 import { formatNumber, thisYear } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 const STEPS = /** @type {const} */ (["interested", "joined", "welcomed", "educated", "attended", "took_task"]);
 const FIRST_YEAR = 2000;

@@ -6,7 +6,7 @@ import { html, keyed } from "../../parts/html.js";
 import { button, card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 const LANGUAGES = /** @type {const} */ (["sv", "en"]);
 

@@ -5,7 +5,7 @@ import { Form } from "../../parts/form.js";
 import { html, keyed } from "../../parts/html.js";
 import { card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 /** @param {boolean} needs_approval */
 const store = (needs_approval) => put("/membership/joining/rule", { body: { needs_approval } });

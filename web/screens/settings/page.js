@@ -11,7 +11,7 @@ import { html, keyed, nothing } from "../../parts/html.js";
 import { button, card, page, tabs } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { applyOrganisation, mark, nameIn, textColourOn } from "../../parts/organisation.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { introductionCard } from "./introduction.js";
 import { joiningCard } from "./joining.js";
 import { recipientsCard } from "./recipients.js";

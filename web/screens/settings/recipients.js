@@ -12,8 +12,8 @@ import { load, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { Table } from "../../parts/table.js";
+import { t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {{id: string, name: string}} Recipient */
 /** @typedef {{code: string, name: string, recipients: Recipient[]}} Place */

@@ -10,8 +10,8 @@ import { html, keyed, nothing } from "../../parts/html.js";
 import { button, card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
+import { isTextKey, t } from "../../texts/app/index.js";
 import { language as pageLanguage } from "../../texts/language.js";
-import { isTextKey, t } from "../../texts/text.js";
 
 /** @typedef {Mail["TemplateResponse"]} Template */
 /** @typedef {"unknown" | "broken" | "forbidden" | "missing" | "empty" | "complicated"} FaultCode */

@@ -10,8 +10,8 @@ import { button, card, empty } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
+import { t } from "../../texts/app/index.js";
 import { compareTexts, formatNumber } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { sectionPage } from "./sections.js";
 
 /** @typedef {Training["CourseResponse"]} Course */

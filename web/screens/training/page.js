@@ -15,8 +15,8 @@ import { offerButtons } from "../../subjects/courses/offers.js";
 import { planSession } from "../../subjects/courses/session_form.js";
 import { besideDate, nearestFirst } from "../../subjects/courses/words.js";
 import { dayCell, personLink, withUnit } from "../../subjects/posts/cells.js";
+import { t } from "../../texts/app/index.js";
 import { formatNumber, formatShare, today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { sectionPage } from "./sections.js";
 
 /** @typedef {Training["ObligationResponse"] & {name: string | undefined}} Owed */

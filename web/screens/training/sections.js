@@ -4,7 +4,7 @@
 import { addressOf } from "../../parts/address.js";
 import { html } from "../../parts/html.js";
 import { page, tabs } from "../../parts/layout.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 const SECTIONS = /** @type {const} */ ([
   ["owed", "/courses"],

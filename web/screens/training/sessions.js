@@ -11,7 +11,7 @@ import { Table } from "../../parts/table.js";
 import { planSession } from "../../subjects/courses/session_form.js";
 import { whenOf } from "../../subjects/courses/words.js";
 import { withUnit } from "../../subjects/posts/cells.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { sectionPage } from "./sections.js";
 
 /** @typedef {Training["SessionResponse"]} Session */

@@ -3,10 +3,10 @@
 import { IS_DEMO } from "../../api/demo.js";
 import { send } from "../../api/requests.js";
 import { mark } from "../../evening/mark.js";
+import { phoneCode } from "../../evening/phone_code.js";
 import { deleteAll, readQueue } from "../../evening/queue.js";
 import { formatEnd } from "../../evening/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
-import { phoneCode } from "../../parts/phone_code.js";
 import { language, switchLanguage } from "../../texts/language.js";
 import { t } from "../../texts/volunteer/index.js";
 

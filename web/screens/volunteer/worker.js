@@ -30,7 +30,7 @@ const FILES = [
   "/web/evening/offline.js",
   "/web/api/demo.js",
   "/web/api/requests.js",
-  "/web/parts/phone_code.js",
+  "/web/evening/phone_code.js",
   "/web/texts/language.js",
 ];
 

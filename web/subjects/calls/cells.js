@@ -6,8 +6,8 @@ import { addressOf } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { mailLink, phoneLink, tag } from "../../parts/layout.js";
+import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { STEPS } from "./entries.js";
 
 /** @typedef {Membership["PersonToCall"]} Person */

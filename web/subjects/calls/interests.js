@@ -6,7 +6,7 @@ import { redraw } from "../../parts/drawing.js";
 import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { pick } from "../../parts/pickers.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 export class InterestsField {
   /** @type {Membership["WordResponse"][] | undefined} */

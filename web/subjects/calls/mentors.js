@@ -6,7 +6,7 @@ import { redraw } from "../../parts/drawing.js";
 import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { pick } from "../../parts/pickers.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { nameOf, PURPOSES } from "./cells.js";
 
 /** @param {string} member_id */

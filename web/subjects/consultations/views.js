@@ -7,6 +7,7 @@ import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { bar, button, tag } from "../../parts/layout.js";
 import { organisation } from "../../parts/organisation.js";
+import { t } from "../../texts/common/index.js";
 import {
   capitalise,
   compareTexts,
@@ -16,7 +17,6 @@ import {
   formatShare,
   formatTime,
 } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 await loadStyles(new URL("consultations.css", import.meta.url));
 

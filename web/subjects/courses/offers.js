@@ -11,8 +11,8 @@ import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, empty } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { sessionChoice } from "./words.js";
 
 /**

@@ -13,8 +13,8 @@ import { html, nothing } from "../../parts/html.js";
 import { button, empty } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { leaveFor } from "../../parts/notice.js";
+import { t } from "../../texts/app/index.js";
 import { compareTexts, dayOf, instantOf, timeOf } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {Training["SessionResponse"] & {id: string}} Session */
 /** @typedef {Session["mode"]} Mode */

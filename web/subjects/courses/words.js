@@ -1,7 +1,7 @@
 /** How officers' and members' pages describe a course session. */
 
+import { t } from "../../texts/app/index.js";
 import { capitalise, formatDate, formatDay, formatInstant, formatTime } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {Training["UpcomingSession"]} Upcoming */
 

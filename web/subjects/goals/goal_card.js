@@ -4,8 +4,8 @@ import { addressOf } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { bar, tag } from "../../parts/layout.js";
+import { isTextKey, t } from "../../texts/app/index.js";
 import { formatNumber, formatShare, thisYear } from "../../texts/formats.js";
-import { isTextKey, t } from "../../texts/text.js";
 
 await loadStyles(new URL("goals.css", import.meta.url));
 

@@ -4,7 +4,7 @@ import { html } from "../../parts/html.js";
 import { card } from "../../parts/layout.js";
 import { act } from "../../parts/notice.js";
 import { switches } from "../../parts/switches.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/common/index.js";
 
 /** @typedef {keyof Mail["Choices"]} Name */
 /** @typedef {(changes: Mail["ChoicesPatch"]) => Promise<unknown>} Save */

@@ -3,7 +3,7 @@
 /** @import { Session } from "../../types.js" */
 import { getAll } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 
 /** @typedef {Omit<Mail["Addressees"], "unit">} Selection */
 

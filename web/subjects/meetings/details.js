@@ -3,8 +3,8 @@
 /** @import { Meeting } from "./meeting_form.js" */
 import { getAll } from "../../api/client.js";
 import { load } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
 import { formatNumber } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 export const REASONS = /** @type {const} */ (["too_few", "no_leader", "no_venue", "weather", "other", "mistake"]);
 

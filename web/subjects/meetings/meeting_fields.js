@@ -6,8 +6,8 @@
 import { redraw } from "../../parts/drawing.js";
 import { html, keyed, nothing } from "../../parts/html.js";
 import { part } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { kinds } from "./details.js";
 
 const MODES = /** @type {const} */ (["physical", "remote", "hybrid"]);

@@ -6,8 +6,8 @@ import { getAll } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { card, dateBadge, rows, tag } from "../../parts/layout.js";
+import { t } from "../../texts/app/index.js";
 import { capitalise, formatDate } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { startTimeOf } from "./times.js";
 
 /** Returns all dates of a meeting's series, earliest first. @param {Pick<Meeting, "unit" | "series_id">} meeting */

@@ -3,8 +3,8 @@
 /** @import { Fields } from "../../parts/fields.js" */
 import { redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
+import { t } from "../../texts/common/index.js";
 import { addDays, dayOf, formatDay, formatLongDay, formatTime, instantOf, timeOf } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {{starts_at: string, ends_at: string, all_day: boolean}} Period */
 

@@ -1,8 +1,8 @@
 /** Turns an export into one HTML file that a person can read and print. It needs no network and no script. */
 
+import { labelFor, titleFor, wordFor } from "../../texts/export/index.js";
 import { formatDate, today } from "../../texts/formats.js";
 import { language as pageLanguage } from "../../texts/language.js";
-import { labelFor, titleFor, wordFor } from "./words.js";
 
 /** @typedef {Record<string, unknown>} Row */
 /** @typedef {{language: "sv" | "en", units: Record<string, string>}} Reader */

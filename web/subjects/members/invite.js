@@ -9,8 +9,8 @@ import { Form } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { empty } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { aboutSession } from "../courses/words.js";
 
 /** @typedef {string[] | {selection: Selection, count: number}} Invited Members' ids, or a whole list with its size. */

@@ -7,8 +7,8 @@ import { describeError, describeFailedChange } from "../../parts/errors.js";
 import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { report, reportFailure } from "../../parts/notice.js";
+import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { readableExport } from "./export.js";
 
 /** @typedef {{kind: "member" | "prospect", id: string}} Person */

@@ -5,8 +5,8 @@ import { getAll } from "../../api/client.js";
 import { html, keyed, nothing } from "../../parts/html.js";
 import { tag } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
 import { capitalise, compareTexts } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {"interests" | "competences"} Name */
 

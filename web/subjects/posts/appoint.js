@@ -10,8 +10,8 @@ import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { pickMember } from "../../parts/pickers.js";
+import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 import { addressFacts, readAddress } from "./address.js";
 import { POSTS, PURPOSE, placeName, postName, readStates } from "./holders.js";
 

@@ -6,8 +6,8 @@ import { getAll } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { unitName } from "../../parts/unit_name.js";
+import { t } from "../../texts/app/index.js";
 import { capitalise, compareTexts, formatDay } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** People can read these in their access log, so they are Swedish in both languages. */
 export const PURPOSES = { tasks: "Ideella uppdrag", mentors: "Mentorskap", nominations: "Valberedning" };

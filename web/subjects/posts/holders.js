@@ -3,8 +3,8 @@
 /** @import { Unit } from "../../types.js" */
 import { getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
+import { isTextKey, t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
-import { isTextKey, t } from "../../texts/text.js";
 
 /** @typedef {Membership["ListedAssignment"] & {role: Post}} Holder */
 /** @typedef {(typeof POSTS)[number]} Post */

@@ -3,7 +3,7 @@
 /** @import { Session } from "../../types.js" */
 import { html, nothing } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
-import { isTextKey, t } from "../../texts/text.js";
+import { isTextKey, t } from "../../texts/common/index.js";
 
 /** @param {string} role */
 export function roleName(role) {

@@ -8,7 +8,7 @@ import { html, nothing } from "../../parts/html.js";
 import { button, empty, rows } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
-import { t } from "../../texts/text.js";
+import { t } from "../../texts/app/index.js";
 import { PURPOSES, withNames } from "../courses/names.js";
 import { openOffer } from "../courses/offers.js";
 import { nearestFirst } from "../courses/words.js";

@@ -8,8 +8,8 @@ import { html, nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
 import { button, card, empty, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, thisYear, today } from "../../texts/formats.js";
-import { t } from "../../texts/text.js";
 
 /** @typedef {Mail["Thing"]} Thing */
 /** @typedef {{label: string, action: string | (() => unknown)}} Action */

@@ -9,8 +9,8 @@ import { button, empty, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act, askAndAct } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
+import { t } from "../../../texts/app/index.js";
 import { addDays, formatDate, formatDay, today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { followUpTag, unitAddress } from "./needs.js";
 
 /** @typedef {Membership["ListedFollowUp"]} Agreement */

@@ -9,8 +9,8 @@ import { openForm } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
 import { askAndAct } from "../../../parts/notice.js";
+import { t } from "../../../texts/app/index.js";
 import { today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 
 /** @typedef {Membership["NeedResponse"]} Association */
 

@@ -6,8 +6,8 @@ import { html } from "../../../parts/html.js";
 import { empty, tag } from "../../../parts/layout.js";
 import { load } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
+import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber, today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { associationButtons } from "./associations.js";
 import { undoneCell } from "./undone.js";
 

@@ -6,7 +6,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { card, page, tabs } from "../../../parts/layout.js";
 import { part } from "../../../parts/loading.js";
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { agreementList } from "./agreements.js";
 import { createButton } from "./associations.js";
 import { loadNeeds, needTable } from "./needs.js";

@@ -5,7 +5,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { card, empty, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { loadWeek, missingNotice, thingRow, titleOf } from "../../../subjects/week/week.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 
 /** @typedef {ReturnType<typeof loadUndone>} Undone */
 

@@ -10,8 +10,8 @@ import { button, card, deadEnd, empty, facts, page, phoneLink, rows, tag } from 
 import { load, part } from "../../../parts/loading.js";
 import { mainGoals } from "../../../subjects/goals/goal_card.js";
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
+import { t } from "../../../texts/app/index.js";
 import { formatNumber } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { addAgreement, agreementList } from "./agreements.js";
 import { createButton } from "./associations.js";
 import { formatChange, lastActive, loadNeeds, needTable, reasons, unitAddress } from "./needs.js";

@@ -9,7 +9,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
 import { loadOnce, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { materialOf } from "../templates/material.js";
 import { entryFields, entryValues, periodOf } from "./entries.js";
 

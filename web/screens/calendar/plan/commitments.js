@@ -7,9 +7,9 @@ import { bar, button, empty, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { targetsAddress } from "../../../subjects/goals/target_links.js";
+import { t } from "../../../texts/app/index.js";
 import { capitalise, formatDay, thisYear, today } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
-import { t } from "../../../texts/text.js";
 
 /** @typedef {Membership["CommitmentResponse"]} Commitment */
 

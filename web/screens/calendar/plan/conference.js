@@ -13,8 +13,8 @@ import { unitName } from "../../../parts/unit_name.js";
 import { placeOf } from "../../../subjects/meetings/details.js";
 import { planMeeting } from "../../../subjects/meetings/meeting_form.js";
 import { hoursOf, Times } from "../../../subjects/meetings/times.js";
+import { t } from "../../../texts/app/index.js";
 import { compareTexts, formatDay, instantOf, thisYear, today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { planPage, yearOf } from "./sections.js";
 
 /** @typedef {Campaign["ConferenceResponse"] & {meeting: Campaign["ActivityResponse"] | null}} Conference */

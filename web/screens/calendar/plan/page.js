@@ -3,7 +3,7 @@
 /** @import { Screen } from "../../../types.js" */
 import { html } from "../../../parts/html.js";
 import { card } from "../../../parts/layout.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { adoptionCards } from "./adoption.js";
 import { commitmentList } from "./commitments.js";
 import { planPage, yearOf } from "./sections.js";

@@ -5,8 +5,8 @@ import { addressOf, addressWith } from "../../../parts/address.js";
 import { loadStyles } from "../../../parts/drawing.js";
 import { html } from "../../../parts/html.js";
 import { button, page, tabs } from "../../../parts/layout.js";
+import { t } from "../../../texts/app/index.js";
 import { thisYear } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 
 await loadStyles(new URL("plan.css", import.meta.url));
 

@@ -9,9 +9,9 @@ import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { leaveFor } from "../../../parts/notice.js";
 import { kinds } from "../../../subjects/meetings/details.js";
+import { t } from "../../../texts/app/index.js";
 import { compareTexts, today } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
-import { t } from "../../../texts/text.js";
 import { gradeChoices } from "../outcomes.js";
 
 /** @typedef {Campaign["TemplateWhole"]} Template */

@@ -11,8 +11,8 @@ import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { gradeOf, kindOf } from "../../../subjects/meetings/details.js";
 import { planFromTemplate } from "../../../subjects/meetings/meeting_form.js";
+import { t } from "../../../texts/app/index.js";
 import { compareTexts } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { addTemplate } from "./material.js";
 
 /** `sprakkafe` for "Språkkafé". @param {string} label */

@@ -11,8 +11,8 @@ import { act } from "../../../parts/notice.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { gradeOf } from "../../../subjects/meetings/details.js";
 import { planFromTemplate } from "../../../subjects/meetings/meeting_form.js";
+import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { changeTemplate, materialOf, reviewTemplate } from "./material.js";
 
 /** @param {Template} template */

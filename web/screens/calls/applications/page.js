@@ -9,8 +9,8 @@ import { button, card, empty, mailLink, page, phoneLink, tag } from "../../../pa
 import { loadPages, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
+import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { posterButton } from "../poster.js";
 
 /** @typedef {Membership["ApplicationResponse"]} Application */

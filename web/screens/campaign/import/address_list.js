@@ -2,7 +2,7 @@
 
 /** @import { Entrance } from "../floors.js" */
 import { Invalid } from "../../../parts/errors.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { countDoors, readEntrance } from "../floors.js";
 
 /** @typedef {{line: number, entrance: Entrance}} Listed */

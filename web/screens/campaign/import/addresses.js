@@ -9,7 +9,7 @@ import { redraw } from "../../../parts/drawing.js";
 import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { countDoors } from "../floors.js";
 import { divide, readAddresses } from "./address_list.js";
 import { readText } from "./district_file.js";

@@ -1,8 +1,8 @@
 /** Reads a file of election districts. The whole country's is 100 MB, so the browser picks out a municipality. */
 
 import { Invalid } from "../../../parts/errors.js";
+import { t } from "../../../texts/app/index.js";
 import { compareTexts } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 
 /** @typedef {{code: string, name: string, geometry: Campaign["DistrictGeometry"]}} District */
 

@@ -12,7 +12,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { areaLink } from "../status.js";
 import { readDistricts } from "./district_file.js";
 

@@ -4,7 +4,7 @@
 import { addressOf } from "../../../parts/address.js";
 import { html } from "../../../parts/html.js";
 import { button, card, page } from "../../../parts/layout.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { openAddressForm } from "./addresses.js";
 import { Districts } from "./districts.js";
 

@@ -7,12 +7,12 @@ import { html, nothing } from "../../../parts/html.js";
 import { button, card, empty } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { askAndAct } from "../../../parts/notice.js";
-import { phoneName } from "../../../parts/phone_name.js";
 import { Table } from "../../../parts/table.js";
 import { topicBars } from "../../../subjects/topics.js";
+import { t } from "../../../texts/app/index.js";
 import { addDays, capitalise, formatDay, formatLongDay, formatNumber, today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { numbers } from "../figures.js";
+import { phoneName } from "../phone_name.js";
 import { sectionPage } from "../sections.js";
 import { reportButton } from "./report_form.js";
 

@@ -4,7 +4,7 @@
 import { download } from "../../../api/client.js";
 import { button, card, page } from "../../../parts/layout.js";
 import { act } from "../../../parts/notice.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { backTo } from "../sections.js";
 import { reportButton } from "./report_form.js";
 import { reportList } from "./report_list.js";

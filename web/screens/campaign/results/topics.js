@@ -8,8 +8,8 @@ import { button, card, empty } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { readTopicsOfYear, topicBars } from "../../../subjects/topics.js";
+import { t } from "../../../texts/app/index.js";
 import { capitalise, formatDate, formatNumber, thisYear, today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { sectionPage } from "../sections.js";
 
 const FIRST_YEAR = 2015;

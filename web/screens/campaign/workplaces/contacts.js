@@ -10,8 +10,8 @@ import { askAndAct } from "../../../parts/notice.js";
 import { pickMember } from "../../../parts/pickers.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
+import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { sectionPage } from "../sections.js";
 
 /** @typedef {Membership["UnionContact"]} Contact */

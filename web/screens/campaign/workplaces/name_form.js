@@ -1,5 +1,5 @@
 import { openForm } from "../../../parts/form.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 
 /**
  * Asks for the name of a workplace.

@@ -7,9 +7,9 @@ import { html, nothing } from "../../../parts/html.js";
 import { bar, tag } from "../../../parts/layout.js";
 import { mark, organisation } from "../../../parts/organisation.js";
 import { formatValue, MAIN_GOALS, nameOf } from "../../../subjects/goals/goal_card.js";
+import { t } from "../../../texts/app/index.js";
 import { capitalise, compareTexts, formatDate, formatDay, formatInstant } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
-import { t } from "../../../texts/text.js";
 import { figureTable, goalTable, keyFigureTable, notReported, partOf, result, split, status, table } from "./tables.js";
 
 await loadStyles(new URL("report.css", import.meta.url));

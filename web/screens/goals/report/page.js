@@ -10,8 +10,8 @@ import { button, card, deadEnd, empty, page, yearMenu } from "../../../parts/lay
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
+import { t } from "../../../texts/app/index.js";
 import { formatDay, formatInstant, thisYear } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { reportDocument } from "./document.js";
 
 /** @param {{id: string}} snapshot */

@@ -4,8 +4,8 @@ import { html, nothing } from "../../../parts/html.js";
 import { bar } from "../../../parts/layout.js";
 /** @import { Content } from "../../../types.js" */
 import { formatValue, meaningOf, nameOf, statusTag } from "../../../subjects/goals/goal_card.js";
+import { t } from "../../../texts/app/index.js";
 import { formatNumber, formatShare } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 
 /** @typedef {Metrics["Report"]} Report */
 /** @typedef {Metrics["ReportGoal"]} Goal */

@@ -13,8 +13,8 @@ import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { targetsAddress } from "../../../subjects/goals/target_links.js";
+import { t } from "../../../texts/app/index.js";
 import { compareTexts, formatNumber } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { ADDRESS, Draft } from "./draft.js";
 
 const BASES = /** @type {const} */ (["members", "population", "even"]);

@@ -12,8 +12,8 @@ import { load, part, reloadAll } from "../../../parts/loading.js";
 import { act, askAndAct } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { formatMoment, nameOfUnit, resultBars } from "../../../subjects/consultations/views.js";
+import { t } from "../../../texts/app/index.js";
 import { formatNumber, formatShare } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { statusTag } from "./sections.js";
 
 /** @typedef {Awaited<ReturnType<typeof readConsultation>>} Consultation */

@@ -12,8 +12,8 @@ import { button, empty } from "../../../parts/layout.js";
 import { load, loadOnce, loadPages, part } from "../../../parts/loading.js";
 import { act, askAndAct } from "../../../parts/notice.js";
 import { inputFields, inputList, nameOfUnit } from "../../../subjects/consultations/views.js";
+import { t } from "../../../texts/app/index.js";
 import { today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { sectionPage } from "./sections.js";
 
 /** @typedef {{value: string, label: string}[]} Units */

@@ -15,8 +15,8 @@ import { leaveFor } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { nameOfUnit } from "../../../subjects/consultations/views.js";
+import { t } from "../../../texts/app/index.js";
 import { addDays, formatDay, instantOf, today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { hasLocalTab, sectionPage, statusTag } from "./sections.js";
 
 const MAX_OPTIONS = 10;

@@ -10,8 +10,8 @@ import { button, empty } from "../../../parts/layout.js";
 import { loadPages, part } from "../../../parts/loading.js";
 import { leaveFor } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
+import { t } from "../../../texts/app/index.js";
 import { addDays, capitalise, formatDate, formatDay, formatNumber, today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { sectionPage, statusTag } from "./sections.js";
 
 /** @typedef {Membership["WaveResponse"]} Wave */

@@ -5,7 +5,7 @@ import { PARTY } from "../../../api/session.js";
 import { addressOf } from "../../../parts/address.js";
 import { html } from "../../../parts/html.js";
 import { card, page, tabs, tag } from "../../../parts/layout.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 
 const COLOURS = /** @type {const} */ ({ planned: "neutral", open: "info", closed: "success", withdrawn: "warning" });
 

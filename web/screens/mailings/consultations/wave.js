@@ -12,8 +12,8 @@ import { askAndAct } from "../../../parts/notice.js";
 import { nameOfUnit } from "../../../subjects/consultations/views.js";
 import { describeChange, formatValue, goalAddress } from "../../../subjects/goals/goal_card.js";
 import { poll } from "../../../subjects/goals/live_board.js";
+import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber, formatShare } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { statusOf } from "./panel.js";
 import { statusTag } from "./sections.js";
 

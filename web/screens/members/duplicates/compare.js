@@ -8,7 +8,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
 import { loadOnce, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { comparison, nameOf } from "./details.js";
 
 await loadStyles(new URL("duplicates.css", import.meta.url));

@@ -2,8 +2,8 @@
 
 import { html, nothing } from "../../../parts/html.js";
 import { unitName } from "../../../parts/unit_name.js";
+import { t } from "../../../texts/app/index.js";
 import { formatDay, formatPhone } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 
 /** @typedef {Membership["ShownMemberResponse"]} Member */
 

@@ -8,8 +8,8 @@ import { Form, openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
 import { loadOnce, part } from "../../../parts/loading.js";
+import { t } from "../../../texts/app/index.js";
 import { compareTexts } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { cancelButton, fieldName, pathOf } from "./imports.js";
 import { translated } from "./sentences.js";
 

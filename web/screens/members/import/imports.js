@@ -5,7 +5,7 @@ import { addressOf } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { bar, button } from "../../../parts/layout.js";
 import { askAndAct } from "../../../parts/notice.js";
-import { isTextKey, t } from "../../../texts/text.js";
+import { isTextKey, t } from "../../../texts/app/index.js";
 
 /** @typedef {Membership["ImportResponse"]} Import */
 /** @typedef {(upload: Import) => void} Show */

@@ -8,7 +8,7 @@ import { loadStyles, redraw } from "../../../parts/drawing.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
 import { page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { columnsStep } from "./columns.js";
 import { isBusy, pathOf } from "./imports.js";
 import { failedStep, progressStep, stoppedStep } from "./progress.js";

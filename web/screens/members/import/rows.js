@@ -11,8 +11,8 @@ import { button, card, empty, tabs } from "../../../parts/layout.js";
 import { loadOnce, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
+import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { cancelButton, fieldName, PURPOSE, pathOf, problemAlert } from "./imports.js";
 import { faultsOf } from "./sentences.js";
 

@@ -1,7 +1,7 @@
 /** Puts the service's usual sentences about a file into the reader's language. The others stay English. */
 
 import { html } from "../../../parts/html.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { fieldName } from "./imports.js";
 
 /** The first that matches counts. */

@@ -10,7 +10,7 @@ import { askAndAct, leaveFor } from "../../../parts/notice.js";
 import { personQuery, pick } from "../../../parts/pickers.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { erasePerson, exportPerson } from "../../../subjects/members/rights.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/app/index.js";
 import { compareAndMerge } from "../duplicates/compare.js";
 import { explain } from "./changes.js";
 import { patcherOf } from "./details.js";

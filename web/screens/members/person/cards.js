@@ -11,8 +11,8 @@ import { card, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { inviteToCourse, inviteToMeeting } from "../../../subjects/members/invite.js";
+import { t } from "../../../texts/app/index.js";
 import { addDays, formatDay, today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { stepList, textButton } from "./layout.js";
 
 const NEW_MEMBER_DAYS = 366;

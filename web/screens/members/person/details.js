@@ -11,8 +11,8 @@ import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { card, facts, tag } from "../../../parts/layout.js";
 import { wordsAfter } from "../../../subjects/members/vocabulary.js";
+import { t } from "../../../texts/app/index.js";
 import { formatDay, today } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
 import { contactFields, contactIn, explain, saveChanges, shownContact } from "./changes.js";
 import { contactFacts, mayChange, nameOf, PURPOSES, textButton } from "./layout.js";
 

@@ -10,7 +10,7 @@ import { button, card, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { formatMoment, nameOfUnit, resultBars } from "../../../subjects/consultations/views.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 import { ending } from "./ending.js";
 
 /** @typedef {Campaign["QuestionResponse"]} Question */

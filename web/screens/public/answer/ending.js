@@ -1,5 +1,5 @@
 import { button, deadEnd } from "../../../parts/layout.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 
 /** @typedef {"incomplete" | "former" | "not_asked" | "used" | "thanks"} Ending */
 

@@ -8,7 +8,7 @@ import { redraw } from "../../../parts/drawing.js";
 import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { card, page } from "../../../parts/layout.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 import { ending } from "./ending.js";
 
 const GRADED = /** @type {const} */ (["voice_matters", "influence_local", "influence_regional", "influence_national"]);

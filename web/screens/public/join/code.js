@@ -8,7 +8,7 @@ import { Invalid } from "../../../parts/errors.js";
 import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 
 /** @param {Fields} fields */
 function codeField(fields) {

@@ -9,7 +9,7 @@ import { Form } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
 import { language } from "../../../texts/language.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 import { askForContact, explainLimit, idInLink, receipts } from "../meet/interest.js";
 
 export class Details {

@@ -6,7 +6,7 @@ import { html, keyed, nothing } from "../../../parts/html.js";
 import { button, card, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { nameIn } from "../../../parts/organisation.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "../meet/branches.js";
 import { forgetReceipts } from "../meet/interest.js";
 import { codeForm } from "./code.js";

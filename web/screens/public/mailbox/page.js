@@ -11,7 +11,7 @@ import { card, deadEnd, empty, facts, page } from "../../../parts/layout.js";
 import { loadPages, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { formatInstant } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 
 await loadStyles(new URL("mailbox.css", import.meta.url));
 

@@ -9,7 +9,7 @@ import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { nameIn } from "../../../parts/organisation.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 import { meetingFacts } from "./meetings.js";
 
 /** @typedef {Membership["InterestRequest"]["wish"]} Wish */

@@ -7,7 +7,7 @@ import { button, dateBadge, facts, rows, tag } from "../../../parts/layout.js";
 import { organisation } from "../../../parts/organisation.js";
 import { startTimeOf } from "../../../subjects/meetings/times.js";
 import { capitalise, formatDate, formatLongDay } from "../../../texts/formats.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 
 /** @typedef {Campaign["OpenActivity"]} Meeting */
 

@@ -12,7 +12,7 @@ import { button, card, empty } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { nameIn, organisation } from "../../../parts/organisation.js";
 import { copyableLink } from "../../../parts/share.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "./branches.js";
 import { askForContact, idInLink, receipts } from "./interest.js";
 import { invitation, meetingFacts, meetingList, readMeetings, startOf } from "./meetings.js";

@@ -3,7 +3,7 @@
 import { html } from "../../../parts/html.js";
 import { button, deadEnd } from "../../../parts/layout.js";
 import { act } from "../../../parts/notice.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 import { idInLink, withdraw } from "./interest.js";
 
 export function removal() {

@@ -8,7 +8,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { button, deadEnd, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { choiceCards, choose } from "../../../subjects/mail/choices.js";
-import { t } from "../../../texts/text.js";
+import { t } from "../../../texts/public/index.js";
 
 const MAX_KEY_LENGTH = 100;
 

@@ -1,5 +1,5 @@
-import { t } from "../texts/text.js";
-import { phoneCode } from "./phone_code.js";
+import { phoneCode } from "../../evening/phone_code.js";
+import { t } from "../../texts/app/index.js";
 
 /**
  * Names a volunteer's phone after the end of its subject, so the name is the same on every screen and evening.

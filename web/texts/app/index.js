@@ -1,0 +1,14 @@
+import { catalogue as common } from "../common/index.js";
+import { language, translator } from "../language.js";
+
+const own = (await (language === "sv" ? import("./sv.js") : import("./en.js"))).default;
+const catalogue = { ...common, ...own };
+
+export const t = translator(catalogue);
+
+/**
+ * For a key that is built from a value which the API does not limit.
+ * @param {string} key
+ * @returns {key is keyof typeof catalogue}
+ */
+export const isTextKey = (key) => key in catalogue;

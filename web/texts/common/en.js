@@ -1,0 +1,276 @@
+/** The English texts of the frame and the parts, and those that public and signed-in screens share. */
+
+export default {
+  "action.cancel": "Cancel",
+  "action.close": "Close",
+  "action.copy": "Copy the link",
+  "action.copied": "Copied",
+  "action.retry": "Try again",
+  "action.save": "Save",
+  "action.undo": "Undo",
+  "action.open": "Open",
+  "action.undone": "Undone.",
+  "action.waiting": "Waiting for a response …",
+
+  "answer.title": "Answer",
+  "answer.by": "Answer by {end}",
+  "answer.few": "Not shown, because fewer than five answered.",
+  "answer.is_final": "You cannot change the answer once it is sent.",
+  "answer.panel.about": "A few short questions, one minute. Nobody can see who answered what.",
+  "answer.panel.influence_local": "I can influence policy locally",
+  "answer.panel.influence_national": "I can influence policy nationally",
+  "answer.panel.influence_regional": "I can influence policy regionally",
+  "answer.panel.no": "No",
+  "answer.panel.participated": "Have you taken part in anything local in the last 30 days?",
+  "answer.panel.rewarding": "Was the conversation rewarding?",
+  "answer.panel.scale": "1 = not at all, 5 = completely",
+  "answer.panel.title": "The member panel",
+  "answer.panel.voice_matters": "My voice matters",
+  "answer.panel.yes": "Yes",
+  "answer.privacy.numbers_only":
+    "The result shows how many chose each option, wherever at least five answered. If everyone there answers alike, it shows what they answered.",
+  "answer.privacy.stored":
+    "The answer is stored with your member id, so that everybody answers once. The system's operator can read it in the database.",
+  "answer.results": "Results",
+  "answer.results_soon": "The results are shown here in a moment.",
+  "answer.saved": "Thank you. Your answer is saved.",
+  "answer.send": "Send the answer",
+  "answer.total": "{count} answered.",
+  "answer.who_sees": "Who can see the answer?",
+  "answer.withdrawn": "The question was withdrawn, and all answers are deleted. The reason: {reason}",
+
+  "applications.title": "Applications",
+
+  "calls.title": "Calls",
+  "calls.status.prospect": "Interested",
+
+  "campaigns.campaign": "Campaign",
+
+  "choices.about.calls": "Applies when we would otherwise call, for example to welcome you.",
+  "choices.about.invitations": "To meetings and courses.",
+  "choices.about.mailings": "News and information from the party.",
+  "choices.about.questions": "Consultations and the member panel.",
+  "choices.about.reminders": "The day before something that you have signed up for.",
+  "choices.about.week": "On Mondays, if you hold a post in a branch.",
+  "choices.always":
+    "We always send the welcome, confirmations, and notice that your meeting or course is moved or cancelled.",
+  "choices.label.calls": "Do not call me",
+  "choices.label.invitations": "Invitations",
+  "choices.label.mailings": "Mailings",
+  "choices.label.questions": "Questions to members",
+  "choices.label.reminders": "Reminders",
+  "choices.label.week": "Three things this week",
+  "choices.mail": "E-mail that you get",
+  "choices.phone": "Phone",
+  "choices.title": "Choose what you get from us",
+  "choices.turned_off": "You have turned off {what}.",
+  "choices.turned_on": "You can get {what} again.",
+  "choices.what.calls": "phone calls",
+  "choices.what.invitations": "invitations",
+  "choices.what.mailings": "mailings",
+  "choices.what.questions": "questions",
+  "choices.what.week": "Monday mails",
+  "choices.what.reminders": "reminders",
+
+  "confirmation.about_account": "This needs you to sign in again. The party's sign-in opens in a new tab.",
+  "confirmation.about_passkey": "This needs you to use your passkey again.",
+  "confirmation.account": "Confirm with your party account",
+  "confirmation.passkey": "Confirm with your passkey",
+  "confirmation.refused": "The passkey is not valid here. Try again, or choose another passkey.",
+  "confirmation.title": "Confirm that it is you",
+
+  "consultations.title": "Consultations",
+  "consultations.impersonal": "Remove phone numbers, e-mail addresses and personal numbers.",
+  "consultations.suppressed": "Not shown, since the answers of a small group could then be worked out.",
+
+  "courses.title": "Education",
+
+  "districts.page": "Import areas",
+
+  "doors.section.results": "Results",
+  "doors.section.topics": "Topics",
+  "doors.section.campaigns": "Campaigns",
+  "doors.section.workplaces": "Workplaces",
+  "doors.section.union": "Union contacts",
+  "doors.title": "Doors",
+
+  "duplicates.title": "Duplicates",
+
+  "error.conflict": "That did not work, because something has changed meanwhile or is already done.",
+  "error.forbidden": "You do not have access to this.",
+  "error.gone": "This does not exist, or has been removed.",
+  "error.not_saved": "The server did not respond, so this may not be saved. Try again.",
+  "error.refused": "That did not work. Reload the page and try again.",
+  "error.request": "Case {id}",
+  "error.sign_in": "Sign in in a new tab, and then try again here.",
+  "error.signed_out": "You are no longer signed in.",
+  "error.stale": "No connection right now. This may be out of date.",
+  "error.unconfirmed": "Nothing was done, since you have not confirmed who you are.",
+  "error.unreachable": "This cannot be loaded right now. The page tries again by itself.",
+
+  "form.already_saved": "Your first attempt seems to have been saved. Close the form and have a look.",
+  "form.check": "Correct this and try again",
+  "form.choose": "Choose an option.",
+  "form.email": "Enter an email address, such as name@example.org.",
+  "form.invalid": "Check the value.",
+  "form.max": "Enter at most {limit}.",
+  "form.min": "Enter at least {limit}.",
+  "form.max_day": "Choose {limit} or earlier.",
+  "form.min_day": "Choose {limit} or later.",
+  "form.not_saved": "The form was closed, and what you wrote could not be saved.",
+  "form.optional": "(optional)",
+  "form.required": "Fill in this field.",
+  "form.too_long": "Enter at most {limit} characters.",
+
+  "frame.choose_post": "Choose",
+  "frame.current_post": "Chosen now",
+  "frame.group.activity": "Activities",
+  "frame.group.organisation": "Organisation",
+  "frame.group.people": "People",
+  "frame.home": "Go to the start page",
+  "frame.language": "Svenska",
+  "frame.loading": "Loading …",
+  "frame.menu": "Menu",
+  "frame.more": "More",
+  "frame.name_in": "{name} in {place}",
+  "frame.no_access": "You do not have access to this page",
+  "frame.not_found": "This page does not exist",
+  "frame.not_found_about": "The address may have been cut or changed on the way. Copy the whole link and try again.",
+  "frame.party": "The party",
+  "frame.shortcuts": "Shortcuts",
+  "frame.sign_out": "Sign out",
+  "frame.skip": "Skip to the content",
+  "frame.switch_post": "Switch post",
+  "frame.switch_unit": "Switch unit",
+
+  "goals.title": "Goals",
+  "goals.year": "Year",
+
+  "guides.title": "Guides",
+
+  "harassment.title": "Reports",
+
+  "import.title": "Import members",
+
+  "inputs.answered_on": "Answer, {day}",
+  "inputs.status.answered": "Answered by {unit}",
+  "inputs.status.received": "Waiting at {unit}",
+  "inputs.status.taken_up": "Taken up by {unit}",
+  "inputs.text": "Proposal",
+  "inputs.text_hint": "Leave out names and contact details.",
+  "inputs.topic": "Topic",
+
+  "join.title": "Join",
+
+  "locked.by_code":
+    "A mailed code opens only your own page. If you have no passkey yet, open the invitation in your mail, or ask your chair for a new one.",
+  "locked.by_reach":
+    "The passkey that you signed in with does not apply there. Open the new invitation in your mail, or ask the person who appointed you for another.",
+  "locked.count": { one: "{count} locked post", other: "{count} locked posts" },
+  "locked.sign_in": "Sign in for your post",
+  "locked.title": { one: "One post is locked: {posts}", other: "{count} posts are locked: {posts}" },
+
+  "log.title": "Log",
+
+  "mailbox.title": "Mailbox",
+
+  "mailings.title": "Mailings",
+  "mailings.new": "New mailing",
+
+  "me.calendar": "Calendar",
+  "me.details": "My details",
+  "me.help": "Help out",
+  "me.home": "Home",
+  "me.introduction": "Digital introduction",
+  "me.title": "My page",
+
+  "meet.title": "Meet us",
+  "meet.municipality": "Municipality",
+  "meet.name": "Name",
+  "meet.welcome": "Help change {place}",
+  "meet.welcome_about": "Become a member, or come to an open meeting. Everybody is welcome.",
+  "meet.wish.join": "Become a member",
+
+  "meetings.title": "Meetings",
+  "meetings.all_day": "All day",
+  "meetings.all_day_until": "Whole days, up to and including {day}",
+  "meetings.day": "Day",
+  "meetings.days": "Number of days",
+  "meetings.ends_next_day": "The meeting ends on the next day.",
+  "meetings.from": "From",
+  "meetings.invalid_end": "The meeting must end after it begins.",
+  "meetings.templates": "Templates",
+  "meetings.to": "To",
+
+  "members.title": "Members",
+
+  "overview.title": "Overview",
+
+  "panel.title": "Member panel",
+
+  "passkey.cancelled": "It was cancelled, or the device has no passkey that fits. Try again.",
+  "passkey.exists": "This device already has one of your passkeys. Choose another device when the browser asks.",
+  "passkey.unsupported": "This browser cannot use passkeys. Update it, or use another one.",
+
+  "person.member": "Member",
+
+  "phones.title": "Volunteers’ phones",
+
+  "picker.hits": { one: "{count} match", other: "{count} matches" },
+  "picker.more": "There are more. Type more of the name.",
+  "picker.person": "Search by name, phone or email",
+  "picker.unit": "Search for a district, branch or association",
+
+  "plan.title": "Yearly plan",
+
+  "posts.title": "Posts",
+
+  "report.title": "Follow-up report",
+
+  "reports.title": "All reports",
+
+  "role.chair": "Chair",
+  "role.programme_officer": "Programme officer",
+  "role.registrar": "Registrar",
+  "role.study_organiser": "Study organiser",
+  "role.union_leader": "Union leader",
+  "role.elected_post": "Elected post",
+  "role.union_committee": "Union committee",
+  "role.local": "Local task",
+  "role.volunteer": "Volunteer",
+  "role.welcome_officer": "Welcome officer",
+  "role.activity_leader": "Activity leader",
+  "role.mentor": "Mentor",
+  "role.nominating_committee": "Nominating committee",
+  "role.volunteer_administration": "Volunteer in administration",
+  "role.volunteer_campaign": "Campaign volunteer",
+  "role.volunteer_organisation": "Volunteer in the organisation",
+
+  "settings.title": "Settings",
+
+  "share.code": "Code with the link",
+  "share.link": "Link",
+  "share.local": "The link works on this computer only.",
+
+  "table.actions": "Actions",
+  "table.more": "Show more",
+  "table.select": "Select {name}",
+  "table.select_all": "Select all that are shown",
+  "table.shown": "Showing {shown} of {count}",
+  "table.shown_first": "Showing the first {count}",
+  "table.sort": "Sort by",
+  "table.total": "{count} in the list",
+
+  "targets.title": "Set and break down targets",
+
+  "unit.association": "Association",
+  "unit.branch": "Branch",
+  "unit.club": "Club",
+  "unit.district": "District",
+  "unit.party": "The whole party",
+  "unit.side_organisation": "Side organisation",
+
+  "units.title": "Units",
+
+  "workplaces.workplace": "Workplace",
+};

@@ -1,0 +1,12 @@
+import { language, translator } from "../language.js";
+
+export const catalogue = (await (language === "sv" ? import("./sv.js") : import("./en.js"))).default;
+
+export const t = translator(catalogue);
+
+/**
+ * For a key that is built from a value which the API does not limit.
+ * @param {string} key
+ * @returns {key is keyof typeof catalogue}
+ */
+export const isTextKey = (key) => key in catalogue;

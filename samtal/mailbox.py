@@ -1,7 +1,7 @@
 import click
 
 from infra import clock, config
-from services.mail.mailbox.queries import newest_messages
+from services.mail.sending.local_mailbox import newest_messages
 
 
 @click.command("mailbox")

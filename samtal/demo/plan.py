@@ -12,7 +12,7 @@ from uuid import UUID, uuid5
 from infra.organisation.apportion import apportion
 from infra.organisation.tree import ROOT
 from samtal.demo.profiles import FEATURED, OTHERS, Profile
-from services.access.demo_roles.schemas import TRIED_BRANCH
+from services.access.sign_in.demo_roles import TRIED_BRANCH
 from services.membership.organisation.organisation_file import EditionUnit, reference_units
 
 NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 
 from infra.organisation.posts import CHAIR
-from services.access.demo_roles.schemas import TRIED_BRANCH
+from services.access.sign_in.demo_roles import TRIED_BRANCH
 
 
 @dataclass(frozen=True)

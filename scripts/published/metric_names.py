@@ -7,10 +7,10 @@ from typing import NamedTuple
 from prometheus_client.metrics import MetricWrapperBase
 
 from infra.observability import telemetry
-from services.mail.deliveries import telemetry as mail_telemetry
+from services.mail.messages import deliveries
 from services.metrics.goals import gauges
 
-MODULES: tuple[ModuleType, ...] = (telemetry, gauges, mail_telemetry)
+MODULES: tuple[ModuleType, ...] = (telemetry, gauges, deliveries)
 SUFFIXES = {"counter": ("_total",), "gauge": ("",), "histogram": ("_bucket", "_sum", "_count")}
 
 

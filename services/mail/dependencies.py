@@ -2,7 +2,7 @@
 
 from infra.rpc.client import RpcClient
 from infra.service import Service
-from services.mail.lookups.queries import Lookups
+from services.mail.lookups import Lookups
 
 
 class MailBase(Service):

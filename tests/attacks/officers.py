@@ -6,8 +6,7 @@ from typing import Any
 import pytest
 import requests
 
-from tests.access.conftest import Device
-from tests.access.people import Member, ok, signed_in
+from tests.access.client import Device, Member, ok, signed_in
 from tests.conftest import System
 
 DISTRICT, BRANCH, OTHER_BRANCH = "vasterbotten", "2417", "2418"

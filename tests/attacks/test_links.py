@@ -7,8 +7,7 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
-from tests.access.conftest import Device
-from tests.access.people import ok
+from tests.access.client import Device, ok
 from tests.attacks.officers import BRANCH, EMBEDDED
 from tests.conftest import System
 

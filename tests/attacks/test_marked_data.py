@@ -31,7 +31,7 @@ from infra import clock
 from infra.config import SERVICES
 from infra.security.caller import Person as Reporter
 from infra.security.caller import Person as SignedIn
-from tests.access.people import Member, ok
+from tests.access.client import Member, ok
 from tests.attacks.marks import Person, Search, word
 from tests.attacks.sites import Site, embedded, real
 from tests.support import fork_server, process

@@ -12,7 +12,7 @@ import pytest
 
 from infra import clock
 from infra.config import SERVICES
-from tests.access.people import Member, ok
+from tests.access.client import Member, ok
 from tests.attacks.officers import OTHER_BRANCH, Officers
 from tests.attacks.over_rpc import BOTH_WAYS
 from tests.attacks.test_links import Phone

@@ -12,8 +12,7 @@ import pytest
 from infra import clock
 from infra.organisation.posts import CHAIR, POSTS
 from tests.access.authenticator import Authenticator
-from tests.access.conftest import Device
-from tests.access.people import Member, ok
+from tests.access.client import Device, Member, ok
 from tests.attacks.officers import (
     BRANCH,
     DISTRICT,

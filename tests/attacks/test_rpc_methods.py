@@ -5,7 +5,7 @@ import pytest
 from infra.config import SERVICES
 from infra.security.scopes import CALLING_SCOPES, SCOPES
 from samtal.run import service_class
-from services.access.roles import SCOPES_OF_POSTS
+from services.access.posts.scopes import SCOPES_OF_POSTS
 from tests.attacks.over_rpc import OVER_RPC, RpcApi
 from tests.contract.given import Given
 from tests.support.process import answer_token

@@ -21,8 +21,8 @@ from infra.events.event import Event
 from infra.events.subscription import Message
 from infra.rabbitmq.deliveries import Deliveries
 from samtal.main import main
-from services.mail.deliveries import use_cases as deliveries
-from services.mail.deliveries.models import Delivery
+from services.mail.messages import deliveries
+from services.mail.messages.deliveries import Delivery
 from tests.chaos.clock import FILE_VARIABLE
 
 

@@ -21,13 +21,13 @@ from infra.config import SERVICES
 from infra.security.caller import Person
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from scripts.published import documents
-from services.mail.deliveries.use_cases import record_bounce, record_offer
+from services.mail.messages.deliveries import record_bounce, record_offer
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.conftest import IN_BOTH_MODES
 from tests.contract.given import Given
 from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
-from tests.mail.stored import key_sent_to, stored_delivery, stored_message
+from tests.mail.factories import key_sent_to, stored_delivery, stored_message
 from tests.servers import PostgresServer, RabbitServer
 from tests.support.answer_links import database_of
 from tests.support.panel import answered_wave

@@ -35,12 +35,12 @@ from infra.privacy.schemas import PersonRequest
 from infra.privacy.sections import Section, read_sections
 from infra.security.encryption import Cipher
 from samtal.run import service_class
-from services.access.member_changes import use_cases as access_changes
-from services.access.privacy import export as access
+from services.access.members import changes as access_changes
+from services.access.members import privacy as access
 from services.campaign.member_events.use_cases import erase_members
 from services.campaign.privacy import export as campaign
-from services.mail.member_changes.erasure import erase_people
-from services.mail.privacy import export as mail
+from services.mail.members import privacy as mail
+from services.mail.members.changes import erase_people
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_record.vault import BlindIndex, Vault
 from services.membership.privacy import export as membership

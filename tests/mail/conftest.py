@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 from infra import clock, config
 from infra.config import SERVICES
 from infra.database import Database
-from services.mail.smtp import transports
+from services.mail.sending.smtp import _tls_context
+from tests.mail.client import MailSystem
 from tests.mail.office import Office
-from tests.mail.system import MailSystem
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
@@ -53,7 +53,7 @@ def office(
 ) -> Office:
     for name, value in {**smtp.env, "SAMTAL_HOME": str(tmp_path)}.items():
         monkeypatch.setenv(name, value)
-    transports._tls_context.cache_clear()
+    _tls_context.cache_clear()
     return Office(config.load(decrypts=True), database)
 
 

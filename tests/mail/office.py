@@ -25,14 +25,12 @@ from infra.database import Database
 from infra.errors import NotFound, Unavailable
 from infra.mail_settings import read_mail_settings
 from infra.organisation.tree import Node, Tree
-from services.mail.contents.queries import ContentReader
-from services.mail.deliveries.models import Delivery
-from services.mail.deliveries.use_cases import any_due
+from services.mail.messages.deliveries import Delivery, any_due
 from services.mail.messages.kinds import BULK
-from services.mail.messages.use_cases import new_message
-from services.mail.sending.pacing import Pace
+from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
-from services.mail.sending.sender import Sender
+from services.mail.sending.sender import Pace, Sender
+from services.mail.texts.contents import ContentReader
 
 PRIORITIES = range(BULK + 1)
 TREE = Tree(

@@ -12,8 +12,7 @@ from infra import clock
 from infra.config import SERVICES
 from samtal.setup import command
 from tests.access.authenticator import Authenticator
-from tests.access.conftest import Device
-from tests.access.people import Member, ok
+from tests.access.client import Device, Member, ok
 from tests.conftest import System
 from tests.samtal.in_process import operate
 from tests.support.process import Running, eventually

@@ -21,8 +21,8 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
-from tests.access.conftest import Device, device, new_link  # noqa: F401
-from tests.access.people import Member, ok, signed_in
+from tests.access.client import Device, Member, ok, signed_in
+from tests.access.conftest import device, new_link  # noqa: F401
 from tests.conftest import System
 from tests.support.browser import OPTIONS, installed
 from tests.support.process import ORGANISATION

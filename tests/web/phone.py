@@ -4,7 +4,7 @@ from typing import Any
 
 from playwright.sync_api import BrowserContext, Page, expect
 
-from tests.access.people import ok
+from tests.access.client import ok
 from tests.chaos.proxy import Proxy
 from tests.conftest import System
 

@@ -15,8 +15,8 @@ from infra import config
 from infra.correspondence.recipients import AnswerLinksRequest
 from infra.database import Database
 from samtal.client import Client
-from services.access.consultation_links.use_cases import create_links
-from services.access.demo_roles.schemas import TRIED_BRANCH as BRANCH
+from services.access.links.consultations import create_links
+from services.access.sign_in.demo_roles import TRIED_BRANCH as BRANCH
 from tests.support.browser import launched
 from tests.support.process import PROJECT
 

@@ -9,7 +9,7 @@ from infra.clock import now
 from infra.database import Database
 from infra.security.caller import CONFIRMATION_PERIOD
 from services.access.sessions.models import PersonSession
-from tests.access.people import Member
+from tests.access.client import Member
 from tests.conftest import System
 
 

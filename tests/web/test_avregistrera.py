@@ -5,7 +5,7 @@ from uuid import uuid4
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
-from tests.mail.stored import key_in
+from tests.mail.factories import key_in
 from tests.web.conftest import check
 
 

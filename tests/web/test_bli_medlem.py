@@ -12,7 +12,7 @@ from PIL import Image
 from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import today
-from tests.access.people import ok
+from tests.access.client import ok
 from tests.conftest import System
 from tests.membership.privacy.test_audit_routes import read
 from tests.support.process import eventually

@@ -6,7 +6,7 @@ from typing import Any
 from playwright.sync_api import Browser, Page, Route, expect
 
 from infra.clock import today
-from tests.access.people import Member, ok
+from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.answer_links import consultation_key
 from tests.support.process import eventually

@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from services.access.demo_roles.schemas import TRIED_BRANCH
+from services.access.sign_in.demo_roles import TRIED_BRANCH
+from tests.access.client import Member, ok
 from tests.access.conftest import set_progress  # noqa: F401
-from tests.access.people import Member, ok
 from tests.conftest import System
 from tests.web.conftest import check, new_page
 

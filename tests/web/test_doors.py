@@ -5,7 +5,7 @@ from typing import Any
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from infra.clock import today
-from tests.access.conftest import Device
+from tests.access.client import Device
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
 

@@ -10,7 +10,7 @@ from marionette_driver.errors import ElementNotInteractableException, StaleEleme
 from marionette_driver.marionette import Marionette
 
 from infra.clock import today
-from tests.access.people import signed_in
+from tests.access.client import signed_in
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 

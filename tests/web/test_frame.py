@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import now, rfc3339, today
 from infra.config import SERVICES
-from tests.access.people import ok
+from tests.access.client import ok
 from tests.conftest import System
 from tests.support.course_sessions import plan_session
 from tests.support.process import PROJECT, eventually

@@ -5,7 +5,7 @@ from pathlib import Path
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
-from tests.access.people import Member
+from tests.access.client import Member
 from tests.conftest import System
 from tests.support.process import PROJECT
 from tests.web.conftest import check, sign_in

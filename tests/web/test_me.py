@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from infra.clock import now, rfc3339, today
-from tests.access.people import Member, ok, signed_in
+from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.secret_mail import address_code_sent_to, code_sent_to
 from tests.web.conftest import check, expect_on_board, share_cookies, sign_in, wait_until_loaded

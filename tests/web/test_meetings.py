@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from infra.clock import now, rfc3339, today
-from tests.access.people import ok
+from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, sign_in, site_of
 

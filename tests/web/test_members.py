@@ -6,7 +6,7 @@ from typing import Any
 from playwright.sync_api import Page, expect
 
 from infra.clock import now, rfc3339, today
-from tests.access.people import ok
+from tests.access.client import ok
 from tests.conftest import System
 from tests.support.workbooks import cells
 from tests.web.conftest import DESK, sign_in

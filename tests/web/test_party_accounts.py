@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.config import SERVICES
-from tests.access.people import Member
+from tests.access.client import Member
 from tests.conftest import System
 from tests.servers import free_ports
 from tests.support import fork_server

@@ -6,7 +6,7 @@ import requests
 from playwright.sync_api import Locator, Page, expect
 
 from infra.clock import now, rfc3339
-from tests.access.people import Member, ok, signed_in
+from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import check, sign_in

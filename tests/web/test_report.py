@@ -6,7 +6,7 @@ from uuid import uuid4
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
-from tests.access.people import ok
+from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import sign_in
 

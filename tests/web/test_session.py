@@ -2,7 +2,7 @@
 
 from playwright.sync_api import Page, expect
 
-from tests.access.people import Member, ok
+from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.web.conftest import (
     DESK,

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.access.people import Member
+from tests.access.client import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of

@@ -4,7 +4,7 @@ from uuid import uuid4
 
 from playwright.sync_api import Browser, Page, expect
 
-from tests.access.people import Member
+from tests.access.client import Member
 from tests.conftest import System
 from tests.support.secret_mail import code_sent_to, invitation_sent_to
 from tests.web.conftest import add_authenticator, check, new_page, site_of

@@ -7,8 +7,8 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 from infra import clock
 from infra.clock import today
-from tests.access.consultation_links.asked_member import UNIT, Asked
-from tests.access.people import ok
+from tests.access.client import ok
+from tests.access.factories import UNIT, Asked
 from tests.conftest import System
 from tests.support.answer_links import panel_tokens
 from tests.support.process import eventually

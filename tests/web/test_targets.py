@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from infra.clock import today
-from tests.access.people import ok
+from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of

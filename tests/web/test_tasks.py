@@ -5,7 +5,7 @@ from datetime import timedelta
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
-from tests.access.people import Member
+from tests.access.client import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import today
-from tests.access.people import ok
+from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 

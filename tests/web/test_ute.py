@@ -15,7 +15,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Route, expect
 
 from infra import clock
-from tests.access.people import ok
+from tests.access.client import ok
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 from tests.support.browser import OPTIONS, installed

@@ -1,1 +1,1 @@
-"""Invitations, with which the holder of a post registers a first passkey."""
+"""Invitations that let a post holder register a first passkey."""

@@ -1,10 +1,14 @@
+from dataclasses import dataclass
 from datetime import datetime
+from typing import Literal
 from uuid import UUID
 
 from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
+from infra.validation.fields import UnitCode
+from services.access.events import AccessFact
 
 
 class Invitation(Base):
@@ -28,3 +32,18 @@ class Invitation(Base):
     created_at: Mapped[datetime] = mapped_column(Instant)
     due_at: Mapped[datetime] = mapped_column(Instant)
     expires_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvitationIssued(AccessFact, subject="member/{member_id}"):
+    """A member was invited to register a passkey for their posts in `unit` and below.
+
+    A `reset` and a `setup` also end the member's passkeys and sessions. `sender_id` is the member
+    who asked for a reset, unless another system did.
+    """
+
+    invitation_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    cause: Literal["appointment", "reset", "setup"]
+    sender_id: UUID | None = None

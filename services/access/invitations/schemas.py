@@ -7,8 +7,8 @@ from infra.organisation.assignments import StartedData
 from infra.organisation.posts import POSTS
 from infra.validation.fields import QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
-from services.access.passkeys.schemas import PasskeyOptions, PasskeySignInRequest
-from services.access.posts.models import RECIPIENT
+from services.access.posts.holders import RECIPIENT
+from services.access.sign_in.passkeys import PasskeyOptions, PasskeySignInRequest
 
 PostName = Annotated[str, Word(*POSTS)]
 State = Literal["passkey", "invited", "waiting", "no_address", "uninvited"]

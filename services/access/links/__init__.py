@@ -1,1 +1,1 @@
-"""Links with which volunteers report an evening at the doors."""
+"""Links that grant access without sign-in: to an evening at the doors, or a consultation."""

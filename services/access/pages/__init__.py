@@ -1,1 +1,1 @@
-"""The web pages."""
+"""Serves the web pages, with the party's name, colour and logo."""

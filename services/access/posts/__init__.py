@@ -1,1 +1,1 @@
-"""Who holds which post, according to the register."""
+"""The holders of posts, and the scopes that each post grants."""

@@ -1,1 +1,1 @@
-"""The sessions of people who have signed in, and their tokens."""
+"""Sessions of signed-in members: their cookies, tokens and rate limits."""

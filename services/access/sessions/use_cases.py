@@ -14,11 +14,8 @@ from infra.events.feed_table import FeedHead
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.security.url_keys import digest, new_key
-from services.access.browsers.cookies import Cookie
-from services.access.browsers.schemas import BrowserHeaders
-from services.access.browsers.user_agents import describe_device
-from services.access.posts.models import Post
-from services.access.posts.queries import opens
+from services.access.posts.holders import Post, opens
+from services.access.sessions.browsers import BrowserHeaders, Cookie, describe_device
 from services.access.sessions.models import Method, PersonSession
 
 COOKIE = Cookie("samtal_session")

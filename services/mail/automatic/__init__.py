@@ -1,1 +1,1 @@
-"""The messages that follow from events and from the calendar."""
+"""Automatic mail: welcomes, confirmations, reminders, sign-in codes and security notices."""

@@ -13,9 +13,9 @@ from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
 from services.mail.automatic.schemas import AlertData, DrawData, JoinedData
-from services.mail.deliveries.use_cases import add_deliveries
-from services.mail.messages.models import Message
-from services.mail.messages.use_cases import (
+from services.mail.messages.deliveries import add_deliveries
+from services.mail.messages.models import (
+    Message,
     automatic_id,
     history_end,
     morning_of,

@@ -1,1 +1,1 @@
-"""What people choose not to get."""
+"""People's choices of mail and calls, and unsubscribe links."""

@@ -1,1 +1,1 @@
-"""Mailings and invitations: what officers send, and what became of it."""
+"""Mailings and invitations that officers send, and their results."""

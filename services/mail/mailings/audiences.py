@@ -8,8 +8,8 @@ from infra.chunks import in_chunks
 from infra.correspondence.recipients import MAX_IDS, AudienceRequest
 from infra.database import Database
 from infra.errors import invalid
-from services.mail.choices.models import Choice
-from services.mail.lookups.queries import Lookups
+from services.mail.choices.preferences import Choice
+from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Addressees
 from services.mail.messages.kinds import KINDS
 

@@ -9,11 +9,10 @@ from infra.errors import Conflict, NotFound, invalid
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import MAX_LINE_LENGTH
-from services.mail.lookups.queries import Lookups
+from services.mail.lookups import Lookups
 from services.mail.mailings.audiences import audience_of, check_audience
 from services.mail.mailings.schemas import InvitationRequest
-from services.mail.messages.models import Message
-from services.mail.messages.use_cases import new_message
+from services.mail.messages.models import Message, new_message
 
 SOURCES = {"meeting": "campaign", "course": "training", "consultation": "campaign"}
 LISTS = {

@@ -10,7 +10,7 @@ from infra.correspondence.recipients import MAX_IDS, MemberList, Selection
 from infra.ids import new_id
 from infra.validation.fields import NewId, QueryFlag, Text, UnitCode, Word, check_distinct
 from infra.validation.query_strings import UnitPageQuery
-from services.mail.deliveries.models import REASONS, STATES
+from services.mail.messages.deliveries import REASONS, STATES
 from services.mail.messages.kinds import SENT_BY_OFFICERS
 
 MAX_TEXT_LENGTH = 20_000

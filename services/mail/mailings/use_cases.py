@@ -1,25 +1,41 @@
+from collections.abc import Sequence
 from uuid import uuid4
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import Config
 from infra.correspondence.recipients import Recipient
 from infra.database.idempotent_create import create_one, digest_of
+from infra.database.paging import Page, page
+from infra.database.queries import agrees
 from infra.errors import Conflict, Unavailable
+from infra.observability import outages
 from infra.organisation.tree import Tree
-from services.mail.contents.composing import Composer
-from services.mail.contents.models import Content
-from services.mail.deliveries.models import Delivery
-from services.mail.deliveries.use_cases import settle_waiting
-from services.mail.lookups.queries import Lookups
+from infra.validation.schema import from_attributes
+from services.mail.lookups import Lookups
 from services.mail.mailings.audiences import audience_of, check_audience
-from services.mail.mailings.schemas import Draft, MailingRequest
-from services.mail.messages.models import Message
-from services.mail.messages.use_cases import is_automatic_id, new_message
-from services.mail.smtp.transports import ServerDown, open_transport
-from services.mail.templates.rendering import Wording
+from services.mail.mailings.schemas import (
+    DeliveryCount,
+    Draft,
+    MailingRequest,
+    MessageResponse,
+    MessagesQuery,
+)
+from services.mail.messages.deliveries import (
+    STATES,
+    Counts,
+    Delivery,
+    count_deliveries,
+    settle_waiting,
+)
+from services.mail.messages.kinds import SENT_BY_OFFICERS
+from services.mail.messages.models import Message, is_automatic_id, new_message
+from services.mail.sending.composing import Composer
+from services.mail.sending.smtp import ServerDown, open_transport
+from services.mail.texts.contents import Content
+from services.mail.texts.templates import Wording
 
 UNREACHABLE = "Mail cannot reach your address in the register. Have the address corrected."
 TRIAL_TIMEOUT_SECONDS = 10.0
@@ -81,3 +97,39 @@ def send_trial(
         )
     if outcome.state != "sent":
         raise Conflict(UNREACHABLE)
+
+
+def list_messages(session: Session, tree: Tree, query: MessagesQuery) -> Page[MessageResponse]:
+    is_waiting = exists().where(Delivery.message_id == Message.id, Delivery.state == "waiting")
+    statement = select(Message).where(
+        Message.kind.in_(SENT_BY_OFFICERS),
+        Message.unit.in_(tree.subtree(query.unit)),
+        agrees(Message.is_prepared & ~is_waiting, query.finished),
+    )
+    messages = page(session, statement, (Message.created_at, Message.id), query)
+    return Page(with_results(session, messages.items), messages.next)
+
+
+def with_results(session: Session, messages: Sequence[Message]) -> list[MessageResponse]:
+    counts = count_deliveries(session, [message.id for message in messages])
+    return [_with_result(message, counts[message.id]) for message in messages]
+
+
+def _with_result(message: Message, counts: Counts) -> MessageResponse:
+    audience = message.audience or {}
+    is_list = audience.get("member_ids") is None and not audience.get("draw_id")
+    deliveries = [
+        DeliveryCount(state=state, reason=reason, count=count)
+        for (state, reason), count in counts.items()
+    ]
+    is_finished = message.is_prepared and all(each.state != "waiting" for each in deliveries)
+    return from_attributes(
+        MessageResponse,
+        message,
+        member_list=audience.get("member_list") if is_list else None,
+        interest=audience.get("interest"),
+        competence=audience.get("competence"),
+        is_finished=is_finished,
+        is_server_down=not is_finished and outages.mail_server().is_down,
+        deliveries=sorted(deliveries, key=lambda each: (STATES.index(each.state), -each.count)),
+    )

@@ -1,1 +1,1 @@
-"""Messages: what is said, and to which audience."""
+"""Stored messages: their kinds, deliveries and retention."""

@@ -1,12 +1,16 @@
-from datetime import datetime
+from datetime import UTC, date, datetime, time
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid3
 
-from sqlalchemy import JSON, LargeBinary, String, Text
-from sqlalchemy.orm import Mapped, mapped_column
+import orjson
+from sqlalchemy import JSON, LargeBinary, String, Text, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra import clock
+from infra.correspondence.recipients import AudienceRequest
 from infra.database import Instant
 from infra.database.idempotent_create import Replayable
+from infra.events.feed_table import FeedHead
 
 
 class Message(Replayable):
@@ -39,3 +43,37 @@ class Message(Replayable):
     stopped_at: Mapped[datetime | None] = mapped_column(Instant)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     creator: Mapped[UUID | None]
+
+
+MORNING = time(9, tzinfo=clock.STOCKHOLM)
+
+
+def new_message(audience: AudienceRequest | None = None, **values: Any) -> Message:
+    """Build an unprepared message that is due now. `values` are its columns."""
+    now = clock.now()
+    request = orjson.loads(orjson.dumps(audience)) if audience else None
+    defaults = {"audience": request, "is_prepared": False, "created_at": now, "due_at": now}
+    return Message(**defaults | values)
+
+
+def automatic_id(about_id: UUID, cause: str) -> UUID:
+    """Derive a message's id from its cause. Anybody can, so officers may not use this version."""
+    return uuid3(about_id, cause)
+
+
+def is_automatic_id(message_id: UUID) -> bool:
+    return message_id.version == 3
+
+
+def morning_of(day: date) -> datetime:
+    return datetime.combine(day, MORNING).astimezone(UTC)
+
+
+def restored_at(session: Session) -> datetime | None:
+    """Return the time of the last restore. What was due before it may have been sent."""
+    return session.scalar(select(FeedHead.restored_at))
+
+
+def history_end(session: Session) -> datetime:
+    """Return when this database was created or restored. Earlier events cause no message."""
+    return restored_at(session) or session.scalars(select(FeedHead.created_at)).one()

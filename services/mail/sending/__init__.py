@@ -1,1 +1,1 @@
-"""Turning messages into deliveries, and sending those that are due."""
+"""Sends queued mail over SMTP or to the local mailbox, and reads bounces."""

@@ -11,13 +11,11 @@ from infra.correspondence.recipients import AudiencePage, AudienceRequest
 from infra.database import Database
 from infra.errors import NotFound, Unavailable
 from infra.validation.schema import load
-from services.mail.choices.queries import unsubscribed
-from services.mail.deliveries.models import Delivery
-from services.mail.deliveries.use_cases import add_deliveries, settle_waiting
-from services.mail.lookups.queries import Lookups
+from services.mail.choices.preferences import unsubscribed
+from services.mail.lookups import Lookups
+from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
 from services.mail.messages.kinds import KINDS, QUESTIONS
-from services.mail.messages.models import Message
-from services.mail.messages.use_cases import morning_of
+from services.mail.messages.models import Message, morning_of
 
 MAX_MESSAGES = 20
 

@@ -14,12 +14,11 @@ from infra.correspondence.recipients import Recipient, RecipientsResponse, Unrea
 from infra.errors import NotFound
 from infra.organisation.tree import ROOT, Tree
 from infra.security.encryption import Cipher
-from services.mail.contents.models import Content
-from services.mail.contents.queries import ContentReader
-from services.mail.lookups.queries import Lookups
+from services.mail.lookups import Lookups
 from services.mail.messages.kinds import KINDS, TO_APPLICANTS
 from services.mail.messages.models import Message
-from services.mail.smtp.transports import Outcome
+from services.mail.sending.smtp import Outcome
+from services.mail.texts.contents import Content, ContentReader
 
 log = structlog.get_logger(__name__)
 

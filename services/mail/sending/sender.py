@@ -1,5 +1,6 @@
-"""Sends the due deliveries, a small batch at a time over one connection."""
+"""Sends the due deliveries in small batches over one connection, within the rate limit."""
 
+import math
 import time
 from collections.abc import Collection, Sequence
 from contextlib import suppress
@@ -17,25 +18,52 @@ from infra.errors import Unavailable
 from infra.observability import outages
 from infra.security.encryption import Cipher
 from infra.security.url_keys import digest, new_key
-from services.mail.choices.queries import unsubscribed
-from services.mail.contents.composing import Composer
-from services.mail.contents.models import Content
-from services.mail.contents.queries import ContentReader
-from services.mail.deliveries import use_cases as deliveries
-from services.mail.deliveries.models import Delivery
+from services.mail.choices.preferences import unsubscribed
+from services.mail.messages import deliveries
+from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import KINDS
-from services.mail.messages.models import Message
-from services.mail.messages.use_cases import restored_at
-from services.mail.sending.pacing import Pace
+from services.mail.messages.models import Message, restored_at
+from services.mail.sending.composing import Composer
 from services.mail.sending.screening import add_secret, outcome_for_all, screen
-from services.mail.smtp.transports import (
+from services.mail.sending.smtp import (
     ConnectionSpent,
     Outcome,
     ServerDown,
     Transport,
     open_transport,
 )
-from services.mail.templates.use_cases import template_for
+from services.mail.texts.contents import Content, ContentReader
+from services.mail.texts.templates import template_for
+
+MAX_PAUSE_SECONDS = 30.0
+
+
+class Pace:
+    """Shared by the senders of a process. `rate` is in messages a second; 0 holds all mail."""
+
+    def __init__(self, rate: int) -> None:
+        self._interval_seconds = 1 / rate if rate else math.inf
+        self._next_at = self._paused_until = self._pause_seconds = 0.0
+
+    def wait(self) -> None:
+        """Sleep until one more message keeps within the rate."""
+        now = time.monotonic()
+        leaves_at = max(now, self._next_at)
+        self._next_at = leaves_at + self._interval_seconds
+        time.sleep(leaves_at - now)
+
+    @property
+    def is_paused(self) -> bool:
+        return math.isinf(self._interval_seconds) or time.monotonic() < self._paused_until
+
+    def pause(self) -> None:
+        """Leave the server alone for a while, twice as long as the last time."""
+        self._pause_seconds = min(self._pause_seconds * 2 or 0.5, MAX_PAUSE_SECONDS)
+        self._paused_until = time.monotonic() + self._pause_seconds
+
+    def resume(self) -> None:
+        self._paused_until = self._pause_seconds = 0.0
+
 
 log = structlog.get_logger(__name__)
 

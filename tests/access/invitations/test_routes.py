@@ -7,8 +7,8 @@ import requests
 
 from infra.clock import now, rfc3339
 from tests.access.authenticator import PRESENT, Authenticator
-from tests.access.codes.test_routes import change_address
-from tests.access.people import Member, ok, signed_in
+from tests.access.client import Member, ok, signed_in
+from tests.access.sign_in.test_codes import change_address
 from tests.conftest import System
 from tests.support.process import eventually
 from tests.support.secret_mail import invitation_sent_to

@@ -14,15 +14,11 @@ from infra.events.event import Event
 from infra.organisation.assignments import AssignmentData
 from infra.organisation.tree import Node, Tree
 from services.access.invitations.models import Invitation
-from services.access.invitations.queries import is_open
 from services.access.invitations.schemas import AppointmentData
-from services.access.invitations.use_cases import invite, invite_appointed
-from services.access.member_changes.recipients import follow_recipients
-from services.access.member_changes.schemas import RecipientData
-from services.access.passkeys.models import Passkey
-from services.access.passkeys.use_cases import remove_unused_passkeys
-from services.access.posts.models import Post
-from services.access.posts.use_cases import follow_posts
+from services.access.invitations.use_cases import invite, invite_appointed, is_open
+from services.access.members.changes import RecipientData, follow_recipients
+from services.access.posts.holders import Post, follow_posts
+from services.access.sign_in.passkeys import Passkey, remove_unused_passkeys
 
 TREE = Tree([Node("1280", "Malmö", "branch", None, None, True, date(1900, 1, 1))])
 Travel = Callable[..., None]

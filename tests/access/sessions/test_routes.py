@@ -2,8 +2,7 @@
 
 import jwt
 
-from tests.access.conftest import Device
-from tests.access.people import ok, signed_in
+from tests.access.client import Device, ok, signed_in
 from tests.conftest import System
 
 

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock, config
 from infra.errors import Unauthorized
 from infra.events.feed_table import FeedHead
-from services.access.browsers.schemas import BrowserHeaders
+from services.access.sessions.browsers import BrowserHeaders
 from services.access.sessions.use_cases import Proof, find_session, open_session
 
 PASSKEY = Proof(uuid4(), "passkey", "SE")

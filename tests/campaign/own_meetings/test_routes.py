@@ -6,7 +6,7 @@ import requests
 
 from infra.clock import today
 from infra.security.caller import NO_UNIT, Person
-from tests.access.people import ok, signed_in
+from tests.access.client import ok, signed_in
 from tests.conftest import System
 
 

@@ -11,8 +11,7 @@ from infra.security.auth import Tokens
 from infra.security.caller import Person
 from infra.security.secrets import Secrets
 from tests.access.authenticator import Authenticator
-from tests.access.conftest import Device
-from tests.access.people import Member, ok, signed_in
+from tests.access.client import Device, Member, ok, signed_in
 from tests.attacks.officers import other_browser
 from tests.contract.api import HEADERS
 from tests.contract.given.base import Example, Factory, PathValues, empty

@@ -8,7 +8,7 @@ from uuid import uuid4
 
 from tests.contract.given.base import Example, Factory, PathValues, empty
 from tests.contract.given.values import RECENT, Body
-from tests.mail.stored import key_sent_to
+from tests.mail.factories import key_sent_to
 
 if TYPE_CHECKING:
     from tests.contract.given import Given

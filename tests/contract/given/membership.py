@@ -10,7 +10,7 @@ from uuid import UUID, uuid4
 
 from infra.security.caller import Person
 from services.membership.organisation.organisation_file import reference_units
-from tests.access.people import ok
+from tests.access.client import ok
 from tests.contract.given.base import Example, Factory, PathValues, empty
 from tests.contract.given.values import (
     EARLIER,

@@ -1,7 +1,7 @@
 from types import SimpleNamespace
 
 from infra.errors import Unavailable
-from services.mail.automatic.jobs import ReminderJobs
+from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
 from services.mail.sending.preparation import prepare_messages
 from tests.mail.office import Office
 
@@ -16,7 +16,7 @@ def test_seated_are_reminded_once_while_campaign_is_down(office: Office, smtp) -
     office.others.waiting.add(waiting.person_id)
     lookups = SimpleNamespace(occasions_on=occasions_on)
     for _ in range(2):
-        ReminderJobs.remind_participants(
+        AutomaticMailEntrypoints.remind_participants(
             SimpleNamespace(database=office.database, lookups=lambda: lookups)
         )
         prepare_messages(office.database, office.others)

@@ -5,15 +5,15 @@ from uuid import uuid4
 
 from infra import clock
 from infra.events.event import Event
-from services.mail.automatic.handlers import AutomaticHandlers
+from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
 from services.mail.automatic.schemas import AddressData, PasskeyData, ReadingData
 from tests.mail.office import Office
 from tests.servers.smtp import SmtpServer
 
 HANDLERS = {
-    AddressData: AutomaticHandlers.warn_former_addresses,
-    PasskeyData: AutomaticHandlers.warn_of_passkeys,
-    ReadingData: AutomaticHandlers.warn_chairs,
+    AddressData: AutomaticMailEntrypoints.warn_former_addresses,
+    PasskeyData: AutomaticMailEntrypoints.warn_of_passkeys,
+    ReadingData: AutomaticMailEntrypoints.warn_chairs,
 }
 
 

@@ -12,7 +12,7 @@ from infra.events.event import Event
 from samtal.begin_epoch import begin_epoch
 from services.mail.automatic import use_cases
 from services.mail.automatic.schemas import JoinedData
-from services.mail.deliveries.models import Delivery
+from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
 
 

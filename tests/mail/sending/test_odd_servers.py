@@ -10,7 +10,7 @@ from contextlib import suppress
 import pytest
 from eventlet.green import socket as green_socket
 
-from services.mail.smtp import transports
+from services.mail.sending import smtp
 from tests.mail.office import Office, with_smtp
 
 SENT, DEFERRED = ("sent", None), ("waiting", "deferred")
@@ -108,5 +108,5 @@ def test_reply_that_drips_for_ever_times_out(
 
     serve(drip)
     monkeypatch.setattr(smtplib, "socket", green_socket)
-    with pytest.raises(transports.ServerDown), transports.open_transport(office.settings, 0.2):
+    with pytest.raises(smtp.ServerDown), smtp.open_transport(office.settings, 0.2):
         pass

@@ -10,10 +10,8 @@ from nameko.exceptions import RemoteError
 
 from infra import clock
 from infra.errors import Unavailable
-from services.mail.lookups import queries
-from services.mail.lookups.queries import Lookups
-from services.mail.messages.models import Message
-from services.mail.messages.use_cases import morning_of, new_message
+from services.mail.lookups import Lookups
+from services.mail.messages.models import Message, morning_of, new_message
 from services.mail.sending.preparation import prepare_messages
 from tests.mail.office import Office, meeting
 
@@ -62,7 +60,7 @@ def test_silent_service_is_left_alone_for_a_while(monkeypatch: pytest.MonkeyPatc
         seconds[0] += 10
         raise Unavailable
 
-    monkeypatch.setattr(queries, "time", Mock(monotonic=lambda: seconds[0]))
+    monkeypatch.setattr("services.mail.lookups.time", Mock(monotonic=lambda: seconds[0]))
     lookups = Lookups({"training": (client := Mock(side_effect=time_out))}, "token")
     for pause, calls in ((0, 1), (9, 1), (2, 2)):
         seconds[0] += pause

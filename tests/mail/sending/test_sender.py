@@ -12,12 +12,12 @@ from structlog.testing import capture_logs
 from infra import clock
 from infra.errors import Unavailable
 from samtal.begin_epoch import begin_epoch
-from services.mail.choices.models import Choice
-from services.mail.deliveries import use_cases as deliveries
+from services.mail.choices.preferences import Choice
+from services.mail.messages import deliveries
 from services.mail.sending import sender
-from services.mail.sending.pacing import Pace
-from services.mail.smtp import transports
-from services.mail.templates.models import Template
+from services.mail.sending.sender import Pace
+from services.mail.sending.smtp import ServerDown, Smtp, _tls_context, open_transport
+from services.mail.texts.templates import Template
 from tests.mail.office import Office, meeting, with_smtp
 from tests.servers import free_ports
 from tests.servers.smtp import LOGIN, SmtpServer
@@ -39,13 +39,13 @@ def test_temporary_refusal_is_retried_after_a_pause(office: Office, smtp, travel
 def test_unanswered_message_is_unknown_and_never_repeated(
     office: Office, smtp, travel, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    send_content = transports.Smtp._send_content
+    send_content = Smtp._send_content
 
-    def impatient(self: transports.Smtp, content: bytes):
+    def impatient(self: Smtp, content: bytes):
         self._client.sock.settimeout(1 if b"To: hang" in content else 60)
         return send_content(self, content)
 
-    monkeypatch.setattr(transports.Smtp, "_send_content", impatient)
+    monkeypatch.setattr(Smtp, "_send_content", impatient)
     hanging, others = office.person("hang"), [office.person() for _ in range(3)]
     office.write()
     office.send()
@@ -92,7 +92,7 @@ def test_slow_batch_ends_early_and_releases_the_rest(
 def test_silent_server_times_out_as_down(office: Office) -> None:
     with socket.create_server(("127.0.0.1", 0)) as silent:
         settings = with_smtp(office.settings, f"smtp://127.0.0.1:{silent.getsockname()[1]}")
-        with pytest.raises(transports.ServerDown), transports.open_transport(settings, 0.1):
+        with pytest.raises(ServerDown), open_transport(settings, 0.1):
             pass
 
 
@@ -263,7 +263,7 @@ def test_mail_waits_unless_tls_and_login_succeed(
             office.settings = with_smtp(office.settings, url)
             assert (office.send(), office.state_of(person)) == (False, WAITING), url
         monkeypatch.setenv("SSL_CERT_FILE", str(implicit.certificate))
-        transports._tls_context.cache_clear()
+        _tls_context.cache_clear()
         office.send()
         assert len(implicit.received(person.email)) == 1
 

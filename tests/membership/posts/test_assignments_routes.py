@@ -8,7 +8,7 @@ from infra import clock
 from infra.api.declaration import PATH_VARIABLE
 from infra.http.openapi import list_routes
 from infra.security.caller import Person
-from services.access.roles import scopes_of
+from services.access.posts.scopes import scopes_of
 from services.membership.service import MembershipService
 from tests.membership.factories.members import Row
 from tests.membership.requests import post, post_member

@@ -1,6 +1,6 @@
 """Tests that what happens in access reaches the audit."""
 
-from tests.access.people import ok, signed_in
+from tests.access.client import ok, signed_in
 from tests.conftest import System
 
 

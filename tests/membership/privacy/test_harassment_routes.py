@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 
 from infra import clock
 from infra.security.caller import Person
-from services.access.roles import scopes_of
+from services.access.posts.scopes import scopes_of
 from tests.membership.requests import get, post, post_member, token_of
 from tests.support.process import TIMEOUT_SECONDS, Running
 

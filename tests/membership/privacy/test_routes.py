@@ -14,7 +14,7 @@ import requests
 from infra import clock
 from infra.config import SERVICES
 from infra.security.caller import Person
-from services.access.roles import scopes_of
+from services.access.posts.scopes import scopes_of
 from tests.conftest import System
 from tests.membership.factories.members import Row
 from tests.membership.privacy.test_audit_routes import appoint, read, token_for

@@ -19,7 +19,7 @@ import requests
 from infra import clock
 from infra.config import DEMO_FILE, SERVICES
 from samtal.demo import voice
-from services.access.demo_roles.schemas import TRIALS
+from services.access.sign_in.demo_roles import TRIALS
 from tests.servers import free_ports
 from tests.support import fork_server, process
 from tests.support.process import ORGANISATION, TIMEOUT_SECONDS, Running, eventually

@@ -14,7 +14,7 @@ from samtal.demo.check import Expected
 from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Plan
 from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
-from services.access.demo_roles.schemas import TRIALS
+from services.access.sign_in.demo_roles import TRIALS
 from services.metrics.programme.goals import GOALS
 from services.metrics.programme.pace import pace_of_goal
 from tests.support.process import PROJECT

@@ -77,7 +77,7 @@ export function openAppointment(member, top, role) {
 }
 
 /**
- * The sentences follow the scopes in services/access/roles.py.
+ * The sentences follow the scopes in services/access/posts/scopes.py.
  * @param {string} name
  * @param {Post} role
  * @param {Place} unit

@@ -1,4 +1,4 @@
-/** Three things this week, each with its reason and one button. The rules are in services/mail/weeks/rules.py. */
+/** Three things this week, each with its reason and one button. The rules are in services/mail/this_week/rules.py. */
 
 /** @import { Content, Context, IconName, Unit } from "../../types.js" */
 import { get } from "../../api/client.js";

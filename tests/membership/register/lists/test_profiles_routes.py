@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 import requests
 
-from services.access.roles import scopes_of
+from services.access.posts.scopes import scopes_of
 from tests.membership.factories.members import Row
 from tests.membership.joining.prospects.test_routes import post_prospect
 from tests.membership.requests import post, post_member, token_of

@@ -4,7 +4,7 @@ from uuid import uuid4
 
 import requests
 
-from tests.access.people import ok, signed_in
+from tests.access.client import ok, signed_in
 from tests.conftest import System
 from tests.support.process import eventually
 from tests.support.secret_mail import address_code_sent_to

@@ -1,1 +1,0 @@
-"""What all ways of signing in share: cookies, and limits on attempts."""

@@ -1,1 +1,0 @@
-"""Personal links that let members answer a consultation."""

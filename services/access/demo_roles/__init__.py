@@ -1,1 +1,0 @@
-"""Lets users try each role when they run the demo on their own computer."""

@@ -1,1 +1,0 @@
-"""Members who join an evening at the doors from their own page, without its link."""

@@ -1,0 +1,152 @@
+from contextlib import suppress
+from uuid import UUID, uuid4
+
+from sqlalchemy import exists, select, update
+
+from infra.correspondence.sign_in import AddressOwner, SecretMessage
+from infra.database.paging import Page
+from infra.errors import NotFound, Unavailable, invalid
+from infra.http import Raw, route
+from infra.organisation.posts import CHAIR
+from infra.organisation.tree import ROOT
+from infra.security.url_keys import digest, new_key
+from infra.service.job import job
+from infra.validation.schema import from_attributes
+from services.access.dependencies import AccessBase
+from services.access.invitations import schemas, use_cases
+from services.access.invitations.models import Invitation
+from services.access.invitations.use_cases import GONE, find_invitation, list_holders
+from services.access.posts.holders import Post, held_posts
+from services.access.sessions.browsers import BrowserHeaders, describe_device, with_cookie
+from services.access.sessions.schemas import SignedIn
+from services.access.sessions.use_cases import Proof, check_caller, lock_member, open_session
+from services.access.sign_in import passkeys
+from services.access.sign_in.passkeys import add_passkey
+
+
+class InvitationEntrypoints(AccessBase):
+    @route("GET", "/holders", "membership:appoint")
+    def list_holders(self, query: schemas.HoldersQuery) -> Page[schemas.Holder]:
+        """List the posts of a unit and the units below, and whether each holder can sign in."""
+        with self.read_only_in(query.unit) as (session, tree):
+            check_caller(session, self.caller)
+            return list_holders(session, tree, query, is_demo=self.settings.plays_demo)
+
+    @route("POST", "/invitations", "membership:appoint", response=schemas.InvitationResponse)
+    def invite_again(self, body: schemas.InvitationRequest) -> Invitation:
+        """Mail a new invitation, and end the member's passkeys, sessions and evening links.
+
+        The caller must be able to appoint all the member's posts. Needs a confirmation.
+        """
+        with self.database.transaction() as session:
+            lock_member(session, body.member_id)
+            check_caller(session, self.caller)
+            tree = self.units.tree(session)
+            posts = held_posts(session, tree, body.member_id)
+            if not any(self.caller.reaches(tree, post.unit) for post in posts):
+                raise invalid("member_id", "The member holds no post in your units. Appoint first.")
+            for post in posts:
+                self.caller.must_reach(tree, post.unit)
+            self.caller.require_confirmation()
+            use_cases.reset(session, body.member_id)
+            sender = self.caller.person
+            return use_cases.invite(session, posts[0], "reset", sender and sender.member_id)
+
+    @route("POST", "/invitations/setup", "ops")
+    def invite_first_chair(self, body: schemas.InvitationRequest) -> schemas.SetupInvitation:
+        """Return an invitation for one hour, for any post. `samtal setup` prints its link.
+
+        It ends the member's passkeys, sessions and evening links. It appoints nobody.
+        """
+        self.caller.require("membership:appoint")
+        if not self.identities([body.member_id]):
+            raise invalid("member_id", "There is no such member. Register them first.")
+        key = new_key()
+        with self.database.transaction() as session:
+            lock_member(session, body.member_id)
+            use_cases.reset(session, body.member_id)
+            post = Post(member_id=body.member_id, unit=ROOT, role=CHAIR)
+            invitation = use_cases.invite(session, post, "setup")
+            invitation.state, invitation.digest = "invited", digest(key)
+            return from_attributes(schemas.SetupInvitation, invitation, key=key)
+
+    @route("POST", "/invitations/preview", None)
+    def preview_invitation(
+        self, headers: BrowserHeaders, body: schemas.InvitationKey
+    ) -> schemas.InvitationPreview:
+        """Show an invitation without using it."""
+        headers.check_site()
+        invitation, name = self._check_invitation(body.key, named=True)
+        with self.database.transaction() as session:
+            unit_name = self.units.tree(session).check_known(invitation.unit).name
+            options = passkeys.registration_options(
+                session, self.settings.site, invitation.member_id, name
+            )
+        return from_attributes(
+            schemas.InvitationPreview, invitation, name=name, unit_name=unit_name, options=options
+        )
+
+    @route("POST", "/invitations/accept", None, response=SignedIn)
+    def accept_invitation(self, headers: BrowserHeaders, body: schemas.AcceptRequest) -> Raw:
+        """Use an invitation: register a passkey, and sign in with it.
+
+        The passkey replaces the member's passkeys for the same and lower units.
+        """
+        headers.check_site()
+        member_id = self._check_invitation(body.key, named=False)[0].member_id
+        with self.database.transaction() as session:
+            lock_member(session, member_id)
+            invitation = find_invitation(session, body.key)
+            verified = passkeys.verify_registration(session, self.settings.site, body.credential)
+            use_cases.use_invitation(session, self.units.tree(session), invitation)
+            device = describe_device(headers.user_agent)
+            passkey = add_passkey(session, member_id, invitation.unit, verified, device)
+            proof = Proof(member_id, "passkey", passkey.reach, passkey.id, body.is_own_device)
+            header = open_session(session, self.settings, headers, proof)
+        return with_cookie(SignedIn(member_id=member_id), header)
+
+    @job(1)
+    def send_invitations(self) -> bool:
+        """Hand the next invitation to mail. Each attempt has a new key, since none is stored."""
+        with self.database.read_only() as session:
+            if not session.scalar(select(exists().where(use_cases.is_due()))):
+                return False
+        with self.database.transaction() as session:
+            invitation = use_cases.claim_next(session)
+        with suppress(Unavailable):
+            return invitation is not None and self._send_invitation(invitation)
+        return False
+
+    def _check_invitation(self, key: str, *, named: bool) -> tuple[Invitation, str]:
+        """Return the invitation and the member's name, if it went to their current address."""
+        with self.database.read_only() as session:
+            invitation = find_invitation(session, key)
+        for member in self.identities([invitation.member_id], named=named):
+            if invitation.cause == "setup" or invitation.address_id == member.address_id:
+                return invitation, member.name or ""
+        raise NotFound(GONE)
+
+    def _send_invitation(self, invitation: Invitation) -> bool:
+        member_id, key = invitation.member_id, new_key()
+        address_id = next((each.address_id for each in self.identities([member_id])), None)
+        if address_id is None:
+            self._update_invitation(invitation.id, state="no_address")
+        elif self._update_invitation(invitation.id, digest=digest(key), address_id=address_id):
+            message = SecretMessage(
+                id=uuid4(),
+                kind="post_invitation",
+                owner=AddressOwner(member_id=member_id, address_id=address_id),
+                secret=f"/start#i={key}",
+                expires_at=invitation.expires_at,
+                post=invitation.role,
+                unit=invitation.unit,
+            )
+            self.send_secret(message)
+            self._update_invitation(invitation.id, state="invited")
+        return True
+
+    def _update_invitation(self, invitation_id: UUID, **values: object) -> bool:
+        """Returns False if the invitation has been used or replaced."""
+        statement = update(Invitation).filter_by(id=invitation_id).values(**values)
+        with self.database.transaction() as session:
+            return session.scalar(statement.returning(Invitation.id)) is not None

@@ -1,0 +1,85 @@
+"""Personal links that let members answer a consultation."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import LargeBinary, delete, insert, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
+from infra.database import Base, Instant
+from infra.errors import Forbidden, NotFound
+from infra.security.url_keys import digest, new_key
+from infra.validation.fields import Text
+
+
+class ConsultationLink(Base):
+    """A link that lets one member answer a consultation.
+
+    Only the hash of the link's key is stored. `member_id` is cleared when the member is erased or
+    merged. If the member leaves the party, the link remains, but the campaign service rejects the
+    answer.
+    """
+
+    __tablename__ = "consultation_link"
+
+    digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    consultation_id: Mapped[UUID]
+    member_id: Mapped[UUID | None]
+    created_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@dataclass(frozen=True, kw_only=True)
+class KeyRequest:
+    key: Annotated[str, Text(high=100)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnswerTokenResponse:
+    """A ten-minute token that lets the member read and answer this consultation."""
+
+    consultation_id: UUID
+    token: Annotated[str, Text(high=8000)]
+
+
+LIFETIME = timedelta(days=366)
+"""A link stays valid long enough for the member to answer and read the results."""
+
+
+def create_links(session: Session, request: AnswerLinksRequest) -> AnswerLinks:
+    """Create a link for each member, and delete expired links.
+
+    The members' earlier links keep working.
+    """
+    now = clock.now()
+    session.execute(delete(ConsultationLink).where(ConsultationLink.created_at <= now - LIFETIME))
+    keys = {member_id: new_key() for member_id in request.member_ids}
+    common = {"consultation_id": request.question_id, "created_at": now}
+    rows = [{"digest": digest(key), "member_id": each, **common} for each, key in keys.items()]
+    session.execute(insert(ConsultationLink), rows)
+    links = [AnswerLink(member_id=each, path=f"/svara#r={key}") for each, key in keys.items()]
+    return AnswerLinks(links=links)
+
+
+def find_link(session: Session, key: str) -> tuple[ConsultationLink, UUID]:
+    """Return the link with this key and its member's id.
+
+    Raises NotFound if the link is unknown or expired, and Forbidden if the member was erased or
+    merged.
+    """
+    link = session.get(ConsultationLink, digest(key))
+    if link is None or link.created_at + LIFETIME <= clock.now():
+        raise NotFound("The link is incomplete, or older than a year. Copy all of it.")
+    if link.member_id is None:
+        raise Forbidden("The owner of this link is no longer a member.")
+    return link, link.member_id
+
+
+def withdraw_links(session: Session, member_ids: Collection[UUID]) -> None:
+    """Revoke the links of erased or merged members by clearing their member ids."""
+    links = update(ConsultationLink).where(ConsultationLink.member_id.in_(member_ids))
+    session.execute(links.values(member_id=None))

@@ -1,0 +1,224 @@
+"""Links with which volunteers report an evening at the doors."""
+
+from collections.abc import Collection
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, LargeBinary, String, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Instant
+from infra.database.idempotent_create import Replayable, create_one, matches_request
+from infra.database.paging import Page, page
+from infra.database.queries import agrees, is_within, matches
+from infra.errors import Conflict, NotFound, invalid
+from infra.ids import new_id
+from infra.organisation.tree import Tree
+from infra.security.url_keys import digest, new_key
+from infra.validation.fields import Count, NewId, QueryFlag, Text, UnitCode
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.text_fields import Label
+
+REFUSALS = {
+    "used": "The link was used on another device. Ask for a new one.",
+    "ended": "The link has ended. Ask for a new one.",
+    "revoked": "The link was withdrawn. Ask for a new one.",
+}
+
+
+class Link(Replayable):
+    """A link with which volunteers report conversations in a unit.
+
+    Only the hash of the link's key is stored. `devices` is the maximum number of devices, and
+    `opened` counts those that have used the link. `activity_id` gives volunteers access to that
+    activity's areas. `creator` is the subject of the token that created the link.
+    """
+
+    __tablename__ = "link"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    digest: Mapped[bytes] = mapped_column(LargeBinary)
+    unit: Mapped[str] = mapped_column(String(64))
+    until: Mapped[datetime] = mapped_column(Instant)
+    devices: Mapped[int]
+    opened: Mapped[int]
+    created_at: Mapped[datetime] = mapped_column(Instant)
+    revoked_at: Mapped[datetime | None] = mapped_column(Instant)
+    label: Mapped[str | None] = mapped_column(String(100))
+    activity_id: Mapped[UUID | None]
+    creator: Mapped[str | None] = mapped_column(String(64))
+
+    @property
+    def state(self) -> str:
+        """The link's state: `open`, `used` (device limit reached), `ended` or `revoked`."""
+        if self.revoked_at is not None:
+            return "revoked"
+        if self.until <= clock.now():
+            return "ended"
+        return "open" if self.opened < self.devices else "used"
+
+    def check_valid(self) -> None:
+        """Raise Conflict if the link has expired or been revoked."""
+        if self.state in ("ended", "revoked"):
+            raise Conflict(REFUSALS[self.state])
+
+    def open(self) -> None:
+        """Count one more device as using the link. Raises Conflict unless the link is open."""
+        if self.state != "open":
+            raise Conflict(REFUSALS[self.state])
+        self.opened += 1
+
+
+MAX_DEVICES = 500
+
+
+@dataclass(frozen=True, kw_only=True)
+class LinkRequest:
+    """A request for a link with which volunteers report in a unit, for at most 90 days.
+
+    `activity_id` gives volunteers access to that activity's areas. `label` is a note for the people
+    who manage links.
+    """
+
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    until: datetime
+    devices: Annotated[int, Count(1, MAX_DEVICES)] = 1
+    label: Annotated[str | None, Label()] = None
+    activity_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class LinkResponse(LinkRequest):
+    """An evening's link. `opened` is the number of devices that have used it.
+
+    `creator` is the id of the member who created it, or the subject of another system's token.
+
+    The `key` is returned only when the link is created. The link is the site's URL plus `/start#k=`
+    and the key.
+    """
+
+    opened: int
+    created_at: datetime
+    revoked_at: datetime | None
+    creator: str | None
+    key: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class LinksQuery(UnitPageQuery):
+    """Filters for listing links.
+
+    The `open` flag selects links by whether they still grant access.
+    """
+
+    open: QueryFlag | None = None
+    creator: Annotated[str | None, Text(high=64)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeviceRequest:
+    """A link's key and the random `id` that identifies the device."""
+
+    key: Annotated[str, Text(high=100)]
+    id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class LinkPreview:
+    """The access that a link grants, and the link's state.
+
+    The state is `open`, `used` (by other devices), `ended` or `revoked`.
+    """
+
+    unit: str
+    unit_name: str
+    until: datetime
+    state: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class RevokeRequest:
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnEvening:
+    """An evening in the member's branch. If it `is_full`, only its present phones get in."""
+
+    link_id: UUID
+    unit_name: str
+    until: datetime
+    is_full: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoinEveningRequest:
+    """`device_id` is the random id that identifies the phone."""
+
+    link_id: UUID
+    device_id: UUID
+
+
+MAX_DAYS = 90
+
+
+def create_link(
+    session: Session, tree: Tree, request: LinkRequest, creator: str | None = None
+) -> tuple[Link, str | None]:
+    """Create a link idempotently, and return it with its key.
+
+    The key is None if the link already existed.
+    """
+    key, now = new_key(), clock.now()
+    # SQLite stores no time zone.
+    request = replace(request, until=request.until.astimezone(UTC))
+
+    def check() -> None:
+        tree.check_active_on(request.unit, clock.today())
+        if not now < request.until <= now + timedelta(days=MAX_DAYS):
+            raise invalid("until", f"Use an instant within the next {MAX_DAYS} days.")
+
+    link = Link(**vars(request), digest=digest(key), opened=0, created_at=now, creator=creator)
+    stored, new = create_one(
+        session, link, check=check, is_replay=lambda other: matches_request(other, request)
+    )
+    return stored, key if new else None
+
+
+def end_links_of(session: Session, creator: str) -> None:
+    """Let a creator's links expire now. Volunteers can still send the reports that wait."""
+    session.execute(
+        update(Link).filter_by(creator=creator).where(gives_access()).values(until=clock.now())
+    )
+
+
+def erase_creators(session: Session, creators: Collection[str]) -> None:
+    """Also clears the labels, where people write their names."""
+    theirs = update(Link).where(Link.creator.in_(creators))
+    session.execute(theirs.values(creator=None, label=None))
+
+
+def gives_access() -> ColumnElement[bool]:
+    return Link.revoked_at.is_(None) & (Link.until > clock.now())
+
+
+def list_links(session: Session, tree: Tree, query: LinksQuery) -> Page[Link]:
+    """Return a page of the links of a unit and its descendants, newest first."""
+    statement = select(Link).where(is_within(Link.unit, tree, query.unit))
+    statement = statement.where(
+        agrees(gives_access(), query.open), *matches(Link, query, "creator")
+    )
+    return page(session, statement, (Link.created_at, Link.id), query)
+
+
+def find_link(session: Session, key: str, *, lock: bool = False) -> Link:
+    """Return the link with this key, or raise NotFound."""
+    query = select(Link).where(Link.digest == digest(key))
+    link = session.scalars(query.with_for_update() if lock else query).one_or_none()
+    if link is None:
+        raise NotFound("The link is incomplete. Copy all of it, and open it again.")
+    return link

@@ -1,0 +1,302 @@
+"""The sessions of phones that have opened an evening's link, and their pairing codes."""
+
+import secrets
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Annotated
+from uuid import UUID, uuid4
+
+from sqlalchemy import LargeBinary, String, case, delete, func, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant
+from infra.database.paging import Page, page_of_rows
+from infra.database.queries import get_row, is_within
+from infra.errors import Conflict, Forbidden, NotFound, Unauthorized
+from infra.ids import new_id
+from infra.organisation.tree import Tree
+from infra.security.url_keys import digest, new_key
+from infra.validation.fields import Text, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import from_attributes
+from services.access.links.evenings import DeviceRequest, Link, find_link
+from services.access.sessions.browsers import Cookie
+from services.access.sessions.limits import Limit
+
+
+class DeviceSession(Base):
+    """The session of a phone that opened an evening's link.
+
+    The unit and expiry come from the link. Only the hash of the session cookie is stored.
+
+    `device_id` is chosen by the device and never shown to others. `subject` is the token's subject,
+    a random id.
+    """
+
+    __tablename__ = "device_session"
+
+    id: Mapped[UUID]
+    device_id: Mapped[UUID] = mapped_column(primary_key=True)
+    link_id: Mapped[UUID] = mapped_column(primary_key=True)
+    digest: Mapped[bytes] = mapped_column(LargeBinary)
+    subject: Mapped[str] = mapped_column(String(64))
+    opened_at: Mapped[datetime] = mapped_column(Instant)
+    used_at: Mapped[datetime] = mapped_column(Instant)
+    revoked_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+class Code(Base):
+    """A single-use code for continuing a session on another device.
+
+    `used_by` is the device that used the code. Only the code's hash is stored.
+    """
+
+    __tablename__ = "code"
+
+    digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    link_id: Mapped[UUID]
+    subject: Mapped[str] = mapped_column(String(64))
+    expires_at: Mapped[datetime] = mapped_column(Instant)
+    used_by: Mapped[UUID | None]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionRequest(DeviceRequest):
+    """A request to start a session. `key` is a link's key or a code from another device."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionResponse:
+    """A session's unit and expiry. `subject` is a stable id for the device."""
+
+    unit: str
+    unit_name: str
+    unit_kind: str
+    until: datetime
+    subject: str
+    activity_id: UUID | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TokenResponse(SessionResponse):
+    """A ten-minute token and the server's current time.
+
+    If `ended` is true, the session has expired. The token then only allows sending reports that
+    were made before the session expired.
+    """
+
+    token: Annotated[str, Text(high=8000)]
+    now: datetime
+    ended: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class DevicesQuery(UnitPageQuery):
+    link_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeviceResponse:
+    """A device and the state of its access: `open`, `ended` or `revoked`.
+
+    `subject` identifies the device in the reports that it sends.
+    """
+
+    id: UUID
+    link_id: UUID
+    unit: str
+    label: str | None
+    subject: str
+    until: datetime
+    opened_at: datetime
+    used_at: datetime
+    state: Annotated[str, Word("open", "ended", "revoked")]
+
+
+@dataclass(frozen=True, kw_only=True)
+class CodeResponse:
+    code: str
+
+
+COOKIE = Cookie("samtal_phone")
+
+LATE_REPORTS = timedelta(days=7)
+"""How long a device may still send queued reports after its session ends."""
+
+MAX_BROWSERS = 3
+"""The maximum number of browsers that can share one session by using codes."""
+
+SESSIONS = select(DeviceSession, Link).join(Link, Link.id == DeviceSession.link_id)
+WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
+
+
+def open_session(session: Session, key: str, device_id: UUID) -> tuple[DeviceSession, Link, str]:
+    """Start a session on a device, using a link's key or a code from another device.
+
+    Returns the device session, the link and the secret for the session cookie. If the device
+    already has a session for the link, that session is reused with a new secret.
+    """
+    if len(key) != CODE_LENGTH:
+        link = find_link(session, key, lock=True)
+        device, secret = join_link(session, link, device_id)
+        return device, link, secret
+    code = use_code(session, key, device_id)
+    link = get_row(session, Link, code.link_id, lock=True)
+    link.check_valid()
+    known = session.get(DeviceSession, (device_id, link.id))
+    if known is None:
+        _check_browsers(session, link, code.subject)
+    device = known or _new_device(link, device_id, code.subject)
+    return device, link, _renew_secret(session, device)
+
+
+def join_link(session: Session, link: Link, device_id: UUID) -> tuple[DeviceSession, str]:
+    """Return the device's session for a link that the caller has locked, and its new secret."""
+    device = session.get(DeviceSession, (device_id, link.id))
+    if device is None:
+        link.open()
+        device = _new_device(link, device_id, _subject_of(session, device_id))
+    return device, _renew_secret(session, device)
+
+
+def _new_device(link: Link, device_id: UUID, subject: str) -> DeviceSession:
+    return DeviceSession(
+        id=new_id(), device_id=device_id, link_id=link.id, subject=subject, opened_at=clock.now()
+    )
+
+
+def _renew_secret(session: Session, device: DeviceSession) -> str:
+    secret, device.used_at = new_key(), clock.now()
+    device.digest = digest(secret)
+    session.add(device)
+    return secret
+
+
+def _check_browsers(session: Session, link: Link, subject: str) -> None:
+    """Raise Conflict if the user may not sign in on one more browser with a code.
+
+    That is the case if the user's access was revoked, or if MAX_BROWSERS is reached. The limit
+    stops a user from sharing access with many people.
+    """
+    query = select(DeviceSession).filter_by(link_id=link.id, subject=subject)
+    browsers = session.scalars(query).all()
+    if any(browser.revoked_at for browser in browsers):
+        raise Conflict(WITHDRAWN)
+    if len(browsers) >= MAX_BROWSERS:
+        raise Conflict("The link is open in too many browsers. Ask for a new one.")
+
+
+def _subject_of(session: Session, device_id: UUID) -> str:
+    """Return the token subject of a device, which keeps one random id for all its links."""
+    query = select(DeviceSession.subject).filter_by(device_id=device_id)
+    return session.scalar(query.limit(1)) or str(uuid4())
+
+
+def describe(tree: Tree, device: DeviceSession, link: Link) -> SessionResponse:
+    """Build the response that describes a session's unit and expiry."""
+    unit = tree.check_known(link.unit)
+    return SessionResponse(
+        unit=link.unit,
+        unit_name=unit.name,
+        unit_kind=unit.kind,
+        until=link.until,
+        subject=device.subject,
+        activity_id=link.activity_id,
+    )
+
+
+def get_session(session: Session, secret: str) -> tuple[DeviceSession, Link]:
+    """Return the session and link for a cookie secret.
+
+    Raises Unauthorized if the session is unknown or expired, and Forbidden if it was revoked.
+    Sessions have a grace period for late reports.
+    """
+    query = SESSIONS.where(DeviceSession.digest == digest(secret))
+    row = session.execute(query).one_or_none()
+    if row is None or row.Link.until + LATE_REPORTS <= clock.now():
+        raise Unauthorized("This device is not signed in. Open a new link.")
+    device, link = row
+    if device.revoked_at is not None or link.revoked_at is not None:
+        refusal = Forbidden(WITHDRAWN)
+        refusal.headers["Clear-Site-Data"] = '"storage"'
+        raise refusal
+    return row
+
+
+def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[DeviceResponse]:
+    """Return a page of the devices in a unit and its descendants, latest sign-in first."""
+    device, now = DeviceSession, clock.now()
+    columns = (device.id, device.subject, device.opened_at, device.used_at)
+    of_link = (Link.id.label("link_id"), Link.unit, Link.label, Link.until)
+    revoked_at = func.coalesce(device.revoked_at, Link.revoked_at)
+    state = case((revoked_at.is_not(None), "revoked"), (Link.until <= now, "ended"), else_="open")
+    # List recently ended volunteer phones too, so that an officer can still void their reports.
+    is_recent = func.coalesce(revoked_at, Link.until) > now - LATE_REPORTS
+    statement = (
+        select(*columns, *of_link, state.label("state"))
+        .join(Link, Link.id == device.link_id)
+        .where(is_within(Link.unit, tree, query.unit))
+        .where(is_recent)
+    )
+    if query.link_id is not None:
+        statement = statement.where(Link.id == query.link_id)
+    rows = page_of_rows(session, statement, (device.opened_at, device.id), query)
+    return Page([from_attributes(DeviceResponse, row) for row in rows.items], rows.next)
+
+
+def revoke_device(session: Session, device: DeviceSession, link: Link) -> None:
+    """Revoke a device's access.
+
+    Browsers that share the device's session through a code are signed out too.
+
+    The link that the device signed in with stops accepting new devices. Otherwise the user could
+    sign in again with a new device id.
+    """
+    is_same = (DeviceSession.link_id == link.id) & (DeviceSession.subject == device.subject)
+    browsers = update(DeviceSession).where(is_same, DeviceSession.revoked_at.is_(None))
+    session.execute(browsers.values(revoked_at=clock.now()))
+    link.devices = max(link.opened, 1)
+
+
+def close_session(session: Session, secret: str) -> None:
+    """Invalidate the session cookie.
+
+    The session row is kept, because reports refer to the session's `subject`.
+    """
+    device = update(DeviceSession).where(DeviceSession.digest == digest(secret))
+    session.execute(device.values(digest=digest(new_key())))
+
+
+CODE_ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
+"""The alphabet omits I, O, 0 and 1, which are easy to confuse."""
+
+CODE_LENGTH = 8
+"""This gives 10^12 pairing codes."""
+
+CODE_LIFETIME = timedelta(minutes=10)
+CODE_LIMIT = Limit("device codes of a client", 30, CODE_LIFETIME)
+
+
+def create_code(session: Session, device: DeviceSession) -> str:
+    """Create a code that lets another device continue this session."""
+    now = clock.now()
+    session.execute(delete(Code).where(Code.expires_at <= now))
+    text = "".join(secrets.choice(CODE_ALPHABET) for _ in range(CODE_LENGTH))
+    code = Code(link_id=device.link_id, subject=device.subject, expires_at=now + CODE_LIFETIME)
+    code.digest = digest(text)
+    session.add(code)
+    return text
+
+
+def use_code(session: Session, text: str, device_id: UUID) -> Code:
+    """Mark the code as used by this device, and return it.
+
+    Raises NotFound if the code is wrong, expired or used by another device.
+    """
+    query = select(Code).where(Code.digest == digest(text), Code.expires_at > clock.now())
+    code = session.scalars(query.with_for_update()).one_or_none()
+    if code is None or code.used_by not in (None, device_id):
+        raise NotFound("The code is wrong, used, or older than ten minutes. Get a new one.")
+    code.used_by = device_id
+    return code

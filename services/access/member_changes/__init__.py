@@ -1,1 +1,0 @@
-"""Follows the register: posts that begin or end, and members who leave."""

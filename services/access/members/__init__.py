@@ -1,0 +1,1 @@
+"""Applies changes in the member register, and exports a person's data."""

@@ -1,0 +1,104 @@
+"""Applies changes in the register to sessions, passkeys, invitations and links.
+
+Events can be late or redelivered, so rows created after an event are left alone.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from uuid import UUID, uuid5
+
+from sqlalchemy import delete, select, union
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.events.event import Event
+from infra.organisation.tree import ROOT, Tree
+from services.access.invitations.models import Invitation
+from services.access.invitations.use_cases import history_end, invite_uninvited
+from services.access.links.consultations import withdraw_links
+from services.access.links.evenings import erase_creators
+from services.access.posts.holders import RECIPIENT, Post
+from services.access.sessions.models import PersonSession
+from services.access.sessions.use_cases import end_sessions, lock_member
+from services.access.sign_in.passkeys import Passkey, remove_passkeys
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberData:
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class LeftData(MemberData):
+    rejoined: bool | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecipientData(MemberData):
+    is_recipient: bool
+
+
+Events = Sequence[Event[MemberData]]
+
+
+def end_sign_ins(session: Session, events: Events) -> None:
+    """End the sessions, passkeys and invitations of those who are no longer members."""
+    for member_id, at in _concerning(session, events):
+        end_sessions(session, PersonSession.member_id == member_id, PersonSession.opened_at <= at)
+        remove_passkeys(session, Passkey.member_id == member_id, Passkey.created_at <= at)
+        invitations = delete(Invitation).filter_by(member_id=member_id)
+        session.execute(invitations.where(Invitation.created_at <= at))
+
+
+def erase_members(session: Session, events: Events) -> None:
+    member_ids = {event.data.member_id for event in events}
+    end_sign_ins(session, events)
+    withdraw_links(session, member_ids)
+    erase_creators(session, [str(each) for each in member_ids])
+    session.flush()
+    session.execute(delete(Post).where(Post.member_id.in_(member_ids)))
+
+
+def end_mailed_sign_ins(session: Session, events: Events) -> None:
+    """End the sessions and invitations that came through a member's former address."""
+    for member_id, at in _concerning(session, events):
+        by_code = (PersonSession.member_id == member_id) & (PersonSession.method == "code")
+        end_sessions(session, by_code, PersonSession.opened_at <= at)
+        invitations = delete(Invitation).filter_by(member_id=member_id)
+        session.execute(invitations.where(Invitation.cause != "setup", Invitation.created_at <= at))
+
+
+def _concerning(session: Session, events: Events) -> list[tuple[UUID, datetime]]:
+    """Lock the members who have anything to end. An import's many others cost one query."""
+    ids = {event.data.member_id for event in events}
+    columns = (PersonSession.member_id, Passkey.member_id, Invitation.member_id)
+    known = set(session.scalars(union(*(select(each).where(each.in_(ids)) for each in columns))))
+    for member_id in sorted(known):
+        lock_member(session, member_id)
+    return [
+        (event.data.member_id, datetime.fromisoformat(event.time))
+        for event in events
+        if event.data.member_id in known
+    ]
+
+
+def follow_recipients(session: Session, tree: Tree, events: Sequence[Event[RecipientData]]) -> None:
+    """Start or end each member's post as a recipient. A late event changes nothing."""
+    for event in events:
+        member_id, at = event.data.member_id, datetime.fromisoformat(event.time)
+        key, day = uuid5(member_id, RECIPIENT), clock.day_of(at)
+        lock_member(session, member_id)
+        post = session.get(Post, key)
+        if post is None and event.data.is_recipient:
+            post = Post(assignment_id=key, member_id=member_id, unit=ROOT, role=RECIPIENT)
+            session.add(post)
+        elif post is None or at < post.changed_at:
+            continue
+        post.changed_at = at
+        if not event.data.is_recipient:
+            post.ended_on = day
+            continue
+        post.started_on, post.ended_on = day, None
+        if at >= history_end(session):
+            invite_uninvited(session, tree, post)

@@ -1,0 +1,65 @@
+from typing import cast
+
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from infra.organisation.assignments import AssignmentData, EndedData
+from infra.privacy.schemas import PersonExport, PersonRequest
+from infra.privacy.sections import read_sections
+from infra.rpc.internal import internal
+from infra.service import Service, subscribe
+from services.access.invitations.schemas import AppointmentData
+from services.access.invitations.use_cases import invite_appointed
+from services.access.links.consultations import withdraw_links
+from services.access.members.changes import (
+    LeftData,
+    MemberData,
+    RecipientData,
+    end_mailed_sign_ins,
+    end_sign_ins,
+    erase_members,
+    follow_recipients,
+)
+from services.access.members.privacy import SECTIONS
+from services.access.posts.holders import follow_posts
+
+
+class MemberEntrypoints(Service):
+    @internal("person:export")
+    def internal_export_person(self, body: PersonRequest) -> PersonExport:
+        """Get everything that this service stores about a person."""
+        with self.database.read_only() as session:
+            return PersonExport(sections=read_sections(session, SECTIONS, body))
+
+    @subscribe("membership.assignment_started.v1", AppointmentData)
+    @subscribe("membership.assignment_ended.v1", EndedData)
+    @subscribe("membership.assignment_voided.v1", AssignmentData)
+    @subscribe("membership.recipient_changed.v1", RecipientData)
+    @subscribe("membership.member_erased.v1", MemberData)
+    def follow_posts(
+        self, session: Session, events: list[Event[AssignmentData | MemberData]]
+    ) -> None:
+        """Erase last, so that the end of a post in the same batch does not store the id again."""
+        of_posts = [event for event in events if isinstance(event.data, AssignmentData)]
+        if posts := cast("list[Event[AssignmentData]]", of_posts):
+            follow_posts(session, posts)
+            invite_appointed(session, self.units.tree(session), posts)
+        if named := [event for event in events if isinstance(event.data, RecipientData)]:
+            changes = cast("list[Event[RecipientData]]", named)
+            follow_recipients(session, self.units.tree(session), changes)
+        if erased := [event for event in events if type(event.data) is MemberData]:
+            erase_members(session, cast("list[Event[MemberData]]", erased))
+
+    @subscribe("membership.address_changed.v1")
+    def follow_addresses(self, session: Session, events: list[Event[MemberData]]) -> None:
+        end_mailed_sign_ins(session, events)
+
+    @subscribe("membership.member_left.v1")
+    def sign_out_leavers(self, session: Session, events: list[Event[LeftData]]) -> None:
+        end_sign_ins(session, [event for event in events if not event.data.rejoined])
+
+    @subscribe("membership.member_merged.v1")
+    def merge_members(self, session: Session, events: list[Event[MemberData]]) -> None:
+        """The posts move with events of their own. The passkeys that opened them do not."""
+        end_sign_ins(session, events)
+        withdraw_links(session, {event.data.member_id for event in events})

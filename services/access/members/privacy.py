@@ -1,0 +1,37 @@
+"""What access stores about a person. Keys and their hashes are left out."""
+
+from sqlalchemy import select
+
+from infra.privacy.sections import Section
+from services.access.invitations.models import Invitation
+from services.access.links.consultations import ConsultationLink
+from services.access.links.evenings import Link
+from services.access.posts.holders import Post
+from services.access.sessions.models import PersonSession
+from services.access.sign_in.passkeys import Passkey
+
+SECTIONS = {
+    "posts": Section(select(Post.started_on, Post.ended_on, Post.role, Post.unit), Post.member_id),
+    "passkeys": Section(
+        select(Passkey.created_at, Passkey.used_at, Passkey.device), Passkey.member_id
+    ),
+    "sign_ins": Section(
+        select(
+            PersonSession.opened_at,
+            PersonSession.used_at,
+            PersonSession.method,
+            PersonSession.device,
+            PersonSession.is_own_device,
+        ),
+        PersonSession.member_id,
+    ),
+    "invitations": Section(
+        select(Invitation.created_at, Invitation.expires_at, Invitation.role, Invitation.unit),
+        Invitation.member_id,
+    ),
+    "links": Section(select(Link.created_at, Link.until, Link.unit, Link.label), Link.creator),
+    "consultation_links": Section(
+        select(ConsultationLink.created_at, ConsultationLink.consultation_id),
+        ConsultationLink.member_id,
+    ),
+}

@@ -1,1 +1,0 @@
-"""The name, logo and colour of the organisation, which every page shows."""

@@ -1,0 +1,81 @@
+"""The name, logo and colour of the organisation, which every page shows."""
+
+import re
+from base64 import b64decode
+from dataclasses import dataclass
+from typing import Annotated
+
+from marshmallow import ValidationError
+from sqlalchemy import String, types
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra.database import Base
+from infra.validation.fields import Text
+
+DEFAULT_COLOUR = "#0d6b7a"
+
+
+class Organisation(Base):
+    """The settings of the party, by the code of its root unit. A new installation has no row."""
+
+    __tablename__ = "organisation"
+
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    name: Mapped[str | None] = mapped_column(String(60))
+    colour: Mapped[str] = mapped_column(String(7))
+    logo: Mapped[str | None] = mapped_column(types.Text)
+
+
+MAX_LOGO_BYTES = 100_000
+MAX_LOGO_LENGTH = 150_000
+MAX_BODY = 200_000
+
+COLOUR = re.compile("#[0-9a-f]{6}")
+DATA_URL = re.compile("data:image/(png|jpeg|webp);base64,(.*)")
+SIGNATURES = {
+    "png": re.compile(rb"\x89PNG\r\n\x1a\n....IHDR", re.DOTALL),
+    "jpeg": re.compile(rb"\xff\xd8\xff"),
+    "webp": re.compile(rb"RIFF....WEBPVP8", re.DOTALL),
+}
+"""How a file of each type begins. SVG is left out, because it can contain scripts."""
+
+
+def check_colour(colour: str) -> None:
+    if not COLOUR.fullmatch(colour):
+        raise ValidationError("Not a colour. Write # and six hexadecimal digits in lower case.")
+
+
+def check_logo(logo: str) -> None:
+    """Raise ValidationError unless the data URL holds a small image of the type that it names."""
+    match = DATA_URL.fullmatch(logo)
+    if match is None:
+        raise ValidationError("Not a PNG, JPEG or WebP image. Send one as a data URL in base64.")
+    try:
+        image = b64decode(match[2], validate=True)
+    except ValueError:
+        raise ValidationError("Not valid base64. Encode the image again.") from None
+    if not SIGNATURES[match[1]].match(image):
+        raise ValidationError("The content is of another type. Send a PNG, JPEG or WebP image.")
+    if len(image) > MAX_LOGO_BYTES:
+        raise ValidationError(f"Larger than {MAX_LOGO_BYTES // 1000} kB. Send a smaller image.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class OrganisationRequest:
+    """The name as it reads before "i Malmö", a colour as `#rrggbb`, and a logo.
+
+    The logo is a data URL of a PNG, JPEG or WebP image of at most 100 kB.
+    """
+
+    name: Annotated[str, Text(1, 60)] | None = None
+    colour: Annotated[str, check_colour]
+    logo: Annotated[str, Text(high=MAX_LOGO_LENGTH), check_logo] | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OrganisationResponse:
+    """The name and the logo are null until they are set. The logo is a data URL."""
+
+    name: str | None
+    colour: str
+    logo: Annotated[str, Text(high=MAX_LOGO_LENGTH)] | None

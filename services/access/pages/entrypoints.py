@@ -1,0 +1,91 @@
+from operator import attrgetter
+
+from infra.api.results import as_json
+from infra.config import Config
+from infra.correspondence.party import Party, PartyRequest
+from infra.database import upsert_all
+from infra.database.paging import Page
+from infra.errors import Forbidden
+from infra.http import Raw, route
+from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
+from infra.service import Service
+from services.access.pages import files, unit_search
+from services.access.pages.branding import (
+    DEFAULT_COLOUR,
+    MAX_BODY,
+    Organisation,
+    OrganisationRequest,
+    OrganisationResponse,
+)
+from services.access.pages.unit_search import Branch, PlacedUnit, UnitSearchQuery
+from services.access.sessions.use_cases import check_caller
+
+
+class PageEntrypoints(Service):
+    @classmethod
+    def find_page(cls, path: str, settings: Config) -> Raw:
+        return files.find_page(path, settings.map_tiles, is_demo=settings.plays_demo)
+
+    @route("GET", "/web/<path:name>", None, polled=True)
+    def page_file(self, name: str) -> Raw:
+        """A file of the web application."""
+        return files.find_file(name, is_demo=self.settings.plays_demo)
+
+    @route("GET", "/branches", None)
+    def list_branches(self) -> Page[Branch]:
+        """List the party's branches, sorted by name. No token is needed."""
+        with self.database.read_only() as session:
+            branches = [
+                Branch(code=unit.code, name=unit.name, district=unit.parent)
+                for unit in self.units.tree(session)
+                if unit.kind == "branch" and unit.open
+            ]
+        return Page(sorted(branches, key=attrgetter("name")), None)
+
+    @route("GET", "/unit-tree", "metrics:read")
+    def search_units(self, query: UnitSearchQuery) -> Page[PlacedUnit]:
+        """List up to 50 open units whose name contains a text, the highest level first.
+
+        Like the goals, the names of all units can be read with a token for any unit.
+        """
+        with self.database.read_only() as session:
+            return Page(unit_search.search_units(self.units.tree(session), query), None)
+
+    @route("GET", "/unit-tree/<code>", "metrics:read")
+    def get_placed_unit(self, code: str) -> PlacedUnit:
+        """Return a unit's name and its place in the organisation."""
+        with self.database.read_only() as session:
+            return unit_search.place_unit(self.units.tree(session), code)
+
+    @route("GET", "/organisation", None, response=OrganisationResponse)
+    def get_organisation(self) -> Raw:
+        """Get the organisation's name, colour and logo. No token is needed."""
+        with self.database.read_only() as session:
+            organisation = session.get(Organisation, ROOT) or Organisation(colour=DEFAULT_COLOUR)
+            body = as_json(organisation, OrganisationResponse)
+        # The ETag saves every page from loading the logo again.
+        return Raw.tagged(body, "application/json")
+
+    @route(
+        "PUT", "/organisation", "access:settings", response=OrganisationResponse, max_body=MAX_BODY
+    )
+    def set_organisation(self, body: OrganisationRequest) -> Organisation:
+        """Replace the organisation's name, colour and logo. The token must be party-wide.
+
+        To undo the change, send what `GET /organisation` returned before it.
+        """
+        if self.caller.unit != ROOT:
+            raise Forbidden("These settings apply to the whole party. Use a party-wide token.")
+        organisation = Organisation(unit=ROOT, name=body.name, colour=body.colour, logo=body.logo)
+        with self.database.transaction() as session:
+            check_caller(session, self.caller)
+            upsert_all(session, Organisation, [organisation], "name", "colour", "logo")
+        return organisation
+
+    @internal("access:mail")
+    def internal_get_party(self, body: PartyRequest) -> Party:
+        """Get the name with which mail is signed."""
+        with self.read_only_in(ROOT) as (session, _):
+            organisation = session.get(Organisation, ROOT)
+            return Party(name=organisation.name if organisation else None)

@@ -1,0 +1,64 @@
+"""Unit search, for the menu and the public pages."""
+
+from dataclasses import dataclass
+from typing import Annotated
+
+from infra.errors import NotFound
+from infra.organisation.tree import KINDS, ROOT, Tree
+from infra.validation.fields import Text, UnitCode, Word
+
+
+@dataclass(frozen=True, kw_only=True)
+class Branch:
+    code: UnitCode
+    name: str
+    district: UnitCode | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitSearchQuery:
+    """The search covers the unit `below` and its descendants. It ignores case."""
+
+    below: UnitCode = ROOT
+    search: Annotated[str, Text(0, 100)] = ""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PlacedUnit:
+    """A unit with the codes of the units above it, nearest first."""
+
+    code: UnitCode
+    name: str
+    kind: Annotated[str, Word(*KINDS)]
+    parent_name: str | None
+    ancestors: list[UnitCode]
+
+
+MAX_HITS = 50
+SWEDISH_ORDER = str.maketrans("åäöé", "{|}e")
+
+
+def place_unit(tree: Tree, code: str) -> PlacedUnit:
+    unit = tree.get(code)
+    if unit is None:
+        raise NotFound("There is no such unit.")
+    parent = tree.get(unit.parent or "")
+    return PlacedUnit(
+        code=unit.code,
+        name=unit.name,
+        kind=unit.kind,
+        parent_name=parent.name if parent else None,
+        ancestors=list(tree.path(code)[1:]),
+    )
+
+
+def search_units(tree: Tree, query: UnitSearchQuery) -> list[PlacedUnit]:
+    tree.check_known(query.below, "below")
+    text = query.search.lower()
+    hits = [
+        unit
+        for unit in tree
+        if unit.open and text in unit.name.lower() and tree.within(unit.code, query.below)
+    ]
+    hits.sort(key=lambda hit: (len(tree.path(hit.code)), hit.name.lower().translate(SWEDISH_ORDER)))
+    return [place_unit(tree, unit.code) for unit in hits[:MAX_HITS]]

@@ -1,1 +1,0 @@
-"""Sign-in with a party account, using OpenID Connect."""

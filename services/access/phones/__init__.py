@@ -1,1 +1,0 @@
-"""The phones that have opened an evening's link, and their tokens."""

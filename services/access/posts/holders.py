@@ -1,0 +1,73 @@
+"""A copy of the register's posts and their holders."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant
+from infra.events.event import Event
+from infra.organisation.assignments import AssignmentData, AssignmentTerm
+from infra.organisation.posts import POSTS
+from infra.organisation.tree import Tree
+
+RECIPIENT = "harassment_recipient"
+"""Counts as a post in the party for invitations and passkeys. It has no scopes."""
+
+
+class Post(AssignmentTerm, Base):
+    """A member's post, copied from the register. `changed_at` is when that copy last changed."""
+
+    __tablename__ = "post"
+
+    assignment_id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID]
+    unit: Mapped[str] = mapped_column(String(64))
+    role: Mapped[str] = mapped_column(String(40))
+    changed_at: Mapped[datetime] = mapped_column(Instant)
+
+    @classmethod
+    def is_held(cls) -> ColumnElement[bool]:
+        return cls.started_on.is_not(None) & cls.ended_on.is_(None)
+
+
+def held_posts(session: Session, tree: Tree, member_id: UUID) -> list[Post]:
+    """Return a member's posts, the highest unit first."""
+    posts = session.scalars(select(Post).where(Post.member_id == member_id, Post.is_held()))
+    return sorted(posts, key=lambda post: (len(tree.path(post.unit)), post.unit, post.role))
+
+
+def opens(tree: Tree, reach: str | None, unit: str) -> bool:
+    """Whether a passkey, invitation or session with this reach opens a post in the unit."""
+    return reach is not None and tree.within(unit, reach)
+
+
+def holder_ids(session: Session, role: str, unit: str) -> Sequence[UUID]:
+    query = select(Post.member_id).where(Post.role == role, Post.unit == unit, Post.is_held())
+    return session.scalars(query.order_by(Post.started_on, Post.assignment_id)).all()
+
+
+def follow_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> None:
+    """Create or update posts from assignment events."""
+    events = [event for event in events if event.data.role in POSTS]
+    ids = {event.data.assignment_id for event in events}
+    query = select(Post).where(Post.assignment_id.in_(ids)).order_by(Post.assignment_id)
+    posts = {post.assignment_id: post for post in session.scalars(query.with_for_update())}
+    for event in events:
+        data = event.data
+        key = data.assignment_id
+        if key not in posts:
+            posts[key] = Post(
+                assignment_id=key,
+                member_id=data.member_id,
+                unit=data.unit,
+                role=data.role,
+                revision=0,
+            )
+            session.add(posts[key])
+        posts[key].changed_at = clock.now()
+        if posts[key].apply(event):
+            posts[key].member_id = data.member_id

@@ -1,1 +1,0 @@
-"""Deletes what has expired."""

@@ -1,0 +1,120 @@
+from uuid import UUID
+
+from sqlalchemy import delete, select
+
+from infra import clock
+from infra.database.paging import Page
+from infra.errors import NotFound
+from infra.http import Raw, route
+from infra.organisation.posts import CHAIR
+from infra.organisation.tree import ROOT, Tree
+from infra.security.caller import NO_UNIT, Person
+from infra.service import Service
+from infra.service.job import job
+from infra.validation.schema import from_attributes
+from services.access.invitations.models import Invitation
+from services.access.posts.holders import RECIPIENT, Post, held_posts, holder_ids, opens
+from services.access.posts.scopes import scopes_of
+from services.access.sessions import schemas, use_cases
+from services.access.sessions.browsers import BrowserHeaders, EmptyRequest, with_cookie
+from services.access.sessions.limits import Attempt
+from services.access.sessions.models import PersonSession
+from services.access.sessions.tokens import PERSON_TOKEN_SECONDS, check_can_sign
+from services.access.sessions.use_cases import COOKIE, end_sessions, is_open
+from services.access.sign_in.codes import SignInCode
+from services.access.sign_in.party_accounts import SignIn
+from services.access.sign_in.passkeys import Challenge, remove_unused_passkeys
+
+
+class SessionEntrypoints(Service):
+    @route("GET", "/sign-in", None)
+    def get_sign_in_options(self) -> schemas.SignInOptions:
+        """Show how people sign in here, and whether the party has a chair yet."""
+        with self.database.read_only() as session:
+            return schemas.SignInOptions(
+                address=self.settings.site,
+                has_party_accounts=self.settings.openid_client is not None,
+                has_chair=bool(holder_ids(session, CHAIR, ROOT)),
+            )
+
+    @route("POST", "/me/token", None, polled=True)
+    def issue_person_token(
+        self, headers: BrowserHeaders, body: schemas.PersonTokenRequest
+    ) -> schemas.PersonToken:
+        """Sign a token for the person who is signed in in this browser."""
+        headers.check_site()
+        check_can_sign(self.settings.secrets)
+        now = clock.now()
+        with self.database.transaction() as session:
+            own = use_cases.find_session(session, self.settings, headers)
+            if body.is_active:
+                own.use(now)
+            tree = self.units.tree(session)
+            held = held_posts(session, tree, own.member_id)
+        posts = [each for each in held if each.role != RECIPIENT and tree.get(each.unit)]
+        unit = use_cases.choose_unit(tree, own.reach, posts, body.unit)
+        roles = tuple(dict.fromkeys(post.role for post in posts if post.unit == unit))
+        # Nobody has a passkey for the invented people of the demo.
+        verified_at = {"code": None, "demo": now}.get(own.method, own.opened_at)
+        person = Person(own.member_id, own.id, roles, own.reach, verified_at)
+        token = self.tokens.sign(
+            str(own.member_id),
+            scopes_of(roles),
+            unit or NO_UNIT,
+            PERSON_TOKEN_SECONDS,
+            person=person,
+        )
+        described = [_describe(tree, own, post) for post in posts]
+        return from_attributes(
+            schemas.PersonToken, own, token=token, unit=unit, posts=described, now=now
+        )
+
+    @route("POST", "/sign-out", None, response=EmptyRequest)
+    def sign_out(self, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
+        """End the session of this browser."""
+        headers.check_site()
+        with self.database.transaction() as session:
+            use_cases.end_browser_session(session, self.settings, headers)
+        return with_cookie(body, COOKIE.header(self.settings, "", clock.now()))
+
+    @route("GET", "/me/sessions", "me")
+    def list_own_sessions(self) -> Page[schemas.OwnSession]:
+        """List the browsers in which the caller is signed in, the last used first."""
+        person = self.caller.require_person()
+        query = select(PersonSession).filter_by(member_id=person.member_id)
+        query = query.where(use_cases.is_open()).order_by(PersonSession.used_at.desc())
+        with self.database.read_only() as session:
+            use_cases.check_caller(session, self.caller)
+            items = [
+                from_attributes(schemas.OwnSession, each, is_current=each.id == person.session_id)
+                for each in session.scalars(query)
+            ]
+        return Page(items, None)
+
+    @route("POST", "/me/sessions/<uuid:session_id>/end", "me")
+    def end_own_session(self, session_id: UUID, body: EmptyRequest) -> EmptyRequest:
+        """Sign the caller out of one browser."""
+        person = self.caller.require_person()
+        with self.database.transaction() as session:
+            use_cases.check_caller(session, self.caller)
+            ended = session.get(PersonSession, session_id, with_for_update=True)
+            if ended is None or ended.member_id != person.member_id:
+                raise NotFound("You have no such session. It may have ended already.")
+            session.delete(ended)
+        return body
+
+    @job(600)
+    def delete_expired(self) -> bool:
+        with self.database.transaction() as session:
+            for model in (Attempt, Challenge, Invitation, SignIn, SignInCode):
+                session.execute(delete(model).where(model.expires_at <= clock.now()))
+            remove_unused_passkeys(session)
+            end_sessions(session, ~is_open())
+        return False
+
+
+def _describe(tree: Tree, own: PersonSession, post: Post) -> schemas.HeldPost:
+    unit, is_open = tree.check_known(post.unit), opens(tree, own.reach, post.unit)
+    return from_attributes(
+        schemas.HeldPost, post, unit_name=unit.name, unit_kind=unit.kind, is_open=is_open
+    )

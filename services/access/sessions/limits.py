@@ -1,0 +1,59 @@
+"""Limits on attempts to sign in. They are stored, so all replicas share them."""
+
+import hmac
+import math
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from sqlalchemy import LargeBinary, func, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock, context
+from infra.config import Config
+from infra.database import Base, BigKey, Database, Instant, advisory_lock
+from infra.errors import TooManyRequests
+
+
+class Attempt(Base):
+    """An attempt that counts against a limit until `expires_at`.
+
+    `digest` is a keyed hash of the limit and of who made the attempt.
+    """
+
+    __tablename__ = "attempt"
+
+    id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
+    digest: Mapped[bytes] = mapped_column(LargeBinary)
+    expires_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@dataclass(frozen=True)
+class Limit:
+    name: str
+    attempts: int
+    period: timedelta
+
+    def count(self, session: Session, settings: Config, who: str) -> None:
+        """Count an attempt. Raises TooManyRequests, with `Retry-After`, if none is left."""
+        key = settings.secrets.token_key or settings.secrets.signing_key or ""
+        digest, now = (
+            hmac.digest(key.encode(), f"{self.name} {who}".encode(), "sha256"),
+            clock.now(),
+        )
+        advisory_lock(session, int.from_bytes(digest[:7]))
+        query = select(func.count(), func.min(Attempt.expires_at))
+        used, free_at = session.execute(
+            query.where(Attempt.digest == digest, Attempt.expires_at > now)
+        ).one()
+        if used >= self.attempts:
+            seconds = math.ceil((free_at - now).total_seconds())
+            refusal = TooManyRequests(f"Too many attempts. Try again in {seconds} seconds.")
+            refusal.headers["Retry-After"] = str(seconds)
+            raise refusal
+        session.add(Attempt(digest=digest, expires_at=now + self.period))
+
+    def count_client(self, database: Database, settings: Config) -> None:
+        """Count an attempt by the request's network address, whether or not it then succeeds."""
+        client = context.current().client
+        with database.transaction() as session:
+            self.count(session, settings, client.address if client else "")

@@ -1,0 +1,324 @@
+from collections.abc import Mapping
+from datetime import timedelta
+from uuid import UUID
+
+import structlog
+from sqlalchemy import delete
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.config import OpenIdClient
+from infra.database.paging import Page
+from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable, invalid
+from infra.http import Raw, route
+from infra.organisation.tree import ROOT
+from infra.security.caller import Person
+from infra.security.loopback import is_local_demo
+from infra.validation.schema import from_attributes
+from services.access.dependencies import AccessBase
+from services.access.links import phones
+from services.access.links.evenings import LinkRequest, create_link
+from services.access.posts.holders import held_posts, holder_ids, opens
+from services.access.sessions.browsers import (
+    BrowserHeaders,
+    EmptyRequest,
+    describe_device,
+    with_cookie,
+)
+from services.access.sessions.schemas import SignedIn
+from services.access.sessions.use_cases import (
+    Proof,
+    check_caller,
+    choose_unit,
+    end_browser_session,
+    lock_member,
+    open_session,
+)
+from services.access.sign_in import codes, demo_roles, party_accounts, passkeys
+from services.access.sign_in.codes import SignInCode
+from services.access.sign_in.party_accounts import IdentityProvider, SignInFailed
+from services.access.sign_in.passkeys import Passkey
+
+log = structlog.get_logger("access")
+
+
+DURATION = timedelta(hours=12)
+
+
+class SignInEntrypoints(AccessBase):
+    @route("POST", "/sign-in/code", None, response=EmptyRequest)
+    def send_sign_in_code(self, headers: BrowserHeaders, body: codes.CodeRequest) -> Raw:
+        """Mail a code of six digits, which works in this browser for 15 minutes.
+
+        The response is the same if the address is no member's. An address gets at most five codes
+        an hour and ten a day, and a client 60 in ten minutes. Further requests get status 429.
+        """
+        headers.check_site()
+        codes.CLIENT_LIMIT.count_client(self.database, self.settings)
+        address = self.find_address_owners(body.email)
+        with self.database.transaction() as session:
+            for limit in codes.ADDRESS_LIMITS:
+                limit.count(session, self.settings, address.mark)
+            cookie = codes.COOKIE.read(self.settings, headers)
+            cookie, message = codes.create_code(session, cookie, address.owners)
+        self.send_secret(message)
+        return with_cookie(
+            EmptyRequest(), codes.COOKIE.header(self.settings, cookie, message.expires_at)
+        )
+
+    @route("POST", "/sign-in/code/verify", None, response=codes.VerifyResponse)
+    def verify_sign_in_code(self, headers: BrowserHeaders, body: codes.VerifyRequest) -> Raw:
+        """Sign in with a mailed code. The session opens the member's own pages, and no post.
+
+        The problem of a wrong code has `attempts_left`. At 0, ask for a new code.
+        """
+        headers.check_site()
+        with self.database.transaction() as session:
+            cookie = codes.COOKIE.read(self.settings, headers)
+            code, attempts_left = codes.try_code(session, cookie, body.code)
+        if code is None:
+            raise _wrong_code(attempts_left)
+        ids = [UUID(each) for each in code.owners if body.member_id in (None, UUID(each))]
+        if not ids:
+            raise invalid("member_id", "Choose one of the people that the first response listed.")
+        members = [
+            member
+            for member in self.identities(ids, named=len(ids) > 1)
+            if str(member.address_id) == code.owners[str(member.member_id)]
+        ]
+        if len(members) > 1:
+            people = [from_attributes(codes.NamedMember, member) for member in members]
+            return with_cookie(codes.VerifyResponse(is_signed_in=False, people=people), {})
+        with self.database.transaction() as session:
+            used = delete(SignInCode).where(SignInCode.browser == code.browser)
+            if not members or code.id not in session.scalars(used.returning(SignInCode.id)).all():
+                raise _wrong_code(0)
+            proof = Proof(members[0].member_id, "code")
+            header = open_session(session, self.settings, headers, proof)
+        return with_cookie(codes.VerifyResponse(is_signed_in=True, people=[]), header)
+
+    @route("POST", "/sign-in/passkey/options", None)
+    def begin_passkey_sign_in(
+        self, headers: BrowserHeaders, body: EmptyRequest
+    ) -> passkeys.PasskeyOptions:
+        """Get the options for `navigator.credentials.get`.
+
+        A client can ask 300 times in ten minutes. Further requests get status 429.
+        """
+        headers.check_site()
+        passkeys.CLIENT_LIMIT.count_client(self.database, self.settings)
+        with self.database.transaction() as session:
+            options = passkeys.authentication_options(session, self.settings.site)
+        return passkeys.PasskeyOptions(options=options)
+
+    @route("POST", "/sign-in/passkey", None, response=SignedIn)
+    def sign_in_with_passkey(
+        self, headers: BrowserHeaders, body: passkeys.PasskeySignInRequest
+    ) -> Raw:
+        """Sign in with a passkey, for 12 hours. For five minutes, this is also a confirmation."""
+        headers.check_site()
+        with self.database.transaction() as session:
+            key = passkeys.authenticate(session, self.settings.site, body.credential)
+            proof = Proof(key.member_id, "passkey", key.reach, key.id, body.is_own_device)
+            header = open_session(session, self.settings, headers, proof)
+        return with_cookie(SignedIn(member_id=proof.member_id), header)
+
+    @route("GET", "/me/passkeys", "me", response=passkeys.OwnPasskey)
+    def list_own_passkeys(self) -> Page[Passkey]:
+        """List the caller's passkeys, oldest first."""
+        person = self.caller.require_person()
+        with self.database.read_only() as session:
+            check_caller(session, self.caller)
+            return Page(passkeys.passkeys_of(session, person.member_id), None)
+
+    @route("POST", "/me/passkeys/options", "me")
+    def begin_own_passkey(self, body: EmptyRequest) -> passkeys.PasskeyOptions:
+        """Get the options for `navigator.credentials.create`. Needs a confirmation."""
+        member_id = self.caller.require_person().member_id
+        self.caller.require_confirmation()
+        name = next((each.name for each in self.identities([member_id], named=True)), None)
+        with self.database.transaction() as session:
+            self._reach_of_new_passkey(session)
+            existing = passkeys.passkeys_of(session, member_id)
+            options = passkeys.registration_options(
+                session, self.settings.site, member_id, name or "Samtal", existing
+            )
+        return passkeys.PasskeyOptions(options=options)
+
+    @route("POST", "/me/passkeys", "me", response=passkeys.OwnPasskey)
+    def add_own_passkey(self, headers: BrowserHeaders, body: passkeys.CredentialRequest) -> Passkey:
+        """Add a passkey for the posts that this session opens. Needs a confirmation."""
+        member_id = self.caller.require_person().member_id
+        with self.database.transaction() as session:
+            reach = self._reach_of_new_passkey(session)
+            verified = passkeys.verify_registration(session, self.settings.site, body.credential)
+            device = describe_device(headers.user_agent)
+            return passkeys.add_passkey(session, member_id, reach, verified, device)
+
+    @route("POST", "/me/passkeys/<uuid:passkey_id>/remove", "me")
+    def remove_own_passkey(self, passkey_id: UUID, body: EmptyRequest) -> EmptyRequest:
+        """Remove one of the caller's passkeys, and end its sessions. Needs a confirmation."""
+        with self.database.transaction() as session:
+            person = self._lock_confirmed(session)
+            passkey = session.get(Passkey, passkey_id)
+            if passkey is None or passkey.member_id != person.member_id:
+                raise NotFound("You have no such passkey. It may have been removed already.")
+            if not opens(self.units.tree(session), person.reach, passkey.reach):
+                raise Forbidden("That passkey opens higher posts. Sign in with one that does too.")
+            passkeys.remove_passkeys(session, Passkey.id == passkey_id)
+        return body
+
+    @route("GET", "/sign-in/provider", "ops")
+    def check_provider(self) -> party_accounts.ProviderStatus:
+        """Check that this service can use the provider of party accounts."""
+        if self.settings.openid_client is None:
+            return party_accounts.ProviderStatus(issuer=None, reason=None)
+        client, provider = self._provider()
+        return party_accounts.ProviderStatus(issuer=client.issuer, reason=provider.probe())
+
+    @route("POST", "/sign-in/begin", None, response=party_accounts.ProviderResponse)
+    def begin_sign_in(
+        self, headers: BrowserHeaders, body: party_accounts.AccountSignInRequest
+    ) -> Raw:
+        """Start signing in with a party account. Returns the URL of the provider's page.
+
+        A client can begin 300 times in ten minutes. Further requests get status 429.
+        """
+        headers.check_site()
+        _, provider = self._provider()
+        party_accounts.CLIENT_LIMIT.count_client(self.database, self.settings)
+        sign_in, secret = party_accounts.new_sign_in(is_own_device=body.is_own_device)
+        try:
+            url = provider.authorization_url(sign_in)
+        except SignInFailed as error:
+            _log(error)
+            raise Unavailable("The provider of party accounts does not answer.") from error
+        with self.database.transaction() as session:
+            session.add(sign_in)
+        header = party_accounts.COOKIE.header(self.settings, secret, sign_in.expires_at)
+        return with_cookie(party_accounts.ProviderResponse(url=url), header)
+
+    @route("GET", "/sign-in/callback", None)
+    def finish_sign_in(self, headers: BrowserHeaders, parameters: Mapping[str, str]) -> Raw:
+        """Handle the provider's callback, and redirect to the start page with the result.
+
+        The session opens all the member's posts, for 12 hours.
+        """
+        try:
+            proof = self._identify(party_accounts.COOKIE.read(self.settings, headers), parameters)
+        except SignInFailed as error:
+            _log(error)
+            return _start_page(f"problem={error.problem}", {})
+        with self.database.transaction() as session:
+            return _start_page("account", open_session(session, self.settings, headers, proof))
+
+    @route("GET", "/trials", None, polled=True)
+    def list_trials(self, headers: demo_roles.TrialHeaders) -> demo_roles.TrialsResponse:
+        """List the demo roles. The list is empty unless the demo runs on this computer."""
+        if not self._can_try(headers):
+            return demo_roles.TrialsResponse(roles=[], progress=1)
+        progress = demo_roles.read_progress(self.settings.home)
+        with self.database.read_only() as session:
+            roles = demo_roles.list_trials(session, self.units.tree(session), progress)
+        return demo_roles.TrialsResponse(roles=roles, progress=progress)
+
+    @route("POST", "/trials/begin", None, response=demo_roles.TrialResponse)
+    def begin_trial(self, headers: demo_roles.TrialHeaders, body: demo_roles.TrialRequest) -> Raw:
+        """Sign in as an invented member of the demo. A volunteer gets the key of a link instead.
+
+        The browser's earlier sessions end, both as a person and as a volunteer.
+        """
+        headers.check_site()
+        if not self._can_try(headers):
+            raise NotFound("Roles can be tried on the computer that plays the demo only.")
+        if (body.role, body.unit) not in demo_roles.TRIALS:
+            raise invalid("role", "Use a role and a unit of GET /trials.")
+        phone_secret = phones.COOKIE.read(self.settings, headers)
+        if body.role == "volunteer":
+            link = LinkRequest(unit=body.unit, until=clock.now() + DURATION)
+            with self.database.transaction() as session:
+                phones.close_session(session, phone_secret)
+                end_browser_session(session, self.settings, headers)
+                _, key = create_link(session, self.units.tree(session), link)
+            return with_cookie(demo_roles.TrialResponse(key=key), {})
+        member_id = self._find_invented(body.role, body.unit)
+        if member_id is None:
+            raise Conflict("Nobody holds that post now. Appoint somebody as a chair first.")
+        proof = Proof(member_id, "demo", ROOT, is_own_device=True)
+        with self.database.transaction() as session:
+            phones.close_session(session, phone_secret)
+            header = open_session(session, self.settings, headers, proof)
+        return with_cookie(demo_roles.TrialResponse(key=None), header)
+
+    def _lock_confirmed(self, session: Session) -> Person:
+        person: Person = self.caller.require_person()
+        self.caller.require_confirmation()
+        lock_member(session, person.member_id)
+        check_caller(session, self.caller)
+        return person
+
+    def _reach_of_new_passkey(self, session: Session) -> str:
+        person, tree = self._lock_confirmed(session), self.units.tree(session)
+        reach = choose_unit(tree, person.reach, held_posts(session, tree, person.member_id), None)
+        if reach is None:
+            raise Forbidden("Passkeys are for posts, and this session opens none. Use a code.")
+        return reach
+
+    def _provider(self) -> tuple[OpenIdClient, IdentityProvider]:
+        client = self.settings.openid_client
+        if client is None:
+            raise NotFound("Party accounts are not configured. Use a passkey or a code.")
+        return client, IdentityProvider(client, self.settings.site)
+
+    def _identify(self, secret: str, parameters: Mapping[str, str]) -> Proof:
+        """Ask the provider who the user is, and the register whether that is a member."""
+        client, provider = self._provider()
+        # Check this before the OAuth state, because some providers omit the state from error
+        # responses.
+        if parameters.get("error") == "access_denied":
+            raise SignInFailed("cancelled")
+        with self.database.transaction() as session:
+            sign_in = party_accounts.use_state(session, secret, parameters.get("state"))
+        if "code" not in parameters:
+            raise SignInFailed("refused", "no_code")
+        claims = provider.fetch_claims(parameters["code"], sign_in)
+        member_id = party_accounts.member_id_in(client, claims)
+        try:
+            if not self.identities([member_id]):
+                raise SignInFailed("no_member")
+        except Unavailable:
+            raise SignInFailed("unavailable") from None
+        return Proof(member_id, "account", ROOT, is_own_device=sign_in.is_own_device)
+
+    def _find_invented(self, role: str, unit: str) -> UUID | None:
+        if role != "member":
+            with self.database.read_only() as session:
+                return next(iter(holder_ids(session, role, unit)), None)
+        token = self.tokens.sign(f"service:{self.name}", "membership:read", unit, 60)
+        members = self.call_membership("list_members", token, query={"status": "member"})["items"]
+        with self.database.read_only() as session:
+            tree, ids = self.units.tree(session), [UUID(each["id"]) for each in members]
+            return next((each for each in ids[::-1] if not held_posts(session, tree, each)), None)
+
+    def _can_try(self, headers: demo_roles.TrialHeaders) -> bool:
+        return is_local_demo(self.settings, headers)
+
+
+def _wrong_code(attempts_left: int) -> Invalid:
+    remedy = "Check it, and try again." if attempts_left else "Ask for a new one."
+    problem = invalid("code", f"The code is wrong, used or too old. {remedy}")
+    problem.more["attempts_left"] = attempts_left
+    return problem
+
+
+def _start_page(fragment: str, headers: dict[str, str]) -> Raw:
+    return Raw(b"", "text/plain", 303, headers=headers | {"Location": f"/start#{fragment}"})
+
+
+def _log(error: SignInFailed) -> None:
+    """Log a sign-in failure if it has a reason that the operator can act on.
+
+    The provider's error description is left out because it could identify the user.
+    """
+    if error.reason is not None:
+        log.warning("sign_in_failed", problem=error.problem, reason=error.reason)

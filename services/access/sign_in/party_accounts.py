@@ -1,0 +1,270 @@
+"""Sign-in with a party account, using OpenID Connect. Authlib validates the protocol."""
+
+import secrets
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from io import BytesIO
+from typing import Annotated, Any
+from uuid import UUID
+
+import eventlet
+from authlib.common.errors import AuthlibBaseError
+from authlib.integrations.requests_client import OAuth2Session
+from authlib.oidc.core import CodeIDToken
+from authlib.oidc.discovery import get_well_known_url
+from eventlet.semaphore import Semaphore
+from joserfc import jwt
+from joserfc.errors import JoseError
+from joserfc.jwk import KeySet
+from joserfc.jws import JWSRegistry
+from requests import Response
+from sqlalchemy import LargeBinary, String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+from urllib3.exceptions import HTTPError
+
+from infra import clock
+from infra.config import OpenIdClient
+from infra.database import Base, Instant
+from infra.security.origins import PROTECTED_URL
+from infra.security.public_keys import ALGORITHMS
+from infra.security.url_keys import digest, new_key
+from infra.validation.fields import Text
+from services.access.sessions.browsers import Cookie
+from services.access.sessions.limits import Limit
+
+MAX_DURATION = timedelta(minutes=10)
+"""The time that a user has to sign in on the provider's page."""
+
+
+class SignIn(Base):
+    """One browser's sign-in attempt. Only the hash of its cookie is stored.
+
+    The row is deleted when the browser returns from the provider.
+    """
+
+    __tablename__ = "sign_in"
+
+    digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    state: Mapped[str] = mapped_column(String(64))
+    nonce: Mapped[str] = mapped_column(String(64))
+    verifier: Mapped[str] = mapped_column(String(128))
+    expires_at: Mapped[datetime] = mapped_column(Instant)
+    is_own_device: Mapped[bool]
+
+    @property
+    def began_at(self) -> datetime:
+        return self.expires_at - MAX_DURATION
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountSignInRequest:
+    """Unless the device is the person's own, the session ends after 30 idle minutes."""
+
+    is_own_device: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProviderResponse:
+    """The `url` of the provider's sign-in page, which the browser should open next."""
+
+    url: Annotated[str, Text(high=8000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProviderStatus:
+    """`issuer` is null without party accounts. `reason` is null unless the provider is unusable."""
+
+    issuer: str | None
+    reason: str | None
+
+
+# The browser would not send a Strict cookie on the redirect from the provider.
+COOKIE = Cookie("samtal_sign_in", samesite="Lax")
+CLIENT_LIMIT = Limit("party accounts of a client", 300, timedelta(minutes=10))
+
+VERIFIER_BYTES = 48
+
+
+def new_sign_in(*, is_own_device: bool) -> tuple[SignIn, str]:
+    """Return a new sign-in and the secret for its cookie."""
+    secret = new_key()
+    sign_in = SignIn(
+        digest=digest(secret),
+        state=new_key(),
+        nonce=new_key(),
+        verifier=secrets.token_urlsafe(VERIFIER_BYTES),
+        is_own_device=is_own_device,
+        expires_at=clock.now() + MAX_DURATION,
+    )
+    return sign_in, secret
+
+
+def use_state(session: Session, secret: str, state: str | None) -> SignIn:
+    """Consume the single-use OAuth state, and return this browser's sign-in.
+
+    Raises SignInFailed if the sign-in has expired, or the state is wrong or already used.
+    """
+    query = select(SignIn).where(SignIn.digest == digest(secret), SignIn.expires_at > clock.now())
+    sign_in = session.scalar(query.with_for_update())
+    if sign_in is None or sign_in.state != state:
+        raise SignInFailed("expired")
+    session.delete(sign_in)
+    return sign_in
+
+
+def member_id_in(client: OpenIdClient, claims: Mapping[str, Any]) -> UUID:
+    """Raises SignInFailed if the provider's claims have no member id."""
+    try:
+        return UUID(str(claims.get(client.member_claim)))
+    except ValueError:
+        raise SignInFailed("no_member", client.member_claim) from None
+
+
+CALLBACK = "/access/sign-in/callback"
+TIMEOUT_SECONDS = 10.0
+"""The total time allowed for all provider requests in one sign-in step."""
+
+MAX_RESPONSE_BYTES = 500_000
+MAX_CALLERS = 20
+"""The maximum number of concurrent calls to the provider.
+
+Without a limit, a slow provider could block the whole service.
+"""
+
+CLOCK_LEEWAY_SECONDS = 300
+"""The allowed clock skew between the provider and this service.
+
+A large value is safe, because the nonce prevents replay attacks.
+"""
+
+_callers = Semaphore(MAX_CALLERS)
+
+
+class SignInFailed(Exception):
+    """Raised when a sign-in fails.
+
+    `problem` selects the error message on the start page. `reason` is logged for the operator.
+    """
+
+    def __init__(self, problem: str, reason: str | None = None) -> None:
+        super().__init__(problem)
+        self.problem = problem
+        self.reason = reason
+
+
+class IdentityProvider:
+    """A client for the OpenID Connect provider.
+
+    Its methods raise SignInFailed on any failure. The error's `problem` is "unavailable" if an HTTP
+    request fails, and "refused" if validation fails.
+    """
+
+    def __init__(self, client: OpenIdClient, public_address: str) -> None:
+        self._client = client
+        self._redirect_uri = public_address + CALLBACK
+
+    def probe(self) -> str | None:
+        """Read the provider's metadata. Returns the reason if that fails, and otherwise None."""
+        try:
+            with self._connect():
+                return None
+        except SignInFailed as error:
+            return error.reason
+
+    def authorization_url(self, sign_in: SignIn) -> str:
+        """Return the URL of the provider's sign-in page."""
+        with self._connect() as (session, metadata):
+            url, _ = session.create_authorization_url(
+                metadata["authorization_endpoint"],
+                state=sign_in.state,
+                nonce=sign_in.nonce,
+                code_verifier=sign_in.verifier,
+                # Always ask for credentials, so that a lost phone or a shared computer does not
+                # give access.
+                prompt="login",
+                max_age=0,
+            )
+        return str(url)
+
+    def fetch_claims(self, code: str, sign_in: SignIn) -> Mapping[str, Any]:
+        """Exchange the authorization code for an ID token, and return its validated claims."""
+        with self._connect() as (session, metadata):
+            keys = KeySet.import_key_set(_get(session, metadata["jwks_uri"]))  # type: ignore[arg-type]
+            response = session.fetch_token(
+                metadata["token_endpoint"], code=code, code_verifier=sign_in.verifier
+            )
+            registry = JWSRegistry(algorithms=list(ALGORITHMS), strict_check_header=False)
+            token = jwt.decode(response["id_token"], keys, registry=registry)
+            expected = {
+                "iss": {"essential": True, "value": self._client.issuer},
+                "aud": {"essential": True, "value": self._client.client_id},
+                "sub": {"essential": True},
+            }
+            nonce = {"nonce": sign_in.nonce, "client_id": self._client.client_id}
+            claims = CodeIDToken(token.claims, token.header, expected, nonce)
+            claims.validate(leeway=CLOCK_LEEWAY_SECONDS)
+            # The user can remove `prompt` from the URL, so check that the login is recent. Some
+            # providers omit `auth_time`.
+            earliest = sign_in.began_at.timestamp() - CLOCK_LEEWAY_SECONDS
+            if claims.get("auth_time", earliest) < earliest:
+                raise SignInFailed("refused", "auth_time")
+        return dict(claims)
+
+    @contextmanager
+    def _connect(self) -> Iterator[tuple[OAuth2Session, Mapping[str, Any]]]:
+        """Yield an HTTP session for the provider, and the provider's metadata.
+
+        The session has a timeout and a limit on response size.
+        """
+        if not _callers.acquire(blocking=False):
+            raise SignInFailed("unavailable", "too_many_callers")
+        try:
+            with (
+                eventlet.Timeout(TIMEOUT_SECONDS, TimeoutError("too slow")),
+                self._new_session() as session,
+            ):
+                url = get_well_known_url(self._client.issuer, external=True)
+                metadata = _get(session, url)
+                self._check(metadata)
+                yield session, metadata
+        except (AuthlibBaseError, JoseError) as error:
+            raise SignInFailed("refused", str(getattr(error, "claim", error.error))[:40]) from error
+        except (OSError, HTTPError, LookupError, TypeError, ValueError) as error:
+            raise SignInFailed("unavailable", type(error).__name__) from error
+        finally:
+            _callers.release()
+
+    def _new_session(self) -> OAuth2Session:
+        return OAuth2Session(
+            self._client.client_id,
+            self._client.client_secret,
+            scope="openid",
+            redirect_uri=self._redirect_uri,
+            code_challenge_method="S256",
+            max_redirects=0,
+            hooks={"response": [_limit_size]},
+        )
+
+    def _check(self, metadata: Mapping[str, Any]) -> None:
+        if metadata["issuer"] != self._client.issuer:
+            raise SignInFailed("refused", "other_issuer")
+        for name in ("authorization_endpoint", "token_endpoint", "jwks_uri"):
+            if not PROTECTED_URL.fullmatch(metadata[name]):
+                raise SignInFailed("refused", f"{name}_without_tls")
+
+
+def _get(session: OAuth2Session, url: str) -> Mapping[str, Any]:
+    response = session.request("GET", url, withhold_token=True)
+    response.raise_for_status()
+    body: Mapping[str, Any] = response.json()
+    return body
+
+
+def _limit_size(response: Response, **_: Any) -> None:
+    """Read the response body with a size limit, because `requests` has none."""
+    body = response.raw.read(MAX_RESPONSE_BYTES + 1, decode_content=True)
+    if len(body) > MAX_RESPONSE_BYTES:
+        raise ValueError("The response is too large.")
+    response.raw = BytesIO(body)

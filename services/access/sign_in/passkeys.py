@@ -1,0 +1,271 @@
+"""Passkeys: WebAuthn with discoverable credentials and user verification.
+
+`site` is the origin at which people open the pages. Passkeys are bound to its host name.
+"""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Annotated
+from urllib.parse import urlsplit
+from uuid import UUID, uuid4
+
+import webauthn
+from sqlalchemy import BigInteger, ColumnElement, LargeBinary, String, delete, exists, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+from webauthn import helpers
+from webauthn.helpers import structs
+from webauthn.registration.verify_registration_response import VerifiedRegistration
+
+from infra import clock
+from infra.database import Base, Instant, insert_ignore
+from infra.errors import Conflict, NotFound, invalid
+from infra.events import outbox
+from infra.validation.fields import Text, UnitCode
+from services.access.events import AccessFact
+from services.access.posts.holders import Post
+from services.access.sessions.limits import Limit
+from services.access.sessions.models import PersonSession
+from services.access.sessions.use_cases import end_sessions, lock_member
+
+
+class Passkey(Base):
+    """A WebAuthn credential. It opens its owner's posts in the unit `reach` and below."""
+
+    __tablename__ = "passkey"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID]
+    reach: Mapped[str] = mapped_column(String(64))
+    credential_id: Mapped[bytes] = mapped_column(LargeBinary)
+    public_key: Mapped[bytes] = mapped_column(LargeBinary)
+    sign_count: Mapped[int] = mapped_column(BigInteger)
+    device: Mapped[str | None] = mapped_column(String(40))
+    created_at: Mapped[datetime] = mapped_column(Instant)
+    used_at: Mapped[datetime] = mapped_column(Instant)
+
+
+class Challenge(Base):
+    """Random bytes that an authenticator may sign once."""
+
+    __tablename__ = "challenge"
+
+    value: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    expires_at: Mapped[datetime] = mapped_column(Instant)
+
+
+WebAuthnJson = Annotated[str, Text(high=30_000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PasskeyOptions:
+    """WebAuthn's options for the browser, as JSON. They work once, within 15 minutes."""
+
+    options: WebAuthnJson
+
+
+@dataclass(frozen=True, kw_only=True)
+class CredentialRequest:
+    """`credential` is the browser's PublicKeyCredential, as JSON."""
+
+    credential: WebAuthnJson
+
+
+@dataclass(frozen=True, kw_only=True)
+class PasskeySignInRequest(CredentialRequest):
+    """Unless the device is the person's own, the session ends after 30 idle minutes."""
+
+    is_own_device: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnPasskey:
+    """A passkey that opens posts in the unit `reach` and below. It was created on `device`."""
+
+    id: UUID
+    reach: UnitCode
+    device: str | None
+    created_at: datetime
+    used_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class PasskeyRegistered(AccessFact, subject="member/{member_id}"):
+    """A member registered a passkey that opens their posts in `unit` and below."""
+
+    passkey_id: UUID
+    member_id: UUID
+    unit: UnitCode
+
+
+CLIENT_LIMIT = Limit("challenges of a client", 300, timedelta(minutes=10))
+
+MAX_PASSKEYS = 10
+GRACE = timedelta(hours=1)
+"""How long a passkey outlives its owner's last post, which may have been ended by mistake."""
+
+
+def passkeys_of(session: Session, member_id: UUID) -> Sequence[Passkey]:
+    query = select(Passkey).filter_by(member_id=member_id).order_by(Passkey.created_at, Passkey.id)
+    return session.scalars(query).all()
+
+
+def add_passkey(
+    session: Session,
+    member_id: UUID,
+    reach: str,
+    verified: VerifiedRegistration,
+    device: str | None,
+) -> Passkey:
+    """Store a verified credential. The caller must hold `lock_member`."""
+    if len(passkeys_of(session, member_id)) >= MAX_PASSKEYS:
+        raise Conflict(f"You have {MAX_PASSKEYS} passkeys. Remove one first.")
+    passkey = Passkey(
+        id=uuid4(),
+        member_id=member_id,
+        reach=reach,
+        credential_id=verified.credential_id,
+        public_key=verified.credential_public_key,
+        sign_count=verified.sign_count,
+        device=device,
+        created_at=clock.now(),
+        used_at=clock.now(),
+    )
+    if not insert_ignore(session, Passkey, [passkey]):
+        raise Conflict("The passkey is registered already. Create a new one.")
+    event = PasskeyRegistered(passkey_id=passkey.id, member_id=member_id, unit=reach)
+    outbox.append(session, event)
+    return passkey
+
+
+def authenticate(session: Session, site: str, credential: str) -> Passkey:
+    """Return the passkey that made the credential. Raises NotFound if it is not registered."""
+    is_same = Passkey.credential_id == credential_id_of(credential)
+    if member_id := session.scalar(select(Passkey.member_id).where(is_same)):
+        lock_member(session, member_id)
+    passkey = session.scalar(select(Passkey).where(is_same).with_for_update())
+    if passkey is None:
+        raise NotFound("This passkey opens nothing here. Ask your chair for a new invitation.")
+    passkey.sign_count = verify_authentication(session, site, credential, passkey)
+    passkey.used_at = clock.now()
+    return passkey
+
+
+def remove_passkeys(session: Session, *where: ColumnElement[bool]) -> None:
+    """Remove passkeys, and end the sessions that they opened."""
+    if ids := session.scalars(delete(Passkey).where(*where).returning(Passkey.id)).all():
+        end_sessions(session, PersonSession.passkey_id.in_(ids))
+
+
+def remove_unused_passkeys(session: Session) -> None:
+    """Remove the passkeys of those who hold no post, so that none opens a later appointment."""
+    earlier = clock.now() - GRACE
+    is_recent = Post.is_held() | (Post.changed_at > earlier)
+    has_post = exists().where(Post.member_id == Passkey.member_id, is_recent)
+    remove_passkeys(session, ~has_post, Passkey.created_at <= earlier)
+
+
+CHALLENGE_LIFETIME = timedelta(minutes=15)
+TIMEOUT_MS = 300_000
+MAX_CREDENTIAL_ID_BYTES = 1023
+VERIFIED = structs.UserVerificationRequirement.REQUIRED
+
+
+def registration_options(
+    session: Session, site: str, member_id: UUID, name: str, existing: Sequence[Passkey] = ()
+) -> str:
+    options = webauthn.generate_registration_options(
+        rp_id=_host(site),
+        rp_name="Samtal",
+        user_id=member_id.bytes,
+        user_name=name,
+        challenge=_new_challenge(session),
+        timeout=TIMEOUT_MS,
+        authenticator_selection=structs.AuthenticatorSelectionCriteria(
+            resident_key=structs.ResidentKeyRequirement.REQUIRED, user_verification=VERIFIED
+        ),
+        exclude_credentials=[
+            structs.PublicKeyCredentialDescriptor(each.credential_id) for each in existing
+        ],
+    )
+    return webauthn.options_to_json(options)
+
+
+def verify_registration(session: Session, site: str, credential: str) -> VerifiedRegistration:
+    """Raises Invalid unless the credential answers an open challenge."""
+    with _refusing():
+        parsed = helpers.parse_registration_credential_json(credential)
+        challenge = helpers.parse_client_data_json(parsed.response.client_data_json).challenge
+        verified = webauthn.verify_registration_response(
+            credential=parsed,
+            expected_challenge=challenge,
+            expected_rp_id=_host(site),
+            expected_origin=site,
+            require_user_verification=True,
+        )
+        if len(verified.credential_id) > MAX_CREDENTIAL_ID_BYTES:
+            raise ValueError("The credential's id is too long.")
+    _use_challenge(session, challenge)
+    return verified
+
+
+def authentication_options(session: Session, site: str) -> str:
+    options = webauthn.generate_authentication_options(
+        rp_id=_host(site),
+        challenge=_new_challenge(session),
+        timeout=TIMEOUT_MS,
+        user_verification=VERIFIED,
+    )
+    return webauthn.options_to_json(options)
+
+
+def credential_id_of(credential: str) -> bytes:
+    with _refusing():
+        return helpers.parse_authentication_credential_json(credential).raw_id
+
+
+def verify_authentication(session: Session, site: str, credential: str, passkey: Passkey) -> int:
+    """Return the new signature count. Raises Invalid unless the key signed an open challenge."""
+    with _refusing():
+        parsed = helpers.parse_authentication_credential_json(credential)
+        challenge = helpers.parse_client_data_json(parsed.response.client_data_json).challenge
+        verified = webauthn.verify_authentication_response(
+            credential=parsed,
+            expected_challenge=challenge,
+            expected_rp_id=_host(site),
+            expected_origin=site,
+            credential_public_key=passkey.public_key,
+            credential_current_sign_count=passkey.sign_count,
+            require_user_verification=True,
+        )
+    _use_challenge(session, challenge)
+    return verified.new_sign_count
+
+
+def _host(site: str) -> str:
+    return urlsplit(site).hostname or ""
+
+
+def _new_challenge(session: Session) -> bytes:
+    challenge = Challenge(
+        value=helpers.generate_challenge(), expires_at=clock.now() + CHALLENGE_LIFETIME
+    )
+    session.add(challenge)
+    return challenge.value
+
+
+def _use_challenge(session: Session, value: bytes) -> None:
+    used = delete(Challenge).where(Challenge.value == value, Challenge.expires_at > clock.now())
+    if session.scalar(used.returning(Challenge.value)) is None:
+        raise invalid("credential", "It took too long, or was sent before. Try again.")
+
+
+@contextmanager
+def _refusing() -> Iterator[None]:
+    """The library and its parsers raise many types of error for a malformed credential."""
+    try:
+        yield
+    except Exception:
+        message = "The passkey's answer is not valid for this site. Try again, with screen lock on."
+        raise invalid("credential", message) from None

@@ -1,0 +1,159 @@
+from contextlib import suppress
+
+from sqlalchemy.orm import Session
+
+from infra.correspondence.sign_in import Accepted, SecretMessage
+from infra.errors import Unavailable
+from infra.events.event import Event
+from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
+from infra.security.encryption import Cipher
+from infra.service import subscribe
+from infra.service.job import job
+from services.mail.automatic import schemas
+from services.mail.automatic.sign_in import store_secret
+from services.mail.automatic.use_cases import (
+    alert_recipients,
+    day_to_remind_of,
+    invite_panel,
+    is_time_for_week,
+    new_events,
+    notify_participants,
+    notify_person,
+    remind,
+    warn,
+    welcome,
+    write_to_officers,
+)
+from services.mail.dependencies import MailBase
+from services.mail.members.changes import follow_prospects
+
+
+class AutomaticMailEntrypoints(MailBase):
+    @internal("mail:secrets")
+    def internal_send_secret(self, body: SecretMessage) -> Accepted:
+        """Send a sign-in code or an invitation to a post, ahead of all other mail."""
+        with self.database.transaction() as session:
+            self.authorise_unit(session, ROOT)
+            store_secret(session, Cipher(self.settings.secrets.data_keys), body)
+        return Accepted()
+
+    @subscribe("membership.member_joined.v1")
+    def welcome_members(self, session: Session, events: list[Event[schemas.JoinedData]]) -> None:
+        joins = [event.data for event in events]
+        follow_prospects(session, {j.prospect_id: j.member_id for j in joins if j.prospect_id})
+        welcome(session, events)
+
+    @subscribe("membership.application_submitted.v1")
+    @subscribe("membership.application_declined.v1")
+    def answer_applicants(
+        self, session: Session, events: list[Event[schemas.ApplicationData]]
+    ) -> None:
+        for event in new_events(session, events):
+            kind = "joining_declined" if "_declined." in event.type else "joining"
+            warn(session, event, kind, [event.data.application_id])
+
+    @subscribe("membership.panel_sample_drawn.v1")
+    def invite_panel(self, session: Session, events: list[Event[schemas.DrawData]]) -> None:
+        for event in new_events(session, events):
+            invite_panel(session, event)
+
+    @subscribe("campaign.signup_recorded.v1", schemas.SignupData)
+    @subscribe("campaign.seat_assigned.v1")
+    def confirm_signups(
+        self, session: Session, events: list[Event[schemas.ActivitySeatData]]
+    ) -> None:
+        for event in new_events(session, events):
+            seat = event.data
+            person_id = seat.member_id or seat.prospect_id
+            notify_person(session, event, _kind_of(seat), seat.activity_id, person_id)
+
+    @subscribe("training.enrolment_recorded.v1", schemas.EnrolmentData)
+    @subscribe("training.seat_assigned.v1")
+    def confirm_enrolments(
+        self, session: Session, events: list[Event[schemas.SessionSeatData]]
+    ) -> None:
+        for event in new_events(session, events):
+            seat = event.data
+            notify_person(session, event, _kind_of(seat), seat.session_id, seat.member_id)
+
+    @subscribe("campaign.activity_moved.v1")
+    @subscribe("campaign.activity_cancelled.v1")
+    def announce_activity_changes(
+        self, session: Session, events: list[Event[schemas.ActivityData]]
+    ) -> None:
+        for event in new_events(session, events):
+            notify_participants(session, event, event.data.activity_id)
+
+    @subscribe("training.session_moved.v1")
+    @subscribe("training.session_cancelled.v1")
+    def announce_session_changes(
+        self, session: Session, events: list[Event[schemas.SessionData]]
+    ) -> None:
+        for event in new_events(session, events):
+            notify_participants(session, event, event.data.session_id)
+
+    @subscribe("membership.address_requested.v1")
+    def send_address_codes(
+        self, session: Session, events: list[Event[schemas.AddressRequestData]]
+    ) -> None:
+        for event in new_events(session, events):
+            request = event.data
+            warn(session, event, "address_code", [request.member_id], about_id=request.request_id)
+
+    @subscribe("membership.address_changed.v1")
+    def warn_former_addresses(
+        self, session: Session, events: list[Event[schemas.AddressData]]
+    ) -> None:
+        for event in new_events(session, events):
+            change = event.data
+            if change.had_address:
+                warn(
+                    session, event, "address_changed", [change.member_id], about_id=change.change_id
+                )
+
+    @subscribe("access.passkey_registered.v1")
+    def warn_of_passkeys(self, session: Session, events: list[Event[schemas.PasskeyData]]) -> None:
+        for event in new_events(session, events):
+            warn(session, event, "passkey_registered", [event.data.member_id], unit=event.data.unit)
+
+    @subscribe("membership.recipients_alerted.v1")
+    def alert_recipients(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:
+        alert_recipients(session, events)
+
+    @subscribe("membership.reading_limit_passed.v1")
+    def warn_chairs(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
+        for event in new_events(session, events):
+            read, day = event.data, event.data.day.isoformat()
+            warn(session, event, "large_read", read.chair_ids, unit=read.unit, subject=day)
+
+    # Not at the start, when the other services may not be listening yet.
+    @job(600, at_start=False)
+    def remind_participants(self) -> bool:
+        with self.database.read_only() as session:
+            day = day_to_remind_of(session)
+        if day is None:
+            return False
+        for source in ("campaign", "training"):
+            with suppress(Unavailable):
+                occasion_ids = self.lookups().occasions_on(source, day)
+                with self.database.transaction() as session:
+                    remind(session, source, occasion_ids, day)
+        return False
+
+    @job(600, at_start=False)
+    def remind_officers(self) -> bool:
+        with self.database.read_only() as session:
+            is_time = is_time_for_week(session)
+        if is_time:
+            with suppress(Unavailable):
+                officers = self.lookups().officers(ROOT)
+                with self.database.transaction() as session:
+                    write_to_officers(session, officers)
+        return False
+
+
+def _kind_of(seat: schemas.ActivitySeatData | schemas.SessionSeatData) -> str:
+    if isinstance(seat, schemas.SignupData | schemas.EnrolmentData):
+        return "waiting_list" if seat.waiting else "confirmation"
+    return "seat"

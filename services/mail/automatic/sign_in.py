@@ -1,0 +1,27 @@
+"""Queues sign-in codes and invitations from the access service."""
+
+from uuid import uuid4
+
+from sqlalchemy.orm import Session
+
+from infra.correspondence.sign_in import AddressOwner, SecretMessage
+from infra.database import insert_ignore
+from infra.security.encryption import Cipher
+from services.mail.messages.deliveries import add_deliveries
+from services.mail.messages.models import Message, new_message
+
+
+def store_secret(session: Session, cipher: Cipher, request: SecretMessage) -> None:
+    """Queue a message, unless its id is known.
+
+    Without an owner it goes to an invented id, so it takes the same steps until it is suppressed.
+    """
+    owner = request.owner or AddressOwner(member_id=uuid4(), address_id=uuid4())
+    secret = cipher.encrypt({"secret": request.secret, "address_id": str(owner.address_id)})
+    message = new_message(
+        id=request.id, kind=request.kind, unit=request.unit, subject=request.post, is_prepared=True
+    )
+    if insert_ignore(session, Message, [message]):
+        add_deliveries(
+            session, message, [owner.member_id], secret=secret, expires_at=request.expires_at
+        )

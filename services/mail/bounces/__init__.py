@@ -1,1 +1,0 @@
-"""Bounces: reads delivery status notifications from a mailbox."""

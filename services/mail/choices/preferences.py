@@ -1,0 +1,115 @@
+"""Stores which groups of mail each person wants, and whether they accept calls."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant, advisory_lock
+from infra.events import outbox
+from infra.organisation.merges import Merge
+from infra.validation.fields import Version
+from infra.validation.schema import UNSET
+from services.mail.events import MailFact
+
+MAIL_CHOICES = ("reminders", "invitations", "questions", "mailings", "week")
+"""The groups of messages that a person can turn off."""
+
+CHOICES = (*MAIL_CHOICES, "calls")
+
+
+class Choice(Base):
+    """Whether a member or prospect wants one of CHOICES. Without a row, they do."""
+
+    __tablename__ = "choice"
+
+    person_id: Mapped[UUID] = mapped_column(primary_key=True)
+    name: Mapped[str] = mapped_column(String(20), primary_key=True)
+    wanted: Mapped[bool]
+    version: Mapped[int]
+    changed_at: Mapped[datetime] = mapped_column(Instant)
+
+
+class MergedPerson(Merge, Base):
+    """A merged member, or a prospect who joined. The choices of `into_id` apply to them."""
+
+    __tablename__ = "merged_person"
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChoicesPatch:
+    """False turns a choice off, and true turns it on. A choice that is left out stays as it is."""
+
+    reminders: bool = UNSET
+    invitations: bool = UNSET
+    questions: bool = UNSET
+    mailings: bool = UNSET
+    week: bool = UNSET
+    calls: bool = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class Choices:
+    """What a person wants. `week` is Monday's mail, which only a branch's officers get."""
+
+    reminders: bool
+    invitations: bool
+    questions: bool
+    mailings: bool
+    week: bool
+    calls: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class CallChoiceChanged(MailFact, subject="person/{person_id}"):
+    """A member or prospect asked not to be called, or took that back.
+
+    The event with the highest `version` is the current one.
+    """
+
+    person_id: UUID
+    do_not_call: bool
+    version: Version
+
+
+def unsubscribed(session: Session, name: str | None, person_ids: Collection[UUID]) -> set[UUID]:
+    """Return the people among `person_ids` who turned this choice off."""
+    if name is None:
+        return set()
+    query = select(Choice.person_id).where(Choice.name == name, ~Choice.wanted)
+    return set(session.scalars(query.where(Choice.person_id.in_(person_ids))))
+
+
+CHOICES_LOCK = 20190907
+
+
+def lock_choices(session: Session) -> None:
+    """Serialise changes, merges and erasures. Call this before you look up whose choices change."""
+    advisory_lock(session, CHOICES_LOCK)
+
+
+def read_choices(session: Session, person_id: UUID) -> dict[str, bool]:
+    """Return whether the person wants each of CHOICES."""
+    rows = session.scalars(select(Choice).where(Choice.person_id == person_id))
+    return dict.fromkeys(CHOICES, True) | {row.name: row.wanted for row in rows}
+
+
+def save_choices(session: Session, person_id: UUID, choices: Mapping[str, bool]) -> None:
+    """Store the choices that differ from the current ones. The caller holds `lock_choices`."""
+    for name, wanted in choices.items():
+        row = session.get(Choice, (person_id, name))
+        row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)
+        if row.wanted == wanted:
+            continue
+        row.wanted, row.version, row.changed_at = wanted, row.version + 1, clock.now()
+        session.add(row)
+        if name == "calls":
+            outbox.append(
+                session,
+                CallChoiceChanged(person_id=person_id, do_not_call=not wanted, version=row.version),
+            )
+    session.flush()

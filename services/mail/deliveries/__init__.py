@@ -1,1 +1,0 @@
-"""Deliveries: one for each message and recipient, with what became of it."""

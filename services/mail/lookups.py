@@ -1,0 +1,146 @@
+"""Mail's RPC calls to the other services."""
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any, TypeVar
+from uuid import UUID
+
+from nameko.exceptions import RemoteError
+
+from infra.correspondence import occasions, weeks
+from infra.correspondence.party import Party, PartyRequest
+from infra.correspondence.recipients import (
+    AddressCode,
+    AddressCodeRequest,
+    AnswerLinks,
+    AnswerLinksRequest,
+    ApplicantLetter,
+    ApplicantRequest,
+    AudienceCounts,
+    AudiencePage,
+    AudienceRequest,
+    FormerAddress,
+    FormerAddressRequest,
+    Question,
+    QuestionRequest,
+    RecipientsRequest,
+    RecipientsResponse,
+)
+from infra.errors import Invalid, NotFound, Problem, Unavailable
+from infra.observability import outages
+from infra.validation.schema import dump, schema_of
+
+Result = TypeVar("Result")
+
+
+@dataclass(frozen=True)
+class Lookups:
+    """Typed calls to the other services. Never make one inside a transaction.
+
+    Each raises NotFound for an unknown id, and Unavailable for any other problem. A service that
+    failed is not called for as long again as that call took, so its timeouts leave time for mail
+    that does not need it. `silent_until` holds that monotonic time for each service.
+    """
+
+    clients: Mapping[str, Callable[..., Any]]
+    token: str
+    silent_until: dict[str, float] = field(default_factory=dict)
+
+    def audience_page(self, request: AudienceRequest) -> AudiencePage:
+        return self._call("membership", "list_audience", request, AudiencePage)
+
+    def audience_counts(self, request: AudienceRequest) -> AudienceCounts:
+        """Raises Invalid for an interest or a competence that is not in the vocabulary."""
+        return self._call("membership", "count_audience", request, AudienceCounts, Invalid)
+
+    def recipients(
+        self, person_ids: Sequence[UUID], purpose: str, *, despite_bounce: bool = False
+    ) -> RecipientsResponse:
+        request = RecipientsRequest(
+            person_ids=[*person_ids], purpose=purpose, despite_bounce=despite_bounce
+        )
+        return self._call("membership", "get_recipients", request, RecipientsResponse)
+
+    def party_name(self, default: str) -> str:
+        """Return the name in the party's settings. No mail waits for it while access is down."""
+        try:
+            return self._call("access", "get_party", PartyRequest(), Party).name or default
+        except Unavailable:
+            return default
+
+    def applicant_letter(self, application_id: UUID) -> ApplicantLetter:
+        request = ApplicantRequest(application_id=application_id)
+        return self._call("membership", "get_applicant_letter", request, ApplicantLetter)
+
+    def former_address(self, change_id: UUID) -> FormerAddress:
+        request = FormerAddressRequest(change_id=change_id)
+        return self._call("membership", "get_former_address", request, FormerAddress)
+
+    def address_code(self, request_id: UUID) -> AddressCode:
+        request = AddressCodeRequest(request_id=request_id)
+        return self._call("membership", "get_address_code", request, AddressCode)
+
+    def question(self, source: str, question_id: UUID) -> Question:
+        request = QuestionRequest(id=question_id)
+        return self._call(source, "get_question", request, Question)
+
+    def answer_paths(self, source: str, question_id: UUID, ids: Sequence[UUID]) -> dict[UUID, str]:
+        """Create an answer link for each member. Access makes those of campaign's consultations."""
+        request = AnswerLinksRequest(question_id=question_id, member_ids=[*ids])
+        service = "access" if source == "campaign" else source
+        response = self._call(service, "create_answer_links", request, AnswerLinks)
+        return {link.member_id: link.path for link in response.links}
+
+    def occasion(self, source: str, occasion_id: UUID) -> occasions.OccasionDetails:
+        request = occasions.OccasionRequest(id=occasion_id)
+        return self._call(source, "get_occasion", request, occasions.OccasionDetails)
+
+    def participants(self, source: str, occasion_id: UUID) -> occasions.Participants:
+        request = occasions.OccasionRequest(id=occasion_id)
+        return self._call(source, "list_participants", request, occasions.Participants)
+
+    def occasions_on(self, source: str, day: date) -> list[UUID]:
+        request = occasions.DayRequest(day=day)
+        return self._call(source, "list_occasions", request, occasions.OccasionIds).ids
+
+    def welcome_occasion(self, source: str, unit: str) -> occasions.OccasionDetails | None:
+        request = occasions.WelcomeRequest(unit=unit)
+        response = self._call(source, "get_welcome_occasion", request, occasions.WelcomeOccasion)
+        return response.occasion
+
+    def week(self, source: str, request: weeks.WeekRequest, result: type[Result]) -> Result:
+        """Return one service's facts about a unit's week."""
+        return self._call(source, "get_week", request, result)
+
+    def officers(self, unit: str) -> list[weeks.Officer]:
+        request = weeks.OfficersRequest(unit=unit)
+        return self._call("membership", "list_officers", request, weeks.Officers).items
+
+    def _call(
+        self,
+        service: str,
+        method: str,
+        request: object,
+        result: type[Result],
+        refusal: type[Problem] = NotFound,
+    ) -> Result:
+        outage, started = outages.calls("mail", service), time.monotonic()
+        unavailable = Unavailable(f"{service} does not answer. Try again in a few seconds.")
+        if started < self.silent_until.get(service, 0):
+            raise unavailable
+        body = dump(type(request), request)
+        try:
+            reply = self.clients[service](f"internal_{method}", self.token, body=body)
+        except refusal:
+            raise
+        except (Problem, RemoteError) as error:
+            outage.failed(error)
+            if isinstance(error, Unavailable):
+                now = time.monotonic()
+                self.silent_until[service] = now + (now - started)
+            raise unavailable from None
+        outage.succeeded()
+        loaded: Result = schema_of(result, ignore_unknown=True).load(reply)
+        return loaded

@@ -1,1 +1,0 @@
-"""The calls by which mail asks the other services for current facts."""

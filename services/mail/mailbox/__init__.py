@@ -1,1 +1,0 @@
-"""Reads the local mailbox, for the demo's visitors and for `samtal mailbox`."""

@@ -1,0 +1,105 @@
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence.languages import LANGUAGES
+from infra.database.idempotent_create import digest_of
+from infra.database.paging import Page
+from infra.database.queries import get_row
+from infra.errors import Conflict, NotFound
+from infra.http import Created, route
+from services.mail.dependencies import MailBase
+from services.mail.mailings import audiences, schemas, use_cases
+from services.mail.mailings.invitations import new_invitation
+from services.mail.messages.kinds import SENT_BY_OFFICERS
+from services.mail.messages.models import Message
+from services.mail.sending.smtp import mailbox_path
+from services.mail.texts.phrases import PHRASES
+from services.mail.texts.templates import template_for
+
+
+class MailingEntrypoints(MailBase):
+    @route("POST", "/audience", "mail:send")
+    def count_audience(self, body: schemas.Addressees) -> schemas.AudienceResponse:
+        """Count the members who would get a mailing, and say why the others would not."""
+        with self.read_only_in(body.unit):
+            audience = audiences.audience_of(body, self.caller.unit)
+        counts = audiences.count_audience(self.database, self.lookups(), audience)
+        return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
+
+    @route("POST", "/mailings/test", "mail:send")
+    def send_test_mailing(self, body: schemas.Draft) -> schemas.TrialResponse:
+        """Send a mailing at once to the address of the person who has signed in, as a test."""
+        with self.read_only_in(body.unit) as (session, tree):
+            tree.check_active_on(body.unit, clock.today())
+            templates = {each: template_for(session, "mailing", each) for each in LANGUAGES}
+        ids = [self.caller.require_person().member_id]
+        own = self.lookups().recipients(ids, "Sending mail: test", despite_bounce=True).recipients
+        if not own:
+            raise Conflict(use_cases.UNREACHABLE)
+        language, party = own[0].language, self.lookups().party_name(self.settings.mail.party)
+        unit_name = PHRASES[language].format_unit(party, tree.get(body.unit))
+        use_cases.send_trial(self.settings, templates[language], body, unit_name, own[0])
+        return schemas.TrialResponse(local_mailbox=self._is_local())
+
+    @route("POST", "/mailings", "mail:send")
+    def send_mailing(self, body: schemas.MailingRequest) -> Created[schemas.MessageResponse]:
+        """Send a mailing. It leaves in the background: `GET /messages/{id}` has the result."""
+        with self.read_only_in(body.unit) as (session, _):
+            is_replay = session.get(Message, body.id) is not None
+        if is_replay:
+            return self._create(body.unit, Message(id=body.id, digest=digest_of(vars(body))))
+        message = use_cases.new_mailing(self.lookups(), body, self.caller.unit)
+        return self._create(body.unit, message)
+
+    @route("POST", "/invitations", "mail:invite")
+    def send_invitation(self, body: schemas.InvitationRequest) -> Created[schemas.MessageResponse]:
+        """Invite members to a meeting, a course or a consultation.
+
+        To invite a whole list, the token also needs `mail:send`. It must reach the unit of a
+        consultation, and of an occasion that is not open. An invitation to a course counts as an
+        offer once it is sent. Membership invites to a panel wave, when it draws the sample.
+        """
+        if body.member_ids is None:
+            self.caller.require("mail:send")
+        with self.read_only_in(body.unit) as (session, tree):
+            is_replay = session.get(Message, body.id) is not None
+        if is_replay:
+            return self._create(body.unit, Message(id=body.id, digest=digest_of(vars(body))))
+        return self._create(body.unit, new_invitation(self.lookups(), tree, self.caller, body))
+
+    @route("GET", "/messages", "mail:send")
+    def list_messages(self, query: schemas.MessagesQuery) -> Page[schemas.MessageResponse]:
+        """List the mailings and invitations of a unit and the units below, newest first."""
+        return self.list_page(use_cases.list_messages, query)
+
+    @route("GET", "/messages/<uuid:message_id>", "mail:invite")
+    def get_message(self, message_id: UUID) -> schemas.MessageResponse:
+        """Get a mailing or an invitation, with what became of its deliveries."""
+        with self.database.read_only() as session:
+            return use_cases.with_results(session, [self._get(session, message_id)])[0]
+
+    @route("POST", "/messages/<uuid:message_id>/stop", "mail:send")
+    def stop_message(self, message_id: UUID, body: schemas.StopRequest) -> schemas.MessageResponse:
+        """Stop a mailing or an invitation. Messages that have left cannot be taken back."""
+        with self.database.transaction() as session:
+            message = self._get(session, message_id, lock=True)
+            use_cases.stop_message(session, message)
+            return use_cases.with_results(session, [message])[0]
+
+    def _create(self, unit: str, message: Message) -> Created[schemas.MessageResponse]:
+        message.creator = self.caller.person.member_id if self.caller.person else None
+        with self.transaction_in(unit) as (session, tree):
+            stored, is_new = use_cases.create_message(session, tree, message)
+            return Created(use_cases.with_results(session, [stored])[0], is_new)
+
+    def _get(self, session: Session, message_id: UUID, *, lock: bool = False) -> Message:
+        message = get_row(session, Message, message_id, lock=lock)
+        if message.kind not in SENT_BY_OFFICERS or message.unit is None:
+            raise NotFound("There is no such message.")
+        self.authorise_unit(session, message.unit)
+        return message
+
+    def _is_local(self) -> bool:
+        return mailbox_path(self.settings) is not None

@@ -1,1 +1,0 @@
-"""Follows merges and erasures of members, and prospects who join."""

@@ -1,0 +1,1 @@
+"""Applies merges and erasures, and exports a person's data."""

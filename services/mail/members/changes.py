@@ -1,0 +1,109 @@
+"""Applies merges, erasures and joins of prospects to choices and waiting mail."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from uuid import UUID
+
+from sqlalchemy import Text, cast, delete, select, update
+from sqlalchemy.orm import Session
+
+from infra.database import insert_ignore
+from infra.events.event import Event
+from infra.organisation.merges import MergeData, follow_merges, store_merges
+from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
+from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
+from services.mail.messages.models import Message
+
+
+@dataclass(frozen=True, kw_only=True)
+class ErasedData:
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectData:
+    prospect_id: UUID
+
+
+def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
+    """Apply merges and their reversals. After a reversal, the survivor keeps what it got."""
+    lock_choices(session)
+    member_ids = {event.data.member_id for event in events}
+    before = follow_merges(session, MergedPerson, member_ids)
+    store_merges(session, MergedPerson, events)
+    after = follow_merges(session, MergedPerson, member_ids)
+    # One merge can have several events. A late one must not undo what the survivor chose since.
+    _carry(session, {each for each in member_ids if after[each] != before[each]})
+
+
+def follow_prospects(session: Session, member_ids: Mapping[UUID, UUID]) -> None:
+    """Give members the choices that they made as prospects. The keys are the prospects' ids."""
+    if member_ids:
+        lock_choices(session)
+        rows = [{"member_id": old, "into_id": new} for old, new in member_ids.items()]
+        _carry(session, insert_ignore(session, MergedPerson, rows, "member_id"))
+
+
+def _carry(session: Session, old_ids: set[UUID]) -> None:
+    ends = follow_merges(session, MergedPerson, old_ids)
+    new_ids = {each: ends[each].last_id for each in old_ids if ends[each].last_id != each}
+    _carry_choices(session, new_ids)
+    _carry_news(session, new_ids)
+
+
+def _carry_choices(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
+    """A choice that either id turned off stays off."""
+    query = select(Choice.person_id, Choice.name).where(Choice.person_id.in_(new_ids))
+    for old_id, name in session.execute(query.where(~Choice.wanted)).all():
+        save_choices(session, new_ids[old_id], {name: False})
+
+
+def _carry_news(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
+    """Sign-ups move to the new id, so the messages about them that still wait must follow."""
+    query = select(Delivery, Message).join(Message).where(Delivery.person_id.in_(new_ids))
+    news = query.where(Message.audience.is_(None), Message.about_id.is_not(None))
+    for delivery, message in session.execute(news.with_for_update(of=Delivery)).all():
+        if delivery.state == "waiting" and delivery.person_id:
+            settle_waiting(session, Delivery.id == delivery.id, "suppressed", "not_member")
+            add_deliveries(session, message, [new_ids[delivery.person_id]])
+
+
+def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
+    """Erase the members, also under their earlier ids. Deliveries stay, for the counts."""
+    lock_choices(session)
+    ids = _with_earlier_ids(session, member_ids)
+    _remove_from_audiences(session, {str(each) for each in ids})
+    session.execute(update(Message).where(Message.creator.in_(ids)).values(creator=None))
+    session.execute(delete(Choice).where(Choice.person_id.in_(ids)))
+    session.execute(delete(MergedPerson).where(MergedPerson.member_id.in_(ids)))
+    settle_waiting(session, Delivery.person_id.in_(ids), "suppressed", "not_member")
+    theirs = update(Delivery).where(Delivery.person_id.in_(ids))
+    session.execute(theirs.values(person_id=None, address_id=None, key_digest=None, secret=None))
+
+
+def _with_earlier_ids(session: Session, member_ids: Collection[UUID]) -> set[UUID]:
+    ids, unread = set(member_ids), set(member_ids)
+    while unread:
+        query = select(MergedPerson.member_id).where(MergedPerson.into_id.in_(unread))
+        unread = set(session.scalars(query)) - ids
+        ids |= unread
+    return ids
+
+
+def _remove_from_audiences(session: Session, ids: set[str]) -> None:
+    audiences = select(Message.id, cast(Message.audience, Text)).where(
+        Message.audience.is_not(None)
+    )
+    rows = session.execute(audiences.execution_options(yield_per=1000))
+    naming = [message_id for message_id, text in rows if not ids.isdisjoint(text.split('"'))]
+    query = select(Message).where(Message.id.in_(naming)).order_by(Message.id)
+    for message in session.scalars(query.with_for_update()):
+        audience = dict(message.audience or {})
+        if audience.get("after") in ids:
+            # Starting again is harmless, because a recipient gets only one delivery.
+            audience["after"] = None
+        if audience.get("member_ids"):
+            audience["member_ids"] = [each for each in audience["member_ids"] if each not in ids]
+            message.is_prepared |= not audience["member_ids"]
+        message.audience = audience
+    session.flush()

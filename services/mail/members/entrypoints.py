@@ -1,0 +1,42 @@
+from typing import cast
+
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from infra.organisation.merges import MergeData
+from infra.privacy.schemas import History, PersonExport, PersonRequest
+from infra.privacy.sections import read_sections
+from infra.rpc.internal import internal
+from infra.service import Service, subscribe
+from services.mail.members.changes import ErasedData, ProspectData, apply_merges, erase_people
+from services.mail.members.privacy import SECTIONS, history_of
+
+
+class MemberEntrypoints(Service):
+    @internal("person:export")
+    def internal_export_person(self, body: PersonRequest) -> PersonExport:
+        """Get everything that this service stores about a person."""
+        with self.database.read_only() as session:
+            return PersonExport(sections=read_sections(session, SECTIONS, body))
+
+    @internal("person:export")
+    def internal_get_history(self, body: PersonRequest) -> History:
+        """Get this service's part of a person's history."""
+        with self.database.read_only() as session:
+            return History(entries=history_of(session, body.ids))
+
+    @subscribe("membership.member_merged.v1", MergeData)
+    @subscribe("membership.merge_voided.v1", MergeData)
+    @subscribe("membership.member_erased.v1", ErasedData)
+    def follow_members(self, session: Session, events: list[Event[MergeData | ErasedData]]) -> None:
+        """Apply the merges of a batch first, so that an erasure also covers the merged ids."""
+        merges = [event for event in events if isinstance(event.data, MergeData)]
+        if merges:
+            apply_merges(session, cast("list[Event[MergeData]]", merges))
+        if erased := {each.data.member_id for each in events if isinstance(each.data, ErasedData)}:
+            erase_people(session, erased)
+
+    @subscribe("membership.prospect_erased.v1")
+    @subscribe("membership.prospect_withdrawn.v1")
+    def forget_prospects(self, session: Session, events: list[Event[ProspectData]]) -> None:
+        erase_people(session, {event.data.prospect_id for event in events})

@@ -1,0 +1,57 @@
+"""Mail's part of a person's export and history. Codes, invitations and keys are left out."""
+
+from collections.abc import Collection
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.privacy.schemas import HistoryEntry
+from infra.privacy.sections import Section
+from services.mail.choices.preferences import Choice
+from services.mail.messages.deliveries import Delivery
+from services.mail.messages.models import Message
+
+_DELIVERIES = select(
+    Message.created_at,
+    Message.kind,
+    Message.subject,
+    Message.unit,
+    Delivery.sent_at,
+    Delivery.state,
+    Delivery.reason,
+).join_from(Delivery, Message)
+
+SECTIONS = {
+    "deliveries": Section(_DELIVERIES.where(Message.kind != "report_waiting"), Delivery.person_id),
+    # Only the recipients may know that there are harassment reports.
+    "report_notices": Section(
+        _DELIVERIES.where(Message.kind == "report_waiting"), Delivery.person_id, is_secret=True
+    ),
+    "choices": Section(
+        select(Choice.changed_at, Choice.name.label("choice"), Choice.wanted), Choice.person_id
+    ),
+    "written": Section(
+        select(Message.created_at, Message.kind, Message.unit, Message.subject), Message.creator
+    ),
+}
+
+
+VISIBLE_KINDS = ("welcome", "meeting", "course", "mailing")
+"""The others repeat a sign-up, concern signing in, or would reveal who is in the panel."""
+
+
+def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
+    """Return the messages that were sent to the person. An entry never reveals a bounce."""
+    query = (
+        select(Delivery.sent_at, Message.kind, Message.subject, Message.unit)
+        .join_from(Delivery, Message)
+        .where(Delivery.person_id.in_(ids), Message.kind.in_(VISIBLE_KINDS))
+        .order_by(Delivery.sent_at, Delivery.id)
+    )
+    return [
+        HistoryEntry(on=clock.day_of(at), kind="mailed", word=kind, title=subject, unit=unit)
+        for at, kind, subject, unit in session.execute(query)
+        if at is not None
+    ]

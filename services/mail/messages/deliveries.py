@@ -1,0 +1,284 @@
+"""Deliveries: one for each message and recipient, with its state."""
+
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from typing import Any
+from uuid import UUID, uuid4, uuid5
+
+from prometheus_client import Counter, Gauge
+from sqlalchemy import ColumnElement, ForeignKey, LargeBinary, String, func, or_, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant, insert_ignore
+from infra.events import outbox
+from services.mail.events import MailFact
+from services.mail.messages.kinds import CODE, INVITATION, KINDS
+from services.mail.messages.models import Message
+
+SENDING = "sending"
+"""The stored state while the mail server takes the message. Callers see it as waiting."""
+
+STATES = ("waiting", "sent", "unknown", "bounced", "suppressed", "failed")
+REASONS = {
+    "waiting": ("deferred",),
+    "sent": ("local_mailbox",),
+    "unknown": ("interrupted", "restored"),
+    "bounced": ("no_such_address", "returned"),
+    "suppressed": (
+        *("no_address", "bounced_before", "not_member", "unsubscribed"),
+        *("left_unit", "outdated", "stopped"),
+    ),
+    "failed": ("refused", "expired", "unsupported_address", "error"),
+}
+"""Why a delivery is in each state. A waiting or sent delivery usually has no reason."""
+
+
+class Delivery(Base):
+    """One message to one member or prospect.
+
+    The id is random, because it is the return address. `person_id` is None after an erasure.
+    `due_at` is the earliest time of the next attempt. `offered_id` is the course session that the
+    message offered. `key_digest` is the hash of the key in the message's unsubscribe link.
+
+    `secret` is an encrypted code or invitation. It is deleted when the delivery stops waiting, and
+    never sent after `expires_at`.
+    """
+
+    __tablename__ = "delivery"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    message_id: Mapped[UUID] = mapped_column(ForeignKey("message.id"))
+    person_id: Mapped[UUID | None]
+    priority: Mapped[int]
+    state: Mapped[str] = mapped_column(String(20))
+    reason: Mapped[str | None] = mapped_column(String(20))
+    due_at: Mapped[datetime] = mapped_column(Instant)
+    attempts: Mapped[int]
+    sent_at: Mapped[datetime | None] = mapped_column(Instant)
+    address_id: Mapped[UUID | None]
+    offered_id: Mapped[UUID | None]
+    key_digest: Mapped[bytes | None] = mapped_column(LargeBinary)
+    secret: Mapped[bytes | None] = mapped_column(LargeBinary)
+    expires_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddressBounced(MailFact, subject="person/{person_id}"):
+    """A mail server said that the address of a member or prospect does not exist.
+
+    `address_id` tells membership which address it was, and means nothing to others.
+    """
+
+    person_id: UUID
+    address_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class CourseOffered(MailFact, subject="member/{member_id}"):
+    """The mail server accepted a message that invites a member to a course."""
+
+    offer_id: UUID
+    member_id: UUID
+    session_id: UUID
+    offered_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class CourseOfferBounced(CourseOffered, subject="member/{member_id}"):
+    """The message of an earlier `course_offered` came back, so the member never got the offer."""
+
+
+SETTLED = Counter("samtal_mail_deliveries_total", "Deliveries that reached a state", ["state"])
+WAITING = Gauge("samtal_mail_waiting", "Deliveries that wait for their first attempt")
+WAIT = Gauge("samtal_mail_wait_seconds", "Age of the oldest message that waits")
+
+# A series that begins at 1 would hide its first increase from the alerts.
+for state in STATES:
+    SETTLED.labels(state)
+
+
+LEASE = timedelta(seconds=20)
+"""How long other senders leave a claimed delivery alone. `begin` is what prevents duplicates."""
+
+SENDING_LIMIT = timedelta(seconds=20)
+"""How long a delivery can be SENDING before it counts as unknown. A late reply corrects that."""
+
+BEGUN = (SENDING, "unknown")
+"""The states of a delivery whose message may have left, but whose reply is not recorded."""
+
+EXPIRY_BATCH_SIZE = 500
+FIRST_RETRY = timedelta(seconds=10)
+MAX_RETRY = timedelta(hours=2)
+
+
+def add_deliveries(
+    session: Session,
+    message: Message,
+    person_ids: Collection[UUID],
+    obstacle: str | None = None,
+    **columns: Any,
+) -> None:
+    """Add a delivery for each person who has none. With an `obstacle`, it is suppressed."""
+    common = {
+        "message_id": message.id,
+        "priority": KINDS[message.kind].priority,
+        "state": "suppressed" if obstacle else "waiting",
+        "reason": obstacle,
+        "due_at": message.due_at,
+        "attempts": 0,
+    }
+    rows = [
+        {"id": uuid4(), "person_id": person_id, **common, **columns} for person_id in person_ids
+    ]
+    insert_ignore(session, Delivery, rows)
+
+
+def _is_due(priorities: Collection[int]) -> ColumnElement[bool]:
+    is_waiting = (Delivery.state == "waiting") & Delivery.priority.in_(priorities)
+    return is_waiting & (Delivery.due_at <= clock.now())
+
+
+def any_due(session: Session, priorities: Collection[int]) -> bool:
+    return session.scalar(select(Delivery.id).where(_is_due(priorities)).limit(1)) is not None
+
+
+def claim(session: Session, priorities: Collection[int], limit: int) -> dict[UUID, list[Delivery]]:
+    """Lease the next due deliveries, and return them by message id."""
+    query = select(Delivery).where(_is_due(priorities)).order_by(Delivery.priority, Delivery.due_at)
+    by_message: dict[UUID, list[Delivery]] = {}
+    leased_until = clock.now() + LEASE
+    for delivery in session.scalars(query.limit(limit).with_for_update(skip_locked=True)).all():
+        delivery.due_at = leased_until
+        by_message.setdefault(delivery.message_id, []).append(delivery)
+    return by_message
+
+
+def release(session: Session, ids: Collection[UUID]) -> None:
+    """Put claimed deliveries back in the queue. Their messages have not left."""
+    unsent = Delivery.id.in_(ids) & (Delivery.state == "waiting")
+    due_at = select(Message.due_at).where(Message.id == Delivery.message_id).scalar_subquery()
+    session.connection().execute(update(Delivery).where(unsent).values(due_at=due_at))
+
+
+def begin(session: Session, delivery_id: UUID, address_id: UUID | None, key_digest: bytes) -> bool:
+    """Record that the message is about to leave. Returns False if it has ended or expired.
+
+    Commit this before sending: a crash then leaves a delivery that is never repeated.
+    """
+    waiting = update(Delivery).where(Delivery.id == delivery_id, Delivery.state == "waiting")
+    waiting = waiting.where(or_(Delivery.expires_at.is_(None), Delivery.expires_at > clock.now()))
+    values = {"state": SENDING, "address_id": address_id, "key_digest": key_digest}
+    begun = waiting.values(**values, due_at=clock.now() + SENDING_LIMIT).returning(Delivery.id)
+    return session.connection().scalar(begun) is not None
+
+
+def mark_sent(session: Session, delivery_id: UUID, reason: str | None) -> bool:
+    """Returns False if a bounce or an erasure has moved the delivery on."""
+    begun = update(Delivery).where(Delivery.id == delivery_id, Delivery.state.in_(BEGUN))
+    sent = begun.values(state="sent", reason=reason, secret=None, sent_at=clock.now())
+    priority = session.connection().scalar(sent.returning(Delivery.priority))
+    if priority not in (None, CODE):
+        SETTLED.labels("sent").inc()
+    return priority is not None
+
+
+def settle(session: Session, delivery: Delivery, state: str, reason: str | None) -> None:
+    """Give a locked delivery the outcome of a failed attempt. A deferred one is retried later."""
+    delivery.state, delivery.reason = state, reason
+    if delivery.priority != CODE:
+        SETTLED.labels(state).inc()
+    if state != "waiting":
+        delivery.secret = None
+    if state == "unknown":
+        delivery.sent_at = clock.now()
+    elif reason == "deferred":
+        delivery.due_at = clock.now() + min(FIRST_RETRY * 3 ** min(delivery.attempts, 9), MAX_RETRY)
+        delivery.attempts += 1
+    elif reason == "no_such_address" and delivery.person_id and delivery.address_id:
+        bounced = AddressBounced(person_id=delivery.person_id, address_id=delivery.address_id)
+        outbox.append(session, bounced)
+
+
+def settle_waiting(
+    session: Session, where: ColumnElement[bool], state: str, reason: str | None
+) -> None:
+    """End waiting deliveries without sending them."""
+    statement = update(Delivery).where(Delivery.state == "waiting", where)
+    ended = statement.values(state=state, reason=reason, secret=None).returning(Delivery.priority)
+    SETTLED.labels(state).inc(sum(each != CODE for each in session.connection().scalars(ended)))
+
+
+def expired_ids(session: Session) -> list[UUID]:
+    """Return the waiting deliveries whose secret has expired."""
+    is_waiting = (Delivery.state == "waiting") & Delivery.priority.in_((CODE, INVITATION))
+    query = select(Delivery.id).where(is_waiting, Delivery.expires_at <= clock.now())
+    return list(session.scalars(query.limit(EXPIRY_BATCH_SIZE)))
+
+
+def record_offer(session: Session, delivery: Delivery, session_id: UUID) -> None:
+    """Publish that a sent message offered a course."""
+    delivery.offered_id = session_id
+    _publish_offer(session, CourseOffered, delivery)
+
+
+def record_bounce(session: Session, delivery_id: UUID, *, is_address_dead: bool) -> None:
+    """Record that a message came back after the relay had accepted it.
+
+    Does nothing if the delivery is unknown, has bounced already, or never left.
+    """
+    delivery = session.get(Delivery, delivery_id, with_for_update=True)
+    if delivery is not None and delivery.state in (SENDING, "sent", "unknown"):
+        settle(session, delivery, "bounced", "no_such_address" if is_address_dead else "returned")
+        _publish_offer(session, CourseOfferBounced, delivery)
+
+
+def interrupted_ids(session: Session) -> list[UUID]:
+    """Return the deliveries whose sender has crashed, or still waits for the server's reply."""
+    query = select(Delivery.id).where(Delivery.state == SENDING, Delivery.due_at <= clock.now())
+    return list(session.scalars(query))
+
+
+def _publish_offer(session: Session, fact: type[CourseOffered], delivery: Delivery) -> None:
+    if delivery.offered_id and delivery.person_id and delivery.sent_at:
+        offer = fact(
+            # The delivery's own id stays secret, since it can be used to forge a bounce.
+            offer_id=uuid5(delivery.id, "offer"),
+            member_id=delivery.person_id,
+            session_id=delivery.offered_id,
+            offered_on=clock.day_of(delivery.sent_at),
+        )
+        outbox.append(session, offer)
+
+
+Counts = dict[tuple[str, str | None], int]
+"""The number of deliveries for each state and reason."""
+
+
+def count_deliveries(session: Session, message_ids: Collection[UUID]) -> dict[UUID, Counts]:
+    columns = (Delivery.message_id, Delivery.state, Delivery.reason)
+    query = select(*columns, func.count()).where(Delivery.message_id.in_(message_ids))
+    counts: dict[UUID, Counts] = defaultdict(lambda: defaultdict(int))
+    for message_id, state, reason, count in session.execute(query.group_by(*columns)):
+        counts[message_id]["waiting" if state == SENDING else state, reason] += count
+    return counts
+
+
+def measure_queue(session: Session) -> tuple[int, float]:
+    """Return how many deliveries await a first attempt, and the oldest message's age in seconds.
+
+    Deferred deliveries are left out, since a single full mailbox can defer one for days.
+    """
+    now = clock.now()
+    query = select(Delivery.message_id, func.count()).group_by(Delivery.message_id)
+    untried = query.where(
+        Delivery.state.in_(("waiting", SENDING)),
+        Delivery.reason.is_(None),
+        Delivery.priority != CODE,
+    ).subquery()
+    count = session.scalar(select(func.sum(untried.c[1]))) or 0
+    is_waiting = or_(~Message.is_prepared, Message.id.in_(select(untried.c.message_id)))
+    oldest = session.scalar(select(func.min(Message.due_at)).where(is_waiting))
+    return int(count), max(0.0, (now - (oldest or now)).total_seconds())

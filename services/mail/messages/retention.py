@@ -1,0 +1,29 @@
+"""Deletes old messages and their deliveries."""
+
+from datetime import timedelta
+
+from sqlalchemy import delete, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from services.mail.messages.deliveries import Delivery
+from services.mail.messages.models import Message
+
+RETENTION = timedelta(days=400)
+CODE_RETENTION = timedelta(days=1)
+BATCH_SIZE = 500
+
+
+def delete_old_messages(session: Session, limit: int = BATCH_SIZE) -> bool:
+    """Delete up to `limit` old deliveries or messages. Returns whether any were deleted."""
+    is_old = Message.created_at < clock.now() - RETENTION
+    is_code = Message.kind.in_(("sign_in_code", "joining"))
+    is_old |= is_code & (Message.created_at < clock.now() - CODE_RETENTION)
+    oldest = select(Message.id).where(is_old).order_by(Message.created_at).limit(limit)
+    message_ids = session.scalars(oldest).all()
+    deliveries = select(Delivery.id).where(Delivery.message_id.in_(message_ids)).limit(limit)
+    if delivery_ids := session.scalars(deliveries).all():
+        session.execute(delete(Delivery).where(Delivery.id.in_(delivery_ids)))
+    elif message_ids:
+        session.execute(delete(Message).where(Message.id.in_(message_ids)))
+    return bool(message_ids)

@@ -1,1 +1,0 @@
-"""Retention: deletes old messages and their deliveries."""

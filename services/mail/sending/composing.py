@@ -1,0 +1,124 @@
+"""Builds the e-mail: plain text, the same as simple HTML, and a calendar file."""
+
+from dataclasses import dataclass
+from email import policy
+from email.header import Header
+from email.message import EmailMessage
+from email.utils import format_datetime
+from functools import lru_cache
+from uuid import UUID, uuid4
+
+import idna
+from jinja2.utils import urlize
+
+from infra import clock
+from infra.config import Config
+from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
+from infra.formats import ical
+from services.mail.messages.kinds import KINDS
+from services.mail.sending.smtp import Envelope
+from services.mail.texts.contents import Content
+from services.mail.texts.phrases import PHRASES
+from services.mail.texts.templates import Wording, render
+
+# Folding would encode the long URL of List-Unsubscribe, and mail programs would not find it.
+POLICY = policy.SMTP.clone(refold_source="none", cte_type="7bit")
+
+HTML = (
+    '<!doctype html>\n<html lang="{language}"><body>\n'
+    '<div style="font-family:sans-serif;line-height:1.5;max-width:40em">\n{text}\n'
+    "{footer}</div></body></html>\n"
+)
+HTML_FOOTER = '<hr>\n<p style="font-size:small">{origin} <a href="{choices}">{choose}</a>.</p>\n'
+
+
+@dataclass(frozen=True)
+class Composer:
+    """Builds the e-mails of one kind of message in one language."""
+
+    settings: Config
+    kind: str
+    template: Wording
+    language: Language = DEFAULT_LANGUAGE
+
+    def compose(self, delivery_id: UUID, address: str, key: str, content: Content) -> Envelope:
+        """Build one e-mail. `key` opens the recipient's choices.
+
+        Raises UnicodeError if the address cannot be written safely.
+        """
+        sender, address = self.settings.mail.sender, _with_ascii_domain(address)
+        subject, text = render(self.template, content.values)
+        email = EmailMessage(POLICY.clone(utf8=not address.isascii()))
+        email["From"] = sender
+        email.set_raw("To", address)
+        email.set_raw("Subject", _encode_subject(subject))
+        email.set_raw("Date", format_datetime(clock.now()))
+        email.set_raw("Message-ID", f"<{uuid4().hex}@{sender.domain}>")
+        email.set_raw("Auto-Submitted", "auto-generated")
+        site = self.settings.site
+        if KINDS[self.kind].choice:
+            email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?key={key}>")
+            email.set_raw("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")
+        if KINDS[self.kind].is_security:
+            _set_security_body(email, self.language, text)
+        else:
+            choices = f"{site}/avregistrera#k={key}"
+            _set_body(email, self.language, text, content.values.get("unit"), choices)
+        if content.calendar:
+            method, entry = ical.render_for_mail(content.calendar, sender.addr_spec, address)
+            parameters = {"method": method, "charset": "utf-8"}
+            email.add_attachment(
+                entry, "text", "calendar", filename="kalender.ics", params=parameters
+            )
+        return Envelope(self._return_address(delivery_id), address, email.as_bytes())
+
+    def _return_address(self, delivery_id: UUID) -> str:
+        bounces = self.settings.mail.bounce_address
+        if bounces is None:
+            return self.settings.mail.sender.addr_spec
+        return f"{bounces.username}+{delivery_id.hex}@{bounces.domain}"
+
+
+def _encode_subject(subject: str) -> str:
+    """EmailMessage's own folding loses spaces between words with å, ä or ö."""
+    # Mail programs decode what looks like an encoded word, and that can hold a line break.
+    return Header(subject.replace("=?", "= ?"), header_name="Subject").encode()
+
+
+def _with_ascii_domain(address: str) -> str:
+    if not address.isprintable() or "=?" in address:
+        raise UnicodeError("The address has a control character, or could encode one.")
+    name, _, domain = address.rpartition("@")
+    return address if domain.isascii() else f"{name}@{idna.encode(domain, uts46=True).decode()}"
+
+
+def _as_html(paragraph: str) -> str:
+    """Escape a paragraph, and make links of its URLs."""
+    return urlize(paragraph).replace("\n", "<br>\n")
+
+
+_as_cached_html = lru_cache(maxsize=256)(_as_html)
+"""Most paragraphs of a mailing are the same for all recipients."""
+
+
+def _set_security_body(email: EmailMessage, language: Language, text: str) -> None:
+    """The text can hold a secret, which must not stay in a cache."""
+    email.set_content(f"{text}\n", cte="quoted-printable")
+    paragraphs = "\n".join(f"<p>{_as_html(each)}</p>" for each in text.split("\n\n"))
+    html = HTML.format(language=language, text=paragraphs, footer="")
+    email.add_alternative(html, subtype="html", cte="quoted-printable")
+
+
+def _set_body(
+    email: EmailMessage, language: Language, text: str, unit: str | None, choices: str
+) -> None:
+    choose = PHRASES[language].choose_mail
+    origin = f"{PHRASES[language].sent_by} {unit}." if unit else ""
+    footer = f"{origin} {choose}:\n{choices}".strip()
+    email.set_content(f"{text}\n\n-- \n{footer}\n", cte="quoted-printable")
+    html = HTML.format(
+        language=language,
+        text="\n".join(f"<p>{_as_cached_html(each)}</p>" for each in text.split("\n\n")),
+        footer=HTML_FOOTER.format(origin=_as_cached_html(origin), choices=choices, choose=choose),
+    )
+    email.add_alternative(html, subtype="html", cte="quoted-printable")

@@ -1,0 +1,161 @@
+from dataclasses import replace
+from functools import cache, partial
+from typing import Any
+
+from infra.errors import NotFound
+from infra.http import route
+from infra.observability import outages
+from infra.security.loopback import HostHeader, is_local_demo
+from infra.service import Provider
+from infra.service.job import job
+from services.mail.dependencies import MailBase
+from services.mail.lookups import Lookups
+from services.mail.messages import deliveries
+from services.mail.messages.deliveries import SENDING, Delivery, measure_queue
+from services.mail.messages.kinds import BULK, CODE, INVITATION, TIMELY, URGENT
+from services.mail.sending import local_mailbox
+from services.mail.sending.bounces import record_notifications
+from services.mail.sending.imap import Mailbox
+from services.mail.sending.local_mailbox import MailboxPage, MailboxQuery
+from services.mail.sending.preparation import prepare_messages
+from services.mail.sending.schemas import StatusResponse, TransportResponse
+from services.mail.sending.sender import Pace, Sender
+from services.mail.sending.smtp import ServerDown, mailbox_path, open_transport
+from services.mail.texts.contents import ContentReader
+
+PROBE_TIMEOUT_SECONDS = 5.0
+
+
+_silent_until: dict[str, float] = {}
+
+
+class PaceProvider(Provider):
+    def setup(self) -> None:
+        self._pace = Pace(self.resources.settings.mail.rate)
+
+    def get_dependency(self, worker_ctx: Any) -> Pace:
+        return self._pace
+
+
+BATCHES_PER_LOGIN = 25
+
+_mailbox_of = cache(Mailbox)
+
+
+class SendingEntrypoints(MailBase):
+    pace = PaceProvider()
+
+    @route("GET", "/status", "ops")
+    def get_mail_status(self) -> StatusResponse:
+        """Log in to the mail server and the bounce mailbox, and say how much mail waits."""
+        try:
+            with open_transport(self.settings, PROBE_TIMEOUT_SECONDS):
+                problem = None
+        except ServerDown as error:
+            problem = str(error)
+        with self.database.read_only() as session:
+            waiting, seconds = measure_queue(session)
+        path = mailbox_path(self.settings)
+        bounces = self.settings.mail.bounce_mailbox
+        return StatusResponse(
+            mailbox=str(path) if path else None,
+            problem=problem,
+            reads_bounces=bounces is not None,
+            bounce_problem=Mailbox(bounces).find_problem() if bounces else None,
+            waiting=waiting,
+            wait_seconds=seconds,
+        )
+
+    @route("GET", "/transport", "mail:invite")
+    def get_transport(self) -> TransportResponse:
+        """Say whether messages go to the local mailbox, where they reach nobody."""
+        return TransportResponse(is_local_mailbox=mailbox_path(self.settings) is not None)
+
+    @route("GET", "/mailbox", None)
+    def list_mailbox(self, headers: HostHeader, query: MailboxQuery) -> MailboxPage:
+        """List the messages in the demo's mailbox, newest first.
+
+        Only the computer that plays the demo gets them. Elsewhere the response is 404, because
+        messages hold personal data, sign-in codes and invitations.
+        """
+        if not is_local_demo(self.settings, headers):
+            raise NotFound("Only the demo shows its mailbox, on the computer that plays it.")
+        return local_mailbox.list_messages(self.settings.home / "mailbox", query)
+
+    @job(1)
+    def prepare_messages(self) -> bool:
+        return prepare_messages(self.database, self._lookups())
+
+    @job(1)
+    def send_secrets(self) -> bool:
+        """Somebody waits for a code, so secrets have a connection of their own."""
+        return self._send(CODE, INVITATION)
+
+    @job(1)
+    def send_urgent_mail(self) -> bool:
+        """Urgent mail has a connection of its own, so it never waits for a mailing's batch."""
+        return self._send(URGENT)
+
+    @job(1)
+    @job(1)
+    @job(1)
+    @job(1)
+    def send_other_mail(self) -> bool:
+        """Four timers run this, so that one builds a message while the others wait for replies."""
+        return self._send(TIMELY, BULK)
+
+    @job(5)
+    def end_interrupted_deliveries(self) -> bool:
+        with self.database.read_only() as session:
+            ids = deliveries.interrupted_ids(session)
+        for delivery_id in ids:
+            with self.database.transaction() as session:
+                delivery = session.get_one(Delivery, delivery_id, with_for_update=True)
+                if delivery.state == SENDING:
+                    deliveries.settle(session, delivery, "unknown", "interrupted")
+        return False
+
+    @job(5)
+    def delete_expired_secrets(self) -> bool:
+        """This also runs while the mail server is down."""
+        with self.database.read_only() as session:
+            ids = deliveries.expired_ids(session)
+        if ids:
+            with self.database.transaction() as session:
+                deliveries.settle_waiting(session, Delivery.id.in_(ids), "failed", "expired")
+        return bool(ids)
+
+    @job(60)
+    def read_bounces(self) -> bool:
+        server, address = self.settings.mail.bounce_mailbox, self.settings.mail.bounce_address
+        if server is None or address is None:
+            return False
+        record = partial(record_notifications, self.database, address)
+        try:
+            has_more = _mailbox_of(server).read(record, BATCHES_PER_LOGIN)
+        except OSError as error:
+            outages.bounce_mailbox().failed(error, "job")
+            return False
+        outages.bounce_mailbox().succeeded("job")
+        return has_more
+
+    def read_gauges(self) -> None:
+        super().read_gauges()
+        with self.database.read_only() as session:
+            waiting, seconds = measure_queue(session)
+        deliveries.WAITING.set(waiting)
+        deliveries.WAIT.set(seconds)
+
+    def _lookups(self) -> Lookups:
+        """Unlike a request, the jobs remember which services are silent."""
+        return replace(self.lookups(), silent_until=_silent_until)
+
+    def _send(self, *priorities: int) -> bool:
+        with self.database.read_only() as session:
+            if self.pace.is_paused or not deliveries.any_due(session, priorities):
+                return False
+            tree = self.units.tree(session)
+        lookups = self._lookups()
+        party = lookups.party_name(self.settings.mail.party)
+        reader = ContentReader(lookups, tree, self.settings.site, party)
+        return Sender(self.settings, self.database, reader, self.pace).send_batch(priorities)

@@ -1,0 +1,241 @@
+"""The two ways out: an SMTP server, and a Maildir.
+
+Errors never quote the server's replies, which can contain addresses.
+"""
+
+import mailbox
+import re
+import smtplib
+import ssl
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager, suppress
+from functools import cache
+from pathlib import Path
+from typing import NamedTuple, Protocol
+
+import eventlet
+
+from infra.config import Config
+from infra.mail_settings import MailServer
+
+TIMEOUT_SECONDS = 60.0
+START_CONTENT = 354
+LOGIN_REQUIRED = 530
+
+
+class ServerDown(OSError):
+    """The mail server takes no mail now. The message was not sent."""
+
+
+class ConnectionSpent(ServerDown):
+    """The server has taken messages, but takes no more on this connection."""
+
+
+class Envelope(NamedTuple):
+    sender: str
+    recipient: str
+    content: bytes
+
+
+class Outcome(NamedTuple):
+    """A state of a delivery, and its reason."""
+
+    state: str
+    reason: str | None = None
+
+
+DEFERRED = Outcome("waiting", "deferred")
+
+
+class Transport(Protocol):
+    def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | None:
+        """Send a message, or raise ServerDown.
+
+        Calls `begin` just before the message can leave. If that returns False, nothing is sent
+        and the result is None.
+        """
+
+
+def mailbox_path(settings: Config) -> Path | None:
+    """Return the Maildir that gets all messages, or None if they go to a server."""
+    is_local = settings.mail.smtp is None or settings.plays_demo
+    return settings.home / "mailbox" if is_local else None
+
+
+@contextmanager
+def open_transport(settings: Config, timeout: float = TIMEOUT_SECONDS) -> Iterator[Transport]:
+    """Connect and log in, or raise ServerDown. `timeout` is the seconds for each reply."""
+    if path := mailbox_path(settings):
+        yield Maildir(path)
+    elif settings.mail.smtp is not None:
+        with closing(Smtp(settings.mail.smtp, settings.mail.sender.domain, timeout)) as transport:
+            yield transport
+
+
+class Maildir:
+    def __init__(self, path: Path) -> None:
+        try:
+            path.mkdir(mode=0o700, exist_ok=True)
+            for folder in ("tmp", "new", "cur"):
+                (path / folder).mkdir(mode=0o700, exist_ok=True)
+        except OSError as error:
+            raise ServerDown(f"The mailbox cannot be created: {error.strerror}") from None
+        self._mailbox = mailbox.Maildir(path, create=False)
+
+    def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | None:
+        if not begin():
+            return None
+        try:
+            self._mailbox.add(envelope.content.replace(b"\r\n", b"\n"))
+        except OSError:
+            return DEFERRED
+        return Outcome("sent", "local_mailbox")
+
+
+class _Client(smtplib.SMTP):
+    """Hangs up on a reply that is no SMTP, or that never ends."""
+
+    last_code = 0
+
+    def getreply(self) -> tuple[int, bytes]:
+        with eventlet.Timeout(self.timeout, TimeoutError("timed out")):
+            code, reply = super().getreply()
+        if not 200 <= code < 600:
+            self.close()
+            raise smtplib.SMTPServerDisconnected("The server does not speak SMTP.")
+        self.last_code = code
+        return code, reply
+
+
+class _TlsClient(_Client, smtplib.SMTP_SSL):
+    pass
+
+
+class Smtp:
+    def __init__(self, server: MailServer, own_name: str, timeout: float) -> None:
+        self._has_sent = False
+        with _as_server_down():
+            self._client = _connect(server, own_name, timeout)
+        try:
+            with _as_server_down():
+                if server.scheme == "smtp":
+                    self._client.starttls(context=_tls_context())
+                self._client.ehlo_or_helo_if_needed()
+                if server.user:
+                    self._client.login(server.user, server.password)
+        except ServerDown:
+            self._client.close()
+            raise
+
+    def close(self) -> None:
+        with suppress(OSError):
+            self._client.quit()
+        self._client.close()
+
+    def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | None:
+        is_ascii = envelope.recipient.isascii()
+        if not is_ascii and not self._client.has_extn("smtputf8"):
+            return Outcome("failed", "unsupported_address")
+        with _as_server_down(ConnectionSpent if self._has_sent else ServerDown):
+            code, reply = self._client.mail(envelope.sender, [] if is_ascii else ["SMTPUTF8"])
+            if code != 250:
+                raise smtplib.SMTPSenderRefused(code, reply, "")
+        try:
+            code, reply = self._client.rcpt(envelope.recipient)
+        except OSError:
+            # As an outage, this would keep the recipient first in the queue, ahead of all others.
+            return DEFERRED
+        if code == LOGIN_REQUIRED:
+            raise ServerDown(f"The server answered {code}.")
+        if code not in (250, 251):
+            self._reset()
+            return _refusal(code, reply)
+        if not begin():
+            self._reset()
+            return None
+        return self._send_content(envelope.content)
+
+    def _send_content(self, content: bytes) -> Outcome:
+        try:
+            code, reply = self._client.data(content)
+        except smtplib.SMTPDataError as error:
+            # The server did not ask for the content, so even a 250 is a refusal.
+            self._reset()
+            return _refusal(error.smtp_code, b"")
+        except OSError:
+            has_left = self._client.last_code == START_CONTENT
+            self._client.close()
+            return Outcome("unknown", "interrupted") if has_left else DEFERRED
+        if code == 250:
+            self._has_sent = True
+            return Outcome("sent")
+        if code < 400:
+            self._client.close()
+            return Outcome("unknown", "interrupted")
+        self._reset()
+        return _refusal(code, reply)
+
+    def _reset(self) -> None:
+        # The next message notices a lost connection.
+        with suppress(OSError):
+            self._client.rset()
+
+
+def _refusal(code: int, reply: bytes) -> Outcome:
+    if code < 500:
+        return DEFERRED
+    if is_dead_address(status_of(reply.decode(errors="replace"))):
+        return Outcome("bounced", "no_such_address")
+    return Outcome("failed", "refused")
+
+
+def _connect(server: MailServer, own_name: str, timeout: float) -> _Client:
+    if server.scheme == "smtps":
+        return _TlsClient(
+            server.host, server.port, own_name, timeout=timeout, context=_tls_context()
+        )
+    return _Client(server.host, server.port, own_name, timeout=timeout)
+
+
+@cache
+def _tls_context() -> ssl.SSLContext:
+    return ssl.create_default_context()
+
+
+@contextmanager
+def _as_server_down(down: type[ServerDown] = ServerDown) -> Iterator[None]:
+    try:
+        yield
+    except smtplib.SMTPAuthenticationError as error:
+        raise down(f"The server refused the login with {error.smtp_code}.") from None
+    except smtplib.SMTPSenderRefused as error:
+        raise down(f"The server refused the sender with {error.smtp_code}.") from None
+    except smtplib.SMTPResponseException as error:
+        raise down(f"The server answered {error.smtp_code}.") from None
+    except smtplib.SMTPNotSupportedError:
+        raise down("The server offers no STARTTLS, or no login. Try another port.") from None
+    except ssl.SSLCertVerificationError as error:
+        raise down(f"The server's certificate is not trusted: {error.verify_message}") from None
+    except ssl.SSLError:
+        raise down("TLS failed. Port 465 usually needs smtps://, and others smtp://.") from None
+    except ConnectionRefusedError:
+        raise down("Nothing answers at the server's host and port.") from None
+    except OSError as error:
+        raise down(str(error) or type(error).__name__) from None
+
+
+STATUS = re.compile(r"\b[245]\.\d{1,3}\.\d{1,3}\b")
+
+DEAD_ADDRESS = {"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"}
+"""No such mailbox or domain, a malformed address, or a mailbox that has moved or is disabled."""
+
+
+def status_of(reply: str) -> str | None:
+    """Return the first status code in a server's reply, such as `5.1.1`."""
+    match = STATUS.search(reply)
+    return match[0] if match else None
+
+
+def is_dead_address(status: str | None) -> bool:
+    """Whether the status blames the address. A full mailbox or a spam filter does not."""
+    return status in DEAD_ADDRESS

@@ -1,1 +1,0 @@
-"""The sign-in codes and invitations to posts that access hands over."""

@@ -1,1 +1,0 @@
-"""Handing messages to the mail server, or to the local mailbox."""

@@ -1,1 +1,0 @@
-"""The texts of messages, which the party can replace."""

@@ -1,0 +1,1 @@
+"""The texts of messages: templates, and the values that fill them."""

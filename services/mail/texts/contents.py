@@ -1,0 +1,240 @@
+"""Fetches the values for a message's template from the other services, at sending time."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, timedelta
+from functools import cache
+from urllib.parse import quote
+from uuid import UUID
+
+from infra import clock
+from infra.correspondence.languages import DEFAULT_LANGUAGE
+from infra.correspondence.occasions import OccasionDetails
+from infra.correspondence.recipients import Recipient
+from infra.errors import NotFound, Unavailable
+from infra.formats import ical
+from infra.formats.ical import Occasion
+from infra.organisation.tree import Tree
+from services.mail.lookups import Lookups
+from services.mail.messages.kinds import KINDS, QUESTIONS
+from services.mail.messages.models import Message
+from services.mail.texts.monday_mail import format_things
+from services.mail.texts.phrases import PHRASES, Phrases
+from services.mail.this_week.queries import read_week
+from services.mail.this_week.rules import Thing, own_first
+
+
+@dataclass(frozen=True)
+class Content:
+    """What one recipient is told: the template's values, and a calendar entry.
+
+    `offered_id` is the course session that the message offers.
+    """
+
+    values: Mapping[str, str] = field(default_factory=dict)
+    calendar: Occasion | None = None
+    offered_id: UUID | None = None
+
+
+Contents = dict[UUID, Content]
+
+WEEK_MAX_WAIT = timedelta(days=2)
+FOR_SEATED = ("confirmation", "seat", "reminder", "moved", "cancelled")
+FOR_WAITING = ("waiting_list", "moved", "cancelled")
+
+
+@dataclass(frozen=True)
+class ContentReader:
+    """`site` is the address at which people open the pages, and `party` the party's name."""
+
+    lookups: Lookups
+    tree: Tree
+    site: str
+    party: str
+    phrases: Phrases = PHRASES[DEFAULT_LANGUAGE]
+
+    def is_needless(self, message: Message) -> bool:
+        """Whether nobody will get the message. Raises Unavailable while its facts are missing.
+
+        Ask this before any address is read, or each retry adds rows to the members' access logs.
+        """
+        if message.kind == "week" and message.unit:
+            return not self._things(message, message.unit)
+        if KINDS[message.kind].is_security or message.source is None or message.about_id is None:
+            return False
+        try:
+            if message.kind in QUESTIONS:
+                return self.lookups.question(message.source, message.about_id).is_over
+            occasion = self.lookups.occasion(message.source, message.about_id)
+        except NotFound:
+            return True
+        return is_outdated(message.kind, occasion)
+
+    def read(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
+        """Return each recipient's content in their language, unless it is outdated for them."""
+        contents: Contents = {}
+        for language, phrases in PHRASES.items():
+            if readers := [each for each in recipients if each.language == language]:
+                contents |= replace(self, phrases=phrases).read_as_phrased(message, readers)
+        return contents
+
+    def read_as_phrased(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
+        """As `read`, but in the language of `phrases` for everybody."""
+        ids = [recipient.person_id for recipient in recipients]
+        if message.kind == "welcome":
+            welcome = cache(self._welcome)
+            return {each.person_id: welcome(each.unit) for each in recipients}
+        if message.kind == "week" and message.unit:
+            return self._week(message, message.unit, ids)
+        if KINDS[message.kind].is_security:
+            return {each.person_id: self._security(message, each) for each in recipients}
+        if message.source is None or message.about_id is None:
+            return dict.fromkeys(ids, Content(self.own_words(message)))
+        try:
+            if message.kind in QUESTIONS:
+                return self._question(message, message.source, message.about_id, ids)
+            return self._occasion(message, message.source, message.about_id, ids)
+        except NotFound:
+            return {}
+
+    def own_words(self, message: Message) -> dict[str, str]:
+        """Return the values that an officer supplied."""
+        unit = self._name(message.unit or "")
+        return {"unit": unit, "subject": message.subject or "", "text": message.text or ""}
+
+    def _security(self, message: Message, recipient: Recipient) -> Content:
+        if message.kind == "sign_in_code":
+            # A couple can share the address, so the message tells nothing about either.
+            return Content({"site": self.site, "party": self.party})
+        unit, subject = message.unit or recipient.unit, message.subject or ""
+        values = {"site": self.site, "unit": self._name(unit), "unit_code": quote(unit)}
+        values["post"] = self.phrases.posts.get(subject, "")
+        if message.kind == "large_read":
+            values["day"] = self.phrases.format_day(date.fromisoformat(subject))
+        return Content(values | {"when": self.phrases.format_instant(message.created_at)})
+
+    def _welcome(self, unit: str) -> Content:
+        meeting = self.lookups.welcome_occasion("campaign", unit)
+        introduction = self.lookups.welcome_occasion("training", unit)
+        values = (self._announce(meeting) if meeting else {}) | {"unit": self._name(unit)}
+        if introduction is None or introduction.link is None:
+            return Content(values)
+        values["introduction_link"] = self._with_site(introduction).link or ""
+        return Content(values, offered_id=introduction.id)
+
+    def _things(self, message: Message, unit: str) -> list[Thing]:
+        if message.due_at + WEEK_MAX_WAIT < clock.now():
+            return []
+        week = read_week(self.lookups, self.tree, unit, reader_unit=unit)
+        if week.missing:
+            raise Unavailable(f"{week.missing[0]} does not answer. Try again in a few seconds.")
+        return week.things
+
+    def _week(self, message: Message, unit: str, ids: list[UUID]) -> Contents:
+        """Write to those who still hold a post, unless there is nothing to do."""
+        to_do, officers = self._things(message, unit), self.lookups.officers(unit)
+        link = f"{self.site}/?unit={quote(unit)}"
+        contents: Contents = {}
+        for member_id in ids:
+            posts = {each.post for each in officers if each.member_id == member_id}
+            if posts and to_do:
+                things = format_things(own_first(to_do, posts), self.phrases, self.site, unit)
+                values = {"unit": self._name(unit), "things": things, "overview_link": link}
+                contents[member_id] = Content(values)
+        return contents
+
+    def _question(self, message: Message, source: str, about_id: UUID, ids: list[UUID]) -> Contents:
+        question = self.lookups.question(source, about_id)
+        if question.is_over:
+            return {}
+        values = self.own_words(message)
+        values |= {
+            "title": question.title,
+            "closes": self.phrases.format_instant(question.closes_at),
+        }
+        return {
+            member_id: Content(values | {"answer_link": self.site + path})
+            for member_id, path in self.lookups.answer_paths(source, about_id, ids).items()
+        }
+
+    def _occasion(self, message: Message, source: str, about_id: UUID, ids: list[UUID]) -> Contents:
+        occasion, kind = self.lookups.occasion(source, about_id), message.kind
+        if is_outdated(kind, occasion):
+            return {}
+        if kind == "meeting":
+            return dict.fromkeys(ids, Content(self._announce(occasion) | self.own_words(message)))
+        values = self._describe(source, occasion)
+        if kind == "course":
+            # A course that is always open needs no seat, so its invitation keeps the link.
+            if occasion.starts_on or occasion.link is None:
+                values = self._announce(occasion, source)
+            return dict.fromkeys(ids, Content(values | self.own_words(message), None, occasion.id))
+        participants = self.lookups.participants(source, about_id)
+        contents: Contents = {}
+        if kind in FOR_WAITING:
+            # The link to an online meeting is for those who have a seat.
+            without_link = self._describe(source, replace(occasion, link=None))
+            without_link["details"] += f"\n\n{self.phrases.is_waiting}"
+            contents |= dict.fromkeys(participants.waiting, Content(without_link))
+        if kind in FOR_SEATED:
+            entry = calendar_entry(occasion, values["details"], self.phrases)
+            seated = Content(values, None if kind == "reminder" else entry)
+            contents |= dict.fromkeys(participants.seated, seated)
+        return {each: contents[each] for each in ids if each in contents}
+
+    def _announce(self, occasion: OccasionDetails, source: str = "campaign") -> dict[str, str]:
+        """Describe an occasion to people who have not signed up, so without its link."""
+        values = self._describe(source, replace(occasion, link=None))
+        return values | {"signup_link": f"{self.site}/me/calendar"}
+
+    def _describe(self, source: str, occasion: OccasionDetails) -> dict[str, str]:
+        has_page = source == "campaign" and occasion.open
+        page = f"{self.site}/mot-oss/{occasion.unit}" if has_page else None
+        return {
+            "unit": self._name(occasion.unit),
+            "title": occasion.title,
+            "when": self.phrases.format_when(occasion),
+            "details": self.phrases.format_details(self._with_site(occasion), page),
+        }
+
+    def _with_site(self, occasion: OccasionDetails) -> OccasionDetails:
+        """Complete a link to one of Samtal's own pages, such as the digital introduction."""
+        link = occasion.link or ""
+        return replace(occasion, link=self.site + link) if link.startswith("/") else occasion
+
+    def _name(self, unit: str) -> str:
+        return self.phrases.format_unit(self.party, self.tree.get(unit))
+
+
+def is_outdated(kind: str, occasion: OccasionDetails) -> bool:
+    """Whether the occasion has changed so that a message of this kind would mislead."""
+    if occasion.is_over or occasion.is_cancelled != (kind == "cancelled"):
+        return True
+    if kind != "reminder" or occasion.starts_on is None:
+        return False
+    if occasion.starts_on > clock.today() + timedelta(days=1):
+        return True
+    if occasion.starts_at is None:
+        return occasion.starts_on <= clock.today()
+    return occasion.starts_at <= clock.now()
+
+
+def calendar_entry(
+    occasion: OccasionDetails, details: str, phrases: Phrases
+) -> ical.Occasion | None:
+    """Return the occasion's calendar entry, or None for a course that is always open."""
+    if occasion.starts_on is None:
+        return None
+    starts, ends = occasion.starts_on, occasion.starts_on + timedelta(days=1)
+    if occasion.starts_at and occasion.ends_at:
+        starts, ends = ical.period(occasion.starts_at, occasion.ends_at)
+    return ical.Occasion(
+        uid=occasion.uid,
+        title=occasion.title,
+        starts=starts,
+        ends=ends,
+        sequence=occasion.version,
+        cancelled=occasion.is_cancelled,
+        about=details,
+        place=(occasion.link or phrases.online) if occasion.mode == "remote" else occasion.place,
+    )

@@ -1,0 +1,48 @@
+"""The week's things as the paragraphs of Monday's mail."""
+
+import tomllib
+from collections.abc import Sequence
+from datetime import date
+from importlib.resources import files
+from urllib.parse import quote
+
+from services.mail.texts.phrases import Phrases
+from services.mail.this_week.rules import Thing
+
+MAX_THINGS = 3
+TEXTS = tomllib.loads((files("services.mail.texts") / "data/monday_mail.toml").read_text("utf-8"))
+
+PAGES = {
+    "call_newcomers": "/calls?list=newcomers&",
+    "call_prospects": "/calls?",
+    "members_recruited": "/calls?",
+    "conversations": "/doors?",
+}
+"""The other things have their button on the overview."""
+
+
+def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: str) -> str:
+    """Give each of the first three things its reason, and a link if the reader can do it."""
+    texts, paragraphs = TEXTS[phrases.language], []
+    for number, thing in enumerate(things[:MAX_THINGS], start=1):
+        name = thing.goal.key if thing.goal else thing.kind
+        title = texts[name].get("one" if thing.count == 1 else "title", texts[name]["title"])
+        reason = texts[name]["reason"] if thing.day or name != "plan_meeting" else texts["never"]
+        lines = [f"{number}. {title}", reason]
+        lines = [line.format_map(_values(thing, phrases)) for line in lines]
+        if thing.may_act:
+            page = PAGES.get(name, "/?")
+            lines.append(f"{texts[name]['button']}: {site}{page}unit={quote(unit)}")
+        paragraphs.append("\n".join(lines))
+    return "\n\n".join(paragraphs)
+
+
+def _values(thing: Thing, phrases: Phrases) -> dict[str, object]:
+    def day(value: date | None) -> str:
+        return phrases.format_day(value).split(" ", 1)[1] if value else ""
+
+    values = {"count": thing.count, "day": day(thing.day)}
+    values["post"] = phrases.posts.get(thing.post or "", "")
+    if thing.seats:
+        values |= {"place": thing.seats.place or phrases.online, "on": day(thing.seats.starts_on)}
+    return values | (vars(thing.goal) if thing.goal else {})

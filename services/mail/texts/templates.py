@@ -1,0 +1,267 @@
+"""The built-in templates and the party's own, rendered in Jinja's sandbox.
+
+The sandbox limits neither time nor memory, so a template may use only variables and conditions.
+"""
+
+import re
+import tomllib
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from functools import lru_cache
+from importlib.resources import files
+from typing import Annotated, NamedTuple
+
+import jinja2
+import structlog
+from jinja2 import nodes
+from jinja2.sandbox import ImmutableSandboxedEnvironment
+from sqlalchemy import String, delete, types
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.correspondence.languages import DEFAULT_LANGUAGE, LANGUAGES, Language
+from infra.database import Base, upsert_all
+from infra.errors import Invalid, NotFound
+from infra.validation.fields import Text, Word
+
+_SWEDISH = {
+    "first_name": "Maja",
+    "unit": "Partiet i Exempelby",
+    "title": "Samtal om skolan",
+    "when": "tisdag 12 januari 2027 kl. 18.00–20.00",
+    "details": "När: tisdag 12 januari 2027 kl. 18.00–20.00\nVar: Folkets hus",
+    "subject": "Höstens program",
+    "text": "Här står det som avsändaren har skrivit.",
+    "introduction_link": "https://party.example/introduktion",
+    "signup_link": "https://party.example/me/calendar",
+    "answer_link": "https://party.example/svara",
+    "things": "1. Ring 3 nya medlemmar\nDen första har väntat sedan 7 januari.",
+    "overview_link": "https://party.example/?unit=1280",
+    "closes": "söndag 31 januari 2027 kl. 18.00",
+}
+
+_ENGLISH = _SWEDISH | {
+    "unit": "Example Party in Exempelby",
+    "title": "A conversation about schools",
+    "when": "Tuesday 12 January 2027 at 18:00–20:00",
+    "details": "When: Tuesday 12 January 2027 at 18:00–20:00\nWhere: Folkets hus",
+    "subject": "The autumn's programme",
+    "text": "This is where the sender's own words go.",
+    "things": "1. Call 3 new members\nThe first has waited since 7 January.",
+    "closes": "Sunday 31 January 2027 at 18:00",
+}
+
+EXAMPLES = {"sv": _SWEDISH, "en": _ENGLISH}
+
+_COMMON = ("first_name", "unit")
+_OCCASION = (*_COMMON, "title", "when", "details")
+_QUESTION = (*_COMMON, "title", "text", "closes", "answer_link")
+
+VARIABLES = {
+    "welcome": (*_OCCASION, "introduction_link"),
+    "confirmation": _OCCASION,
+    "waiting_list": _OCCASION,
+    "seat": _OCCASION,
+    "moved": _OCCASION,
+    "cancelled": _OCCASION,
+    "reminder": _OCCASION,
+    "week": (*_COMMON, "things", "overview_link"),
+    "meeting": (*_OCCASION, "text", "signup_link"),
+    "course": (*_OCCASION, "text", "signup_link"),
+    "consultation": _QUESTION,
+    "panel": _QUESTION,
+    "mailing": (*_COMMON, "subject", "text"),
+}
+"""The variables of each kind's template. Security messages are left out."""
+
+REPLACEABLE = tuple(kind for kind, names in VARIABLES.items() if "answer_link" not in names)
+"""The others stay fixed, since a template could send a secret elsewhere, or hide a warning."""
+
+
+class Template(Base):
+    """The party's own text for a kind of message in one language, in Jinja's syntax."""
+
+    __tablename__ = "mail_template"
+
+    kind: Mapped[str] = mapped_column(String(20), primary_key=True)
+    language: Mapped[str] = mapped_column(String(2), primary_key=True)
+    subject: Mapped[str] = mapped_column(String(200))
+    text: Mapped[str] = mapped_column(types.Text)
+
+
+@dataclass(frozen=True, kw_only=True)
+class LanguageQuery:
+    language: Language = DEFAULT_LANGUAGE
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplateRequest:
+    """Texts with `{{ variables }}` and `{% if variable %}…{% endif %}`."""
+
+    subject: str
+    text: Annotated[str, Text(high=10_000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Preview:
+    """A template, rendered with invented values."""
+
+    subject: Annotated[str, Text(high=10_000)]
+    text: Annotated[str, Text(high=100_000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplateResponse(TemplateRequest):
+    kind: Annotated[str, Word(*REPLACEABLE)]
+    language: Language
+    variables: list[str]
+    is_replaced: bool
+    preview: Preview
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplatesResponse:
+    items: list[TemplateResponse]
+
+
+ENVIRONMENT = ImmutableSandboxedEnvironment()
+ALLOWED = (nodes.Output, nodes.TemplateData, nodes.Name, nodes.If, nodes.Not, nodes.And, nodes.Or)
+MAX_VARIABLES = 50
+
+
+class Wording(NamedTuple):
+    """A subject and a plain text, as templates or rendered."""
+
+    subject: str
+    text: str
+
+
+class Fault(NamedTuple):
+    """What is wrong with a template. A page translates it by `code`, `line` and `name`."""
+
+    code: str
+    message: str
+    line: int | None = None
+    name: str | None = None
+
+
+def _read_built_in(language: Language) -> dict[str, Wording]:
+    source = (files("services.mail.texts") / f"data/{language}.toml").read_text("utf-8")
+    return {kind: Wording(**wording) for kind, wording in tomllib.loads(source).items()}
+
+
+BUILT_IN = {language: _read_built_in(language) for language in LANGUAGES}
+
+
+@lru_cache(maxsize=128)
+def find_fault(source: str, variables: Collection[str]) -> Fault | None:
+    """Return what is wrong with a template and how to repair it, or None."""
+    try:
+        parts = list(ENVIRONMENT.parse(source).find_all(nodes.Node))
+        for node in parts:
+            if not isinstance(node, ALLOWED):
+                return _in_line(
+                    "forbidden", node.lineno, "uses more than variables and {% if %}. Remove that."
+                )
+            if isinstance(node, nodes.Name) and node.name not in variables:
+                problem = f"has an unknown variable. Use {', '.join(variables)}."
+                return _in_line("unknown", node.lineno, problem)
+        if sum(isinstance(node, nodes.Name) for node in parts) > MAX_VARIABLES:
+            return Fault("complicated", f"Use variables in at most {MAX_VARIABLES} places.")
+        _compile(source)
+    except jinja2.TemplateSyntaxError as error:
+        return _in_line(
+            "broken", error.lineno, "is broken. Close every {{ }} and {% if %}…{% endif %}."
+        )
+    except (RecursionError, SyntaxError, ValueError):
+        return Fault("complicated", "The template is too complicated. Use fewer conditions.")
+    return None
+
+
+def _in_line(code: str, line: int, problem: str) -> Fault:
+    return Fault(code, f"Line {line} {problem}", line)
+
+
+def render(template: Wording, values: Mapping[str, str]) -> Wording:
+    """Render a sound template. The subject becomes one line, and missing values are empty."""
+    subject, text = (_compile(source).render(values) for source in template)
+    text = re.sub(r"\n{3,}", "\n\n", "\n".join(text.splitlines()))
+    return Wording(" ".join(subject.split()), text.strip())
+
+
+@lru_cache(maxsize=128)
+def _compile(source: str) -> jinja2.Template:
+    return ENVIRONMENT.from_string(source)
+
+
+log = structlog.get_logger(__name__)
+
+EMPTY = Fault("empty", "The result is empty. Write something outside the conditions.")
+REQUIRED = {
+    "text": "Add {{ text }}, where the sender's own words go.",
+    "introduction_link": "Add {{ introduction_link }}, since a welcome counts as an offer of it.",
+}
+
+
+def template_for(session: Session, kind: str, language: Language) -> Wording:
+    """Return the party's template, or the built-in one if it has none or a broken one."""
+    stored = session.get(Template, (kind, language)) if kind in REPLACEABLE else None
+    if stored is None:
+        return BUILT_IN[language][kind]
+    template = Wording(stored.subject, stored.text)
+    if any(find_fault(source, VARIABLES[kind]) for source in template):
+        log.warning("template_ignored", kind=kind)
+        return BUILT_IN[language][kind]
+    return template
+
+
+def describe_template(session: Session, kind: str, language: Language) -> TemplateResponse:
+    template = template_for(session, kind, language)
+    return TemplateResponse(
+        kind=kind,
+        language=language,
+        subject=template.subject,
+        text=template.text,
+        variables=[*VARIABLES[kind]],
+        is_replaced=template != BUILT_IN[language][kind],
+        preview=Preview(**render(template, EXAMPLES[language])._asdict()),
+    )
+
+
+def preview_template(kind: str, language: Language, request: TemplateRequest) -> Preview:
+    """Render a template with invented values. Raises Invalid if it is broken."""
+    _check_replaceable(kind)
+    faults = {name: find_fault(source, VARIABLES[kind]) for name, source in vars(request).items()}
+    _refuse({name: fault for name, fault in faults.items() if fault})
+    preview = render(Wording(request.subject, request.text), EXAMPLES[language])
+    _refuse({name: EMPTY for name, rendered in preview._asdict().items() if not rendered})
+    for name, remedy in REQUIRED.items():
+        if name in VARIABLES[kind] and EXAMPLES[language][name] not in preview.text:
+            _refuse({"text": Fault("missing", remedy, name=name)})
+    return Preview(**preview._asdict())
+
+
+def replace_template(
+    session: Session, kind: str, language: Language, request: TemplateRequest
+) -> None:
+    preview_template(kind, language, request)
+    row = {"kind": kind, "language": language, **vars(request)}
+    upsert_all(session, Template, [row], "subject", "text")
+
+
+def reset_template(session: Session, kind: str, language: Language) -> None:
+    _check_replaceable(kind)
+    session.execute(delete(Template).where(Template.kind == kind, Template.language == language))
+
+
+def _refuse(faults: dict[str, Fault]) -> None:
+    """Raise Invalid if there are any faults. The problem's `faults` has them by field."""
+    if faults:
+        errors = {name: [fault.message] for name, fault in faults.items()}
+        problem = Invalid("The template is broken.", errors)
+        problem.more["faults"] = {name: fault._asdict() for name, fault in faults.items()}
+        raise problem
+
+
+def _check_replaceable(kind: str) -> None:
+    if kind not in REPLACEABLE:
+        raise NotFound(f"There is no such template to replace. Use {', '.join(REPLACEABLE)}.")

@@ -1,0 +1,101 @@
+"""Gathers the facts for the rules, with one call to each service however many units there are."""
+
+from collections.abc import Mapping
+from typing import Any
+
+import eventlet
+
+from infra import clock
+from infra.correspondence.weeks import (
+    Calendar,
+    Calendars,
+    GoalPaces,
+    NearestSeats,
+    PeopleOfUnits,
+    WeekRequest,
+)
+from infra.errors import Unavailable
+from infra.organisation.tree import Tree
+from services.mail.lookups import Lookups
+from services.mail.this_week.rules import (
+    Facts,
+    Source,
+    UndoneOfUnit,
+    UndoneResponse,
+    WeekResponse,
+    things_to_do,
+)
+
+ANSWERS: Mapping[Source, type] = {
+    "membership": PeopleOfUnits,
+    "campaign": Calendars,
+    "training": NearestSeats,
+    "metrics": GoalPaces,
+}
+ABOVE_BRANCHES = ("party", "district")
+
+Answers = dict[Source, Any]
+"""Each asked service's answer, or None if it gave none."""
+
+
+def read_week(lookups: Lookups, tree: Tree, unit: str, *, reader_unit: str) -> WeekResponse:
+    is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
+    sources = [each for each in ANSWERS if is_local or each != "training"]
+    answers = _ask(lookups, WeekRequest(unit=unit, reader_unit=reader_unit), sources)
+    return WeekResponse(things=things_to_do(_facts(tree, unit, answers)), missing=_missing(answers))
+
+
+def read_undone(lookups: Lookups, tree: Tree, unit: str, *, reader_unit: str) -> UndoneResponse:
+    """Seats and goals decide nothing about what is undone, so nobody is asked about them."""
+    request = WeekRequest(unit=unit, reader_unit=reader_unit, children=True)
+    answers = _ask(lookups, request, ["membership", "campaign"])
+    items = []
+    for child in request.units(tree):
+        things = things_to_do(_facts(tree, child, answers))
+        items.append(UndoneOfUnit(unit=child, things=[each for each in things if each.is_undone]))
+    return UndoneResponse(items=items, missing=_missing(answers))
+
+
+def _ask(lookups: Lookups, request: WeekRequest, sources: list[Source]) -> Answers:
+    def ask(source: Source) -> object:
+        try:
+            return lookups.week(source, request, ANSWERS[source])
+        except Unavailable:
+            return None
+
+    return dict(zip(sources, eventlet.GreenPool().imap(ask, sources), strict=True))
+
+
+def _missing(answers: Answers) -> list[Source]:
+    return [source for source, answer in answers.items() if answer is None]
+
+
+def _facts(tree: Tree, unit: str, answers: Answers) -> Facts:
+    people, calendars, goals = answers["membership"], answers["campaign"], answers.get("metrics")
+    calendar, branches = None, []
+    if calendars and tree.check_known(unit).kind in ABOVE_BRANCHES:
+        nodes = map(tree.check_known, tree.subtree(unit))
+        codes = [node.code for node in nodes if node.kind == "branch" and node.open]
+        branches = _calendars(tree, codes, calendars)
+    elif calendars:
+        [calendar] = _calendars(tree, [unit], calendars)
+    return Facts(
+        today=clock.today(),
+        people=people and next((each for each in people.items if each.unit == unit), None),
+        nearest=answers.get("training"),
+        calendar=calendar,
+        branches=branches,
+        goals=goals.items if goals else (),
+    )
+
+
+def _calendars(tree: Tree, units: list[str], calendars: Calendars) -> list[Calendar]:
+    """Return each unit's calendar, with the activities of the units below it."""
+    own = {each.unit: each for each in calendars.items}
+    merged = []
+    for unit in units:
+        parts = [own[code] for code in tree.subtree(unit) if code in own]
+        last_on = max((each.last_on for each in parts if each.last_on), default=None)
+        next_on = min((each.next_on for each in parts if each.next_on), default=None)
+        merged.append(Calendar(unit=unit, last_on=last_on, next_on=next_on))
+    return merged

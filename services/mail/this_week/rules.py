@@ -1,0 +1,214 @@
+"""The rules that turn a unit's facts into things to do. They read no database and no clock."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from math import ceil
+from typing import Literal
+
+from infra.correspondence.weeks import Calendar, GoalPace, NearestSeats, PeopleFacts, Seats
+from infra.organisation.posts import CHAIR
+from infra.validation.fields import UnitCode
+
+Kind = Literal[
+    "call_newcomers",
+    "call_prospects",
+    "invite_to_course",
+    "plan_course",
+    "offer_course",
+    "fill_post",
+    "plan_meeting",
+    "support_branches",
+    "catch_up",
+]
+Source = Literal["membership", "campaign", "training", "metrics"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Thing:
+    """Something to do, with the facts that are its reason.
+
+    `count` is a number of people. For `support_branches` it counts branches, and for `catch_up` it
+    is what is needed each week. `day` is since when the first person has waited, the first deadline
+    for a course, or the day of the last activity.
+
+    A thing `is_undone` once it has waited for more than a week, or is past its deadline.
+    `may_act` says whether one of the reader's posts can do it.
+    """
+
+    kind: Kind
+    count: int = 0
+    day: date | None = None
+    post: str | None = None
+    seats: Seats | None = None
+    goal: GoalPace | None = None
+    is_undone: bool = False
+    may_act: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class WeekResponse:
+    """The most urgent thing comes first. The services in `missing` did not answer."""
+
+    things: list[Thing]
+    missing: list[Source]
+
+
+@dataclass(frozen=True, kw_only=True)
+class UndoneOfUnit:
+    unit: UnitCode
+    things: list[Thing]
+
+
+@dataclass(frozen=True, kw_only=True)
+class UndoneResponse:
+    """The units are in order of code. The services in `missing` did not answer."""
+
+    items: list[UndoneOfUnit]
+    missing: list[Source]
+
+
+WEEK = timedelta(days=7)
+COURSE_NOTICE = timedelta(days=60)
+"""How long before a deadline a course is brought up, although no seats are free nearby."""
+
+PLANNING_HORIZON = timedelta(days=30)
+BEHIND_SHARE = 0.9
+"""A goal is falling behind when it has less than this share of what it should have today."""
+
+POSTS_OF_KINDS: Mapping[Kind, Collection[str]] = {
+    "call_newcomers": ("welcome_officer", CHAIR),
+    "call_prospects": ("welcome_officer", CHAIR),
+    "invite_to_course": ("study_organiser", CHAIR),
+    "plan_course": ("study_organiser", CHAIR),
+    "offer_course": ("study_organiser", CHAIR),
+    "fill_post": (CHAIR,),
+    "plan_meeting": ("programme_officer", "union_leader", CHAIR),
+    "support_branches": (CHAIR,),
+}
+POSTS_OF_GOALS: Mapping[str, Collection[str]] = {
+    "members_recruited": POSTS_OF_KINDS["call_prospects"],
+    "conversations": POSTS_OF_KINDS["plan_meeting"],
+    "local_activities": POSTS_OF_KINDS["plan_meeting"],
+}
+
+
+@dataclass(frozen=True, kw_only=True)
+class Facts:
+    """What is known about a unit and the units below. What is unknown is None or empty.
+
+    A district and the party have `branches`, the calendars of their branches. Other units have
+    their own `calendar`, and the `nearest` seats.
+    """
+
+    today: date
+    people: PeopleFacts | None = None
+    nearest: NearestSeats | None = None
+    calendar: Calendar | None = None
+    branches: Sequence[Calendar] = ()
+    goals: Sequence[GoalPace] = ()
+
+
+def call_newcomers(facts: Facts) -> Thing | None:
+    """New members wait for their welcome call."""
+    if not facts.people or not (waiting := facts.people.newcomers):
+        return None
+    is_undone = waiting.first_on + WEEK < facts.today
+    return Thing(
+        kind="call_newcomers", count=waiting.count, day=waiting.first_on, is_undone=is_undone
+    )
+
+
+def call_prospects(facts: Facts) -> Thing | None:
+    """Curious people have been in touch, and nobody has called them since."""
+    if not facts.people or not (waiting := facts.people.prospects):
+        return None
+    is_undone = waiting.first_on + WEEK < facts.today
+    return Thing(
+        kind="call_prospects", count=waiting.count, day=waiting.first_on, is_undone=is_undone
+    )
+
+
+def offer_course(facts: Facts) -> Thing | None:
+    """Members are owed member education, and seats are free nearby or a deadline is near."""
+    if not facts.people or not (owed := facts.people.owed):
+        return None
+    is_late = owed.first_on < facts.today
+    thing = Thing(kind="offer_course", count=owed.count, day=owed.first_on, is_undone=is_late)
+    if facts.nearest and facts.nearest.seats:
+        return replace(thing, kind="invite_to_course", seats=facts.nearest.seats)
+    if owed.first_on > facts.today + COURSE_NOTICE:
+        return None
+    return replace(thing, kind="plan_course") if facts.nearest else thing
+
+
+def fill_post(facts: Facts) -> Thing | None:
+    """A post is vacant, and members have said that they want a task."""
+    people = facts.people
+    if not people or not people.vacancies or not people.willing:
+        return None
+    since = max(people.willing.first_on, people.vacated_on or date.min)
+    post, is_undone = people.vacancies[-1], since + WEEK < facts.today
+    return Thing(kind="fill_post", count=people.willing.count, post=post, is_undone=is_undone)
+
+
+def plan_meeting(facts: Facts) -> Thing | None:
+    """Nothing is planned for the next 30 days."""
+    if not facts.calendar or not _is_empty(facts.calendar, facts.today):
+        return None
+    is_undone = _has_been_quiet(facts.calendar, facts.today) and _has_members(facts.calendar, facts)
+    return Thing(kind="plan_meeting", day=facts.calendar.last_on, is_undone=is_undone)
+
+
+def support_branches(facts: Facts) -> Thing | None:
+    """Branches below have members, but nothing planned and nothing held in the last week."""
+    empty = [each for each in facts.branches if _is_empty(each, facts.today)]
+    count = sum(_has_been_quiet(each, facts.today) and _has_members(each, facts) for each in empty)
+    return Thing(kind="support_branches", count=count, is_undone=True) if count else None
+
+
+def catch_up(facts: Facts) -> Thing | None:
+    """The main goal that is furthest behind, with what each remaining week must bring."""
+    behind = [goal for goal in facts.goals if goal.value < goal.expected * BEHIND_SHARE]
+    if not behind:
+        return None
+    goal = min(behind, key=lambda each: each.value / each.expected)
+    weeks_left = max(1.0, (date(facts.today.year, 12, 31) - facts.today) / WEEK)
+    return Thing(kind="catch_up", count=ceil((goal.target - goal.value) / weeks_left), goal=goal)
+
+
+RULES = (
+    call_newcomers,
+    offer_course,
+    call_prospects,
+    plan_meeting,
+    fill_post,
+    support_branches,
+    catch_up,
+)
+"""The most urgent comes first."""
+
+
+def things_to_do(facts: Facts) -> list[Thing]:
+    return [thing for rule in RULES if (thing := rule(facts))]
+
+
+def own_first(things: Sequence[Thing], posts: Collection[str]) -> list[Thing]:
+    """Mark the things that a holder of these posts can do, and put them first."""
+    marked = []
+    for thing in things:
+        able = POSTS_OF_GOALS[thing.goal.key] if thing.goal else POSTS_OF_KINDS[thing.kind]
+        marked.append(replace(thing, may_act=any(post in able for post in posts)))
+    return sorted(marked, key=lambda thing: not thing.may_act)
+
+
+def _has_members(calendar: Calendar, facts: Facts) -> bool:
+    return not facts.people or calendar.unit not in facts.people.without_members
+
+
+def _is_empty(calendar: Calendar, today: date) -> bool:
+    return calendar.next_on is None or calendar.next_on > today + PLANNING_HORIZON
+
+
+def _has_been_quiet(calendar: Calendar, today: date) -> bool:
+    return calendar.last_on is None or calendar.last_on + WEEK < today

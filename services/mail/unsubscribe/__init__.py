@@ -1,1 +1,0 @@
-"""Unsubscribing: the key in a message lets its recipient read and change their choices."""

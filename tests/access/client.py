@@ -1,0 +1,140 @@
+"""Simulated browsers, and members who sign in with them."""
+
+import os
+from datetime import timedelta
+from ipaddress import IPv4Address
+from typing import Any
+from uuid import uuid4
+
+import requests
+
+from infra.clock import today
+from tests.access.authenticator import Authenticator
+from tests.conftest import System
+from tests.support import process
+from tests.support.process import eventually
+from tests.support.secret_mail import code_sent_to, invitation_sent_to
+
+
+def ok(response: requests.Response) -> Any:
+    assert response.ok, response.text
+    return response.json()
+
+
+class Device:
+    """A simulated browser that keeps its own cookies, and has a network address of its own."""
+
+    def __init__(self, system: System) -> None:
+        self.address = system.url("access")
+        self.is_embedded = system.mode == "embedded"
+        self.http = process.session()
+        self.http.headers["X-Forwarded-For"] = str(IPv4Address(os.urandom(4)))
+        self.id = str(uuid4())
+
+    def post(self, path: str, body: object = None, **headers: str) -> requests.Response:
+        if not self.is_embedded:
+            # There is no gateway here to strip the /access prefix. Send the cookie by hand, because
+            # it is restricted to that path and to HTTPS.
+            path = path.removeprefix("/access")
+            headers["Cookie"] = "; ".join(f"{each.name}={each.value}" for each in self.http.cookies)
+        url = f"{self.address}{path}"
+        return self.http.post(url, json=body or {}, headers=headers, timeout=90)
+
+    def open(self, key: str) -> requests.Response:
+        return self.post("/access/sessions", {"key": key, "id": self.id})
+
+    def preview(self, key: str) -> requests.Response:
+        return self.post("/access/links/preview", {"key": key, "id": self.id})
+
+    def token(self) -> dict[str, Any]:
+        response = self.post("/access/token")
+        assert response.status_code == 200, response.text
+        answer: dict[str, Any] = response.json()
+        return answer
+
+
+class Member(Device):
+    """A new member of a branch, with a browser and an authenticator. They get no welcome."""
+
+    def __init__(self, system: System, unit: str = "1280", **details: object) -> None:
+        super().__init__(system)
+        self.system, self.member_id = system, str(uuid4())
+        self.details: dict[str, Any] = {
+            "id": self.member_id,
+            "unit": unit,
+            "joined_on": str(today() - timedelta(days=800)),
+            "source": "digital",
+            "name": "Kim Öst",
+            "email": f"{uuid4().hex}@example.se",
+            **details,
+        }
+        self.name, self.email = self.details["name"], self.details["email"]
+        ok(system.call("POST", "membership", "/members", self.details))
+        self.authenticator = Authenticator(ok(system.call("GET", "access", "/sign-in"))["address"])
+        self.posts: list[dict[str, Any]] = []
+
+    def appoint(self, role: str, unit: str, token: str | None = None) -> dict[str, Any]:
+        """Give the member a post, and wait until access knows it. That mails an invitation."""
+        body = {"member_id": self.member_id, "unit": unit, "role": role, "started_on": str(today())}
+        self.posts.append(ok(self.system.call("POST", "membership", "/assignments", body, token)))
+        eventually(lambda: self.holder(self.posts[-1]), "access knows the post")
+        return self.posts[-1]
+
+    def holder(self, post: dict[str, Any]) -> dict[str, Any] | None:
+        path = f"/holders?unit={post['unit']}&role={post['role']}&own=true&limit=500"
+        holders = ok(self.system.call("GET", "access", path))["items"]
+        return next((each for each in holders if each["assignment_id"] == post["id"]), None)
+
+    def step_down(self, post: dict[str, Any] | None = None) -> None:
+        """End a post as the operator, by default the latest, and wait until access knows."""
+        post = post or self.posts[-1]
+        ended = {"ended_on": str(today())}
+        ok(self.system.call("POST", "membership", f"/assignments/{post['id']}/end", ended))
+        eventually(lambda: self.holder(post) is None, "access knows that the post has ended")
+
+    def accept(self, key: str | None = None, *, is_own_device: bool = True) -> requests.Response:
+        """Register a new passkey with an invitation, by default the next one in the mailbox."""
+        key = key or invitation_sent_to(self.system, self.email)
+        options = ok(self.post("/access/invitations/preview", {"key": key}))["options"]
+        self.authenticator = Authenticator(self.authenticator.origin)
+        body = {"credential": self.authenticator.create(options), "is_own_device": is_own_device}
+        return self.post("/access/invitations/accept", {"key": key, **body})
+
+    def use_passkey(self, *, is_own_device: bool = True) -> requests.Response:
+        options = ok(self.post("/access/sign-in/passkey/options"))["options"]
+        body = {"credential": self.authenticator.get(options), "is_own_device": is_own_device}
+        return self.post("/access/sign-in/passkey", body)
+
+    def use_code(self) -> requests.Response:
+        ok(self.post("/access/sign-in/code", {"email": self.email}))
+        body = {"code": code_sent_to(self.system, self.email), "member_id": self.member_id}
+        return self.post("/access/sign-in/code/verify", body)
+
+    def session(self, unit: str | None = None) -> dict[str, Any]:
+        """The session, with a new token."""
+        session: dict[str, Any] = ok(self.post("/access/me/token", {"unit": unit}))
+        return session
+
+    def call(
+        self, method: str, service: str, path: str, body: object = None, unit: str | None = None
+    ) -> requests.Response:
+        """Send a request with a new token."""
+        return self.system.call(method, service, path, body, self.session(unit)["token"])
+
+
+def signed_in(
+    system: System, role: str = "chair", unit: str = "1280", home: str | None = None, **details: Any
+) -> Member:
+    """Return a new member who holds a post and has signed in with a passkey, without any mail.
+
+    The passkey opens posts in all units. `home` is the member's branch, by default the post's
+    unit, or Malmö for a post in Skåne or the party. The role `member` gives no post.
+    """
+    member = Member(system, home or {"SE": "1280", "skane": "1280"}.get(unit, unit), **details)
+    if role == "member":
+        ok(member.use_code())
+        return member
+    setup = system.call("POST", "access", "/invitations/setup", {"member_id": member.member_id})
+    ok(member.accept(ok(setup)["key"]))
+    member.appoint(role, unit)
+    return member

@@ -1,0 +1,114 @@
+"""Tests for creating, previewing and revoking sign-in links."""
+
+from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+import requests
+
+from infra.clock import STOCKHOLM
+from tests.access.client import Device, Member, ok, signed_in
+from tests.conftest import System
+
+NewLink = Callable[..., dict[str, Any]]
+
+
+def test_link_key_is_returned_only_in_first_response(embedded: System, new_link: NewLink) -> None:
+    link = new_link(id=str(uuid4()))
+    names = ("id", "unit", "until", "devices")
+    again = embedded.call("POST", "access", "/links", {name: link[name] for name in names})
+    assert (again.status_code, again.json()) == (200, {**link, "key": None})
+
+
+def test_links_can_be_listed_by_creator(embedded: System, new_link: NewLink) -> None:
+    officer = signed_in(embedded, "programme_officer", "0767")
+    body = {"unit": "0767", "until": new_link(unit="0767")["until"]}
+    own = officer.call("POST", "access", "/links", body).json()
+    links = embedded.call("GET", "access", f"/links?creator={officer.member_id}").json()["items"]
+    assert [link["id"] for link in links] == [own["id"]]
+
+
+def test_preview_does_not_use_up_link(embedded: System, device: Device, new_link: NewLink) -> None:
+    key = new_link()["key"]
+    for _ in range(3):
+        preview = device.preview(key).json()
+        assert (preview["unit_name"], preview["state"]) == ("Malmö", "open")
+    assert device.open(key).status_code == 200
+    assert Device(embedded).preview(key).json()["state"] == "used"
+    assert device.preview(key).json()["state"] == "open"
+
+
+def test_truncated_link_returns_404(device: Device, new_link: NewLink) -> None:
+    key = new_link()["key"][:-1]
+    for response in (device.preview(key), device.open(key)):
+        assert response.status_code == 404
+        assert "Copy all of it" in response.json()["detail"]
+
+
+@pytest.mark.parametrize("days", [-1, 91])
+def test_link_expiry_must_be_within_next_90_days(embedded: System, days: int) -> None:
+    until = (datetime.now(UTC) + timedelta(days=days)).isoformat()
+    body = {"unit": "1280", "until": until}
+    response = embedded.call("POST", "access", "/links", body)
+    assert (response.status_code, list(response.json()["errors"])) == (422, ["until"])
+
+
+def test_link_expiry_is_preserved_across_time_zones(device: Device, new_link: NewLink) -> None:
+    until = datetime.now(STOCKHOLM).replace(microsecond=0) + timedelta(hours=1)
+    preview = device.preview(new_link(until=until.isoformat())["key"]).json()
+    assert datetime.fromisoformat(preview["until"]) == until
+
+
+def test_revoking_link_signs_out_its_devices(
+    embedded: System, device: Device, new_link: NewLink
+) -> None:
+    link = new_link(devices=2)
+    device.open(link["key"])
+    device.token()
+    embedded.call("POST", "access", f"/links/{link['id']}/revoke", {})
+    response = device.post("/access/token")
+    assert response.status_code == 403
+    assert response.headers["Clear-Site-Data"] == '"storage"'
+    assert Device(embedded).open(link["key"]).status_code == 409
+
+
+BRANCH, NEIGHBOUR = "1256", "1257"
+
+
+def join(member: Member, link: dict[str, Any], device_id: str | None = None) -> requests.Response:
+    body = {"link_id": link["id"], "device_id": device_id or member.id}
+    token = member.session()["token"]
+    return member.post("/access/me/evenings/join", body, Authorization=f"Bearer {token}")
+
+
+def test_member_joins_only_shared_evenings_of_own_branch(
+    embedded: System, new_link: NewLink
+) -> None:
+    member = signed_in(embedded, "member", BRANCH)
+    own, revoked = (new_link(unit=BRANCH, devices=2) for _ in range(2))
+    ok(embedded.call("POST", "access", f"/links/{revoked['id']}/revoke", {}))
+    others = [new_link(unit=unit, devices=2) for unit in (NEIGHBOUR, "skane")]
+    others += [revoked, new_link(unit=BRANCH)]
+
+    listed = {each["link_id"] for each in ok(member.call("GET", "access", "/me/evenings"))["items"]}
+    assert listed & {each["id"] for each in (own, *others)} == {own["id"]}
+    assert {join(member, link).status_code for link in others} == {404}
+    ok(join(member, own))
+    phone = member.token()
+    assert phone["unit"] == BRANCH
+    assert phone["subject"] != member.member_id
+
+
+def test_phones_are_limited_per_evening_and_per_member(embedded: System, new_link: NewLink) -> None:
+    member = signed_in(embedded, "member", BRANCH)
+    small, large = (new_link(unit=BRANCH, devices=devices) for devices in (2, 50))
+
+    statuses = [
+        join(member, link, device_id).status_code
+        for link, device_id in [(small, member.id)]
+        + [(link, str(uuid4())) for link in (small, small, large, large)]
+    ]
+    assert statuses == [200, 200, 409, 200, 429]
+    ok(join(member, small))

@@ -1,0 +1,69 @@
+from datetime import date
+from pathlib import Path
+from uuid import uuid4
+
+import pytest
+import requests
+from sqlalchemy.orm import Session
+
+from infra.clock import now, today
+from infra.config import DEMO_FILE
+from infra.organisation.tree import ROOT, Node, Tree
+from services.access.posts.holders import Post
+from services.access.sign_in.demo_roles import TRIALS, TRIED_BRANCH, list_trials, read_progress
+from tests.access.client import Device, Member, ok
+from tests.conftest import System
+
+TREE = Tree([Node(code, code, "branch", None, None, True, date.min) for _, code in TRIALS])
+
+
+def ready(session: Session, tree: Tree, progress: float) -> list[tuple[str, str]]:
+    return [
+        (each.role, each.unit) for each in list_trials(session, tree, progress) if each.is_ready
+    ]
+
+
+@pytest.mark.parametrize(("state", "progress"), [('{"progress": 0}', 0), ("{}", 1)])
+def test_progress_is_complete_unless_stated(tmp_path: Path, state: str, progress: float) -> None:
+    (tmp_path / DEMO_FILE).write_text(state)
+    assert read_progress(tmp_path) == progress
+
+
+def test_roles_are_listed_before_units_exist(session: Session) -> None:
+    trials = list_trials(session, Tree([]), 0)
+    assert [(each.unit_name, each.is_ready) for each in trials] == [(None, False)] * len(TRIALS)
+
+
+def test_only_held_posts_are_ready_before_completion(session: Session) -> None:
+    assert ready(session, TREE, 0.5) == []
+    ids = {"assignment_id": uuid4(), "member_id": uuid4()}
+    session.add(Post(**ids, role="chair", unit=ROOT, started_on=today(), changed_at=now()))
+    assert ready(session, TREE, 0.5) == [("chair", ROOT)]
+    assert ready(session, TREE, 1) == list(TRIALS)
+
+
+def begin(device: Device, role: str, **headers: str) -> requests.Response:
+    device.http.headers.pop("X-Forwarded-For", None)
+    return device.post("/access/trials/begin", {"role": role, "unit": TRIED_BRANCH}, **headers)
+
+
+def test_roles_cannot_be_tried_outside_the_demo(embedded: System, device: Device) -> None:
+    assert ok(embedded.call("GET", "access", "/trials"))["roles"] == []
+    assert begin(device, "volunteer").status_code == 404
+
+
+@pytest.mark.usefixtures("set_progress")
+def test_roles_cannot_be_tried_through_a_proxy(device: Device) -> None:
+    assert begin(device, "volunteer", Via="1.1 proxy").status_code == 404
+
+
+@pytest.mark.usefixtures("set_progress")
+def test_new_role_ends_earlier_sessions(embedded: System, device: Device) -> None:
+    Member(embedded, TRIED_BRANCH)
+    ok(begin(device, "member"))
+    ok(device.post("/access/me/token"))
+    ok(device.open(ok(begin(device, "volunteer"))["key"]))
+    assert device.post("/access/me/token").status_code == 401
+    device.token()
+    ok(begin(device, "member"))
+    assert device.post("/access/token").status_code == 401

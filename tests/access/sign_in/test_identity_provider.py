@@ -1,0 +1,226 @@
+"""Tests for signing in with a party account through OpenID Connect."""
+
+import threading
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime, timedelta
+from typing import Any
+from uuid import uuid4
+
+import jwt
+import pytest
+from joserfc.jwk import RSAKey
+from werkzeug.wrappers import Response
+
+from infra.clock import today
+from services.access.sign_in.party_accounts import MAX_CALLERS
+from tests.access.client import Device
+from tests.access.sign_in.provider import (
+    MEMBER_CLAIM,
+    SECRET,
+    Site,
+    authorize,
+    begin,
+    come_back,
+    open_posts,
+    running_site,
+    sign_in,
+)
+from tests.support.process import eventually
+
+pytestmark = pytest.mark.long
+
+METADATA = "/.well-known/openid-configuration"
+
+
+@pytest.fixture(scope="module")
+def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+    home = tmp_path_factory.mktemp("party-accounts")
+    with running_site(home) as site:
+        site.add_officer("anna", "1280", "welcome_officer")
+        yield site
+
+
+@pytest.fixture
+def site(running: Site) -> Site:
+    running.provider.reset()
+    return running
+
+
+@pytest.fixture
+def browser(site: Site) -> Device:
+    return Device(site)
+
+
+def test_party_account_opens_all_posts_of_its_member(site: Site, browser: Device) -> None:
+    site.add_officer("bo", "1281", "welcome_officer", "programme_officer")
+    assert sign_in(browser, "bo") == "/start#account"
+    session = browser.post("/access/me/token").json()
+    claims = jwt.decode(session["token"], options={"verify_signature": False})
+    assert (claims["sub"], claims["unit"]) == (site.members["bo"], "1281")
+    assert {"membership:welcome", "campaign:write"} < set(claims["scope"].split())
+    lasts = datetime.fromisoformat(session["ends_at"]) - datetime.now(UTC)
+    assert timedelta(minutes=20) < lasts <= timedelta(minutes=30)
+
+
+def test_officer_who_steps_down_keeps_only_own_pages(site: Site, browser: Device) -> None:
+    site.add_officer("eva", "1283", "welcome_officer")
+    sign_in(browser, "eva")
+    path = f"/assignments/{site.posts['eva', 'welcome_officer']}/end"
+    assert site.call("POST", "membership", path, {"ended_on": str(today())}).ok
+    eventually(lambda: open_posts(browser) == [], "the post ends")
+    assert sign_in(Device(site), "eva") == "/start#account"
+
+
+def test_account_without_current_member_is_refused(site: Site, browser: Device) -> None:
+    site.provider.add("former", **{MEMBER_CLAIM: str(uuid4())})
+    site.provider.add("staff", **{MEMBER_CLAIM: "4711"})
+    for name in ("former", "staff", "guest"):
+        assert sign_in(browser, name) == "/start#problem=no_member"
+        assert open_posts(browser) is None
+
+
+def test_cancelled_sign_in_redirects_to_start_page(browser: Device) -> None:
+    address = authorize(browser, begin(browser), "anna", action="deny")
+    assert come_back(browser, address) == "/start#problem=cancelled"
+
+
+def test_authorisation_code_works_only_in_original_browser(site: Site, browser: Device) -> None:
+    address, other = authorize(browser, begin(browser), "anna"), Device(site)
+    # Guard against login CSRF: the other browser must not be signed in as anna.
+    assert come_back(other, address) == "/start#problem=expired"
+    begin(other)
+    assert come_back(other, address) == "/start#problem=expired"
+    assert come_back(browser, address.partition("&state=")[0]) == "/start#problem=expired"
+    assert come_back(browser, address) == "/start#account"
+    assert come_back(browser, address) == "/start#problem=expired"
+
+
+def test_unknown_authorisation_code_is_refused(browser: Device) -> None:
+    address = authorize(browser, begin(browser), "anna")
+    code = address.partition("code=")[2].partition("&")[0]
+    assert come_back(browser, address.replace(code, "guessed")) == "/start#problem=refused"
+    assert come_back(browser, address) == "/start#problem=expired"
+
+
+@pytest.mark.parametrize(
+    "claims",
+    [
+        {"iss": "https://other.example"},
+        {"aud": "another-client"},
+        {"aud": ["samtal", "another-client"], "azp": "another-client"},
+        {"nonce": "of another sign-in"},
+        {"nonce": None},
+        {"exp": int(time.time()) - 3600},
+        {"iat": int(time.time()) + 3600},
+        {"sub": None},
+        {"auth_time": int(time.time()) - 3600},
+    ],
+    ids=" ".join,
+)
+def test_id_token_with_invalid_claims_is_refused(
+    site: Site, browser: Device, claims: dict[str, Any]
+) -> None:
+    site.provider.claims = claims
+    assert sign_in(browser, "anna") == "/start#problem=refused"
+    assert open_posts(browser) is None
+
+
+def test_sign_in_tolerates_small_clock_skew(site: Site, browser: Device) -> None:
+    for minutes in (-4, 4):
+        now = int(time.time()) + minutes * 60
+        site.provider.claims = {"iat": now, "exp": now + 60}
+        assert sign_in(browser, "anna") == "/start#account"
+
+
+@pytest.mark.parametrize(
+    "key",
+    ["a key that everybody can choose, 32 bytes", RSAKey.generate_key(2048).as_pem(private=True)],
+    ids=["secret", "rsa"],
+)
+def test_id_token_signed_with_wrong_key_is_refused(
+    site: Site, browser: Device, key: str | bytes
+) -> None:
+    site.provider.key = key
+    assert sign_in(browser, "anna") == "/start#problem=refused"
+
+
+@pytest.mark.parametrize(
+    "answer",
+    [
+        Response("<html>Service unavailable</html>", content_type="text/html"),
+        Response("<html>Error</html>", 500, content_type="text/html"),
+        Response("[]", content_type="application/json"),
+        Response("{}", content_type="application/json"),
+        Response("{" + " " * 1_000_000 + "}", content_type="application/json"),
+        Response("", 302, {"Location": "https://elsewhere.example"}),
+    ],
+    ids=["html", "error", "list", "empty", "large", "redirect"],
+)
+def test_broken_provider_is_reported_as_unavailable(
+    site: Site, browser: Device, answer: Response
+) -> None:
+    for path in (METADATA, "/oauth2/token", "/jwks"):
+        site.provider.reset()
+        address = authorize(browser, begin(browser), "anna")
+        site.provider.answers[path] = lambda: answer
+        assert come_back(browser, address) == "/start#problem=unavailable", path
+    site.provider.answers[METADATA] = lambda: answer
+    response = browser.post("/access/sign-in/begin")
+    assert (response.status_code, response.headers["Retry-After"]) == (503, "1")
+
+
+def test_unresponsive_provider_does_not_block_other_requests(site: Site) -> None:
+    silence, asked = threading.Event(), []
+
+    def answer() -> Response:
+        asked.append(1)
+        silence.wait()
+        return Response()
+
+    site.provider.answers[METADATA] = answer
+    with ThreadPoolExecutor(MAX_CALLERS + 5) as pool:
+        devices = [Device(site) for _ in range(MAX_CALLERS + 5)]
+        waiting = [pool.submit(device.post, "/access/sign-in/begin") for device in devices]
+        eventually(lambda: len(asked) == MAX_CALLERS, "all places are taken")
+        eventually(lambda: sum(each.done() for each in waiting) == 5, "the others are refused")
+        assert site.call("GET", "access", "/links").ok
+        assert not all(each.done() for each in waiting)
+        assert {each.result().status_code for each in waiting} == {503}
+        silence.set()
+    site.provider.reset()
+    begin(Device(site))
+
+
+def test_cross_site_sign_in_requests_are_refused(browser: Device) -> None:
+    response = browser.post("/access/sign-in/begin", **{"Sec-Fetch-Site": "cross-site"})
+    assert response.status_code == 403
+
+
+def test_sign_in_does_not_log_secrets(site: Site, browser: Device) -> None:
+    address = authorize(browser, begin(browser), "anna")
+    assert site.provider.asked["scope"] == "openid"
+    assert site.provider.asked["prompt"] == "login"
+    come_back(browser, address)
+    cookie = browser.http.cookies["samtal_sign_in"]
+    code = address.partition("code=")[2].partition("&")[0]
+    other = Device(site)
+    come_back(other, authorize(other, begin(other), "anna").replace("code=", "not_a_code="))
+    log = site.process.log.read_text(encoding="utf-8")
+    assert "sign_in_failed" in log
+    for secret in (cookie, code, site.provider.asked["state"], "anna", SECRET):
+        assert secret not in log
+
+
+def test_merge_moves_officer_role_to_surviving_account(site: Site) -> None:
+    site.add_officer("kim", "1284", "welcome_officer")
+    site.add_officer("kimmo", "1285", "welcome_officer")
+    path = f"/members/{site.members['kim']}/merge"
+    assert site.call("POST", "membership", path, {"into": site.members["kimmo"]}).ok
+    problem = "/start#problem=no_member"
+    eventually(lambda: sign_in(Device(site), "kim") == problem, "the merged id opens nothing")
+    other = Device(site)
+    eventually(site.is_current, "access knows of the merge")
+    assert sign_in(other, "kimmo") == "/start#account"
+    assert open_posts(other) == [("welcome_officer", "1284"), ("welcome_officer", "1285")]

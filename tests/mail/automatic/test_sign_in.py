@@ -1,0 +1,138 @@
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from cryptography.fernet import Fernet
+from prometheus_client import generate_latest
+from sqlalchemy import select
+
+from infra import clock
+from infra.correspondence.recipients import Recipient
+from infra.correspondence.sign_in import AddressOwner, SecretMessage
+from infra.organisation.posts import POSTS
+from infra.security.encryption import Cipher
+from services.mail.automatic.sign_in import store_secret
+from services.mail.members.changes import erase_people
+from services.mail.messages.deliveries import SETTLED, Delivery, claim, measure_queue
+from services.mail.messages.models import Message
+from services.mail.messages.retention import delete_old_messages
+from services.mail.sending.entrypoints import SendingEntrypoints
+from services.mail.texts.phrases import PHRASES
+from tests.mail.office import PRIORITIES, Office
+from tests.servers.smtp import SmtpServer
+from tests.support.secret_mail import CODE
+
+INVITATION = {"kind": "post_invitation", "secret": "/start#i=KEY", "post": "chair", "unit": "1281"}
+
+
+def hand_over(office: Office, person: Recipient | None, key: bytes = b"", **changes: Any) -> None:
+    owner = person and AddressOwner(member_id=person.person_id, address_id=person.address_id)
+    values = {"id": uuid4(), "kind": "sign_in_code", "owner": owner, "secret": "48151623"}
+    request = SecretMessage(**values | changes, expires_at=clock.now() + timedelta(minutes=10))
+    cipher = Cipher([key.decode()] if key else office.settings.secrets.data_keys)
+    with office.database.transaction() as session:
+        store_secret(session, cipher, request)
+
+
+def secrets(office: Office) -> list[bytes]:
+    with office.database.read_only() as session:
+        return [each for each in session.scalars(select(Delivery.secret)) if each]
+
+
+def test_code_is_sent_once_and_then_deleted(office: Office, smtp: SmtpServer) -> None:
+    person, message_id = office.person(), uuid4()
+    office.others.bounced.add(person.person_id)
+    for _ in range(2):
+        hand_over(office, person, id=message_id)
+    [stored] = secrets(office)
+    assert b"48151623" not in stored
+    office.send()
+    [mail] = smtp.received(person.email)
+    assert CODE.findall(mail.text) == ["48151623"]
+    assert "48151623" not in mail.subject
+    for unwanted in ("Åsa", "Malmö", "avregistrera"):
+        assert unwanted not in mail.text
+    assert mail.email["List-Unsubscribe"] is None
+    assert secrets(office) == []
+
+
+def test_invitation_names_post_unit_and_link(office: Office, smtp: SmtpServer) -> None:
+    person = office.person()
+    hand_over(office, person, **INVITATION)
+    office.send()
+    [mail] = smtp.received(person.email)
+    assert "som ordförande i Partiet i Lund" in mail.text
+    assert "https://samtal.party.example/start#i=KEY" in mail.text
+    assert all(each.posts.keys() >= {*POSTS} for each in PHRASES.values())
+
+
+def test_secret_does_not_follow_changed_address(office: Office, smtp: SmtpServer) -> None:
+    person = office.person()
+    hand_over(office, replace(person, address_id=uuid4()), **INVITATION)
+    office.send()
+    assert office.state_of(person) == ("suppressed", "outdated")
+    assert (smtp.received(person.email), secrets(office)) == ([], [])
+
+
+def test_expired_secret_is_deleted_and_never_sent(
+    office: Office, smtp: SmtpServer, travel: Callable[..., None]
+) -> None:
+    person = office.person()
+    hand_over(office, person)
+    assert not SendingEntrypoints.delete_expired_secrets(office)
+    travel(minutes=10)
+    office.send()
+    assert SendingEntrypoints.delete_expired_secrets(office)
+    assert office.state_of(person) == ("failed", "expired")
+    assert (smtp.received(person.email), secrets(office)) == ([], [])
+
+
+def test_secret_under_lost_key_fails_its_delivery(office: Office) -> None:
+    person = office.person()
+    hand_over(office, person, Fernet.generate_key())
+    office.send()
+    assert (office.state_of(person), secrets(office)) == (("failed", "error"), [])
+
+
+def test_erasure_deletes_waiting_secret(office: Office) -> None:
+    person = office.person()
+    hand_over(office, person, **INVITATION)
+    with office.database.transaction() as session:
+        erase_people(session, [person.person_id])
+    assert secrets(office) == []
+
+
+def test_code_goes_before_older_urgent_mail(office: Office) -> None:
+    person, code_id = office.person(), uuid4()
+    office.write("moved")
+    hand_over(office, person, **INVITATION)
+    hand_over(office, person, id=code_id)
+    with office.database.transaction() as session:
+        assert [*claim(session, PRIORITIES, 1)] == [code_id]
+
+
+@pytest.mark.parametrize("prefix", ["", "nobody", None])
+def test_code_shows_in_no_count_or_event(office: Office, prefix: str | None) -> None:
+    before = generate_latest(SETTLED)
+    hand_over(office, None if prefix is None else office.person(prefix))
+    with office.database.read_only() as session:
+        assert measure_queue(session) == (0, 0)
+    office.send()
+    with office.database.read_only() as session:
+        state = session.scalars(select(Delivery.state)).one()
+    assert state == {"": "sent", "nobody": "bounced", None: "suppressed"}[prefix]
+    assert (generate_latest(SETTLED), office.published()) == (before, [])
+    assert len(office.others.read_ids) == 1
+
+
+def test_codes_are_forgotten_after_one_day(office: Office, travel: Callable[..., None]) -> None:
+    hand_over(office, office.person())
+    hand_over(office, office.person(), **INVITATION)
+    travel(days=1)
+    with office.database.transaction() as session:
+        while delete_old_messages(session):
+            pass
+        assert session.scalars(select(Message.kind)).all() == ["post_invitation"]

@@ -1,0 +1,53 @@
+"""Choices in a running Samtal, from a real message to the other services' events."""
+
+import re
+from uuid import uuid4
+
+import pytest
+import requests
+
+from infra.clock import now, rfc3339, today
+from tests.mail.client import MailSystem
+from tests.mail.factories import key_in
+
+pytestmark = pytest.mark.long
+
+UNIT = "2460"
+
+
+def test_one_click_stops_mailings_until_member_is_erased(mail: MailSystem) -> None:
+    person = mail.join(UNIT)
+    mail.settle()
+    mail.send_mailing(UNIT)
+    message = mail.wait_for_mail(person, "Nytt från oss")
+    [key] = re.findall(r"/avregistrera#k=([\w-]+)", message.text)
+    path = "/mail/" + str(message.email["List-Unsubscribe"]).strip("<> ").partition("/mail/")[2]
+    form = dict([message.email["List-Unsubscribe-Post"].split("=")])
+    assert requests.post(mail.url("access") + path, data=form, timeout=90).ok
+    assert not mail.post("mail", "/choices/lookup", {"key": key})["mailings"]
+    for unit, count in ((UNIT, 1), ("0180", 0)):
+        counts = mail.post("mail", "/audience", {"unit": unit, "member_ids": [person.id]})
+        assert (counts["recipients"], counts["unsubscribed"]) == (0, count)
+    assert mail.post("mail", "/audience", {"unit": UNIT})["unsubscribed"] == 1
+    second = mail.send_mailing(UNIT)["id"]
+    assert mail.result(second) == {("suppressed", "unsubscribed"): 1}
+
+    leaving = {"left_on": str(today()), "reason": "own_request"}
+    mail.post("membership", f"/members/{person.id}/leave", leaving)
+    mail.post("membership", f"/members/{person.id}/erase")
+    mail.settle()
+    assert mail.call("POST", "mail", "/choices/lookup", {"key": key}).status_code == 404
+    assert mail.result(second) == {("suppressed", "unsubscribed"): 1}
+
+
+def test_prospect_who_joins_keeps_choices(mail: MailSystem) -> None:
+    prospect_id = uuid4()
+    prospect = {"id": str(prospect_id), "unit": "2462", "source": "conversation"}
+    prospect |= {"name": "Nyfiken Nilsson", "email": f"{prospect_id}@example.se"}
+    prospect |= {"consent_at": rfc3339(now())}
+    mail.post("membership", "/prospects", prospect)
+    choice = {"key": key_in(mail, prospect_id), "mailings": False}
+    assert mail.call("PATCH", "mail", "/choices", choice).ok
+    mail.join("2462", prospect_id=str(prospect_id))
+    mail.settle()
+    assert mail.result(mail.send_mailing("2462")["id"]) == {("suppressed", "unsubscribed"): 1}

@@ -1,0 +1,98 @@
+from typing import Any, get_args, get_type_hints
+from uuid import uuid4
+
+import pytest
+import requests
+from sqlalchemy.orm import Session
+
+from services.mail.choices.preferences import CHOICES, MAIL_CHOICES, unsubscribed
+from services.mail.choices.unsubscribe_links import (
+    ChoicesRequest,
+    ChoicesResponse,
+    unsubscribe,
+    update_choices,
+)
+from services.mail.messages.kinds import KINDS
+from tests.conftest import System
+from tests.mail.factories import key_in, published_data, stored_key
+
+ASA, BO = uuid4(), uuid4()
+
+
+@pytest.mark.parametrize(
+    ("kind", "off"), [("course", ["invitations"]), ("reminder", ["reminders"]), ("welcome", [])]
+)
+def test_one_click_turns_off_only_its_own_group(
+    session: Session, kind: str, off: list[str]
+) -> None:
+    stored_key(session, BO, kind)
+    key = stored_key(session, ASA, kind)
+    assert unsubscribe(session, key) == unsubscribe(session, key)
+    people = {name: unsubscribed(session, name, [ASA, BO]) for name in CHOICES}
+    assert people == {name: {ASA} if name in off else set() for name in CHOICES}
+
+
+def test_only_changes_of_calls_are_published(session: Session) -> None:
+    key = stored_key(session, ASA)
+    for calls in (True, False, False, True):
+        choices = update_choices(session, ChoicesRequest(key=key, calls=calls, mailings=False))
+    assert (choices.calls, choices.mailings, choices.reminders) == (True, False, True)
+    assert published_data(session, "call_choice_changed") == [
+        {"person_id": str(ASA), "do_not_call": True, "version": 1},
+        {"person_id": str(ASA), "do_not_call": False, "version": 2},
+    ]
+
+
+def test_schemas_name_every_choice() -> None:
+    fields = get_type_hints(ChoicesResponse)
+    assert set(fields) == {"group", *CHOICES}
+    assert set(get_type_hints(ChoicesRequest)) == {"key", *CHOICES}
+    assert get_args(get_args(fields["group"])[0]) == MAIL_CHOICES
+    assert {kind.choice for kind in KINDS.values()} == {None, *MAIL_CHOICES}
+
+
+ONE_CLICK = {"List-Unsubscribe": "One-Click"}
+ALL_ON = dict.fromkeys(("reminders", "invitations", "questions", "mailings", "week", "calls"), True)
+
+
+def send(system: System, method: str, path: str, **options: Any) -> requests.Response:
+    """Send a request to the public address, without a token."""
+    url = f"{system.url('access')}/mail{path}"
+    return requests.request(method, url, allow_redirects=False, timeout=90, **options)
+
+
+def choices(system: System, key: str) -> Any:
+    return send(system, "POST", "/choices/lookup", json={"key": key}).json()
+
+
+@pytest.mark.parametrize(
+    "body",
+    [{"data": ONE_CLICK}, {"files": {name: (None, value) for name, value in ONE_CLICK.items()}}],
+    ids=["form", "multipart"],
+)
+def test_one_click_needs_only_the_key(embedded: System, body: dict[str, Any]) -> None:
+    key = key_in(embedded, uuid4())
+    for _ in range(2):
+        response = send(embedded, "POST", f"/unsubscribe?key={key}", **body)
+        assert (response.status_code, response.cookies.items()) == (200, [])
+    assert choices(embedded, key) == ALL_ON | {"group": "mailings", "mailings": False}
+    assert key not in embedded.running["mail"].log.read_text("utf-8")
+
+
+def test_get_redirects_to_page_and_changes_nothing(embedded: System) -> None:
+    key = key_in(embedded, uuid4())
+    response = send(embedded, "GET", f"/unsubscribe?key={key}&utm_source=scanner")
+    assert (response.status_code, response.headers["Location"]) == (303, f"/avregistrera#k={key}")
+    assert choices(embedded, key) == ALL_ON | {"group": "mailings"}
+    hostile = send(embedded, "GET", "/unsubscribe?key=%0D%0Aa:%20%C3%A5")
+    assert hostile.headers["Location"] == "/avregistrera#k=%0D%0Aa%3A%20%C3%A5"
+
+
+def test_unknown_key_gets_not_found_with_remedy(embedded: System) -> None:
+    for response in (
+        send(embedded, "POST", "/unsubscribe?key=fel", data=ONE_CLICK),
+        send(embedded, "POST", "/choices/lookup", json={"key": "fel"}),
+        send(embedded, "PATCH", "/choices", json={"key": "fel", "calls": False}),
+    ):
+        assert response.status_code == 404
+        assert "newer message" in response.json()["detail"]

@@ -1,0 +1,70 @@
+"""Messages and deliveries as they are stored after sending."""
+
+import re
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+from uuid import UUID, uuid4
+
+import orjson
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import Database
+from infra.events.outbox import OutboxRow
+from infra.security import url_keys
+from services.mail.messages.deliveries import Delivery
+from services.mail.messages.kinds import BULK
+from services.mail.messages.models import Message
+from tests.conftest import System
+from tests.support.process import eventually
+
+
+def stored_message(session: Session, kind: str = "mailing", **fields: Any) -> Message:
+    defaults = {"is_prepared": True, "created_at": clock.now(), "due_at": clock.now()}
+    message = Message(id=uuid4(), kind=kind, **(defaults | fields))
+    session.add(message)
+    session.flush()
+    return message
+
+
+def stored_delivery(session: Session, message: Message, person_id: UUID, **fields: Any) -> Delivery:
+    defaults = {"state": "sent", "sent_at": clock.now(), "address_id": uuid4(), "attempts": 1}
+    ids = {"id": uuid4(), "message_id": message.id, "person_id": person_id}
+    delivery = Delivery(**ids, priority=BULK, due_at=clock.now(), **(defaults | fields))
+    session.add(delivery)
+    session.flush()
+    return delivery
+
+
+def stored_key(session: Session, person_id: UUID, message: Message | str = "mailing") -> str:
+    """Return the unsubscribe key of a message, or of a new message of a kind."""
+    key = url_keys.new_key()
+    message = stored_message(session, message) if isinstance(message, str) else message
+    stored_delivery(session, message, person_id, key_digest=url_keys.digest(key))
+    return key
+
+
+def key_in(embedded: System, person_id: UUID, kind: str = "mailing") -> str:
+    """Like `stored_key`, in the database of a running system."""
+    url = f"sqlite:///{embedded.running['mail'].env['SAMTAL_HOME']}/mail.db"
+    with closing(Database(url, "mail")) as database, database.transaction() as session:
+        return stored_key(session, person_id, kind)
+
+
+def key_sent_to(system: System, address: str) -> str:
+    """Wait for a message with an unsubscribe header in the local mailbox, and return its key."""
+    folder = Path(system.running["mail"].env["SAMTAL_HOME"]) / "mailbox" / "new"
+
+    def keys() -> list[str]:
+        texts = (path.read_text("utf-8") for path in folder.glob("*"))
+        theirs = "".join(text for text in texts if address in text)
+        return re.findall(r"/mail/unsubscribe\?key=([\w-]+)>", theirs)
+
+    return str(eventually(keys, "the message is in the mailbox")[0])
+
+
+def published_data(session: Session, name: str) -> list[dict[str, Any]]:
+    events = map(orjson.loads, session.scalars(select(OutboxRow.body).order_by(OutboxRow.id)))
+    return [event["data"] for event in events if event["type"] == f"mail.{name}.v1"]

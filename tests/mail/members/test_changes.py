@@ -1,0 +1,133 @@
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.errors import NotFound
+from infra.events.event import Event
+from infra.organisation.merges import MergeData
+from services.mail.choices.preferences import Choice, MergedPerson, read_choices, save_choices
+from services.mail.choices.unsubscribe_links import get_choices, unsubscribe
+from services.mail.members.changes import ErasedData, follow_prospects
+from services.mail.members.entrypoints import MemberEntrypoints
+from services.mail.messages.deliveries import Delivery
+from tests.mail.factories import published_data, stored_delivery, stored_key, stored_message
+
+ASA, DUPLICATE, PROSPECT, BO = (uuid4() for _ in range(4))
+
+
+def event(name: str, data: object) -> Event[Any]:
+    return Event(uuid4(), "membership", f"membership.{name}.v1", "", data, 1, "")
+
+
+def merged(member_id: UUID, into_id: UUID) -> Event[Any]:
+    return event("member_merged", MergeData(member_id=member_id, into_id=into_id))
+
+
+def erased(member_id: UUID) -> Event[Any]:
+    return event("member_erased", ErasedData(member_id=member_id))
+
+
+def handle(session: Session, *events: Event[Any]) -> None:
+    MemberEntrypoints().follow_members(session, list(events))
+
+
+def turned_off(session: Session, person_id: UUID) -> set[str]:
+    return {name for name, wanted in read_choices(session, person_id).items() if not wanted}
+
+
+def test_merge_keeps_off_what_either_turned_off(session: Session) -> None:
+    save_choices(session, ASA, {"questions": False})
+    save_choices(session, DUPLICATE, {"questions": False, "calls": False})
+    save_choices(session, DUPLICATE, {"questions": True})
+    handle(session, merged(DUPLICATE, ASA))
+    assert turned_off(session, ASA) == {"questions", "calls"}
+    change = {"person_id": str(ASA), "do_not_call": True, "version": 1}
+    assert published_data(session, "call_choice_changed")[-1] == change
+
+
+def test_second_event_of_merge_keeps_later_choice(session: Session) -> None:
+    save_choices(session, DUPLICATE, {"mailings": False})
+    handle(session, merged(DUPLICATE, ASA))
+    save_choices(session, ASA, {"mailings": True})
+    handle(session, merged(DUPLICATE, ASA))
+    assert turned_off(session, ASA) == set()
+
+
+def test_old_link_follows_merge_until_it_is_voided(session: Session) -> None:
+    mailing = stored_message(session)
+    stored_key(session, ASA, mailing)
+    keys = stored_key(session, DUPLICATE, mailing), stored_key(session, DUPLICATE, "reminder")
+    handle(session, merged(DUPLICATE, ASA))
+    unsubscribe(session, keys[0])
+    handle(session, event("merge_voided", MergeData(member_id=DUPLICATE, into_id=ASA, revision=1)))
+    unsubscribe(session, keys[1])
+    assert turned_off(session, ASA) == {"mailings"}
+    assert turned_off(session, DUPLICATE) == {"reminders"}
+
+
+def test_prospect_keeps_choices_and_links_after_joining(session: Session) -> None:
+    key = stored_key(session, PROSPECT, "reminder")
+    save_choices(session, PROSPECT, {"calls": False})
+    handle(session, merged(DUPLICATE, ASA))
+    follow_prospects(session, {PROSPECT: DUPLICATE})
+    unsubscribe(session, key)
+    assert turned_off(session, ASA) == {"calls", "reminders"}
+
+
+def test_waiting_news_for_participants_follows_the_person(session: Session) -> None:
+    news, sent = (stored_message(session, "cancelled", about_id=uuid4()) for _ in range(2))
+    invitation = stored_message(session, "meeting", about_id=uuid4(), audience={"units": ["SE"]})
+    for message, person_id in ((news, DUPLICATE), (news, PROSPECT), (invitation, DUPLICATE)):
+        stored_delivery(session, message, person_id, state="waiting")
+    stored_delivery(session, sent, DUPLICATE)
+    handle(session, merged(DUPLICATE, ASA))
+    follow_prospects(session, {PROSPECT: BO})
+    waiting = select(Delivery.message_id, Delivery.person_id).where(Delivery.state == "waiting")
+    expected = {(news.id, ASA), (news.id, BO), (invitation.id, DUPLICATE)}
+    assert set(map(tuple, session.execute(waiting))) == expected
+
+
+def test_erasure_covers_earlier_ids_and_keeps_counts(session: Session) -> None:
+    keys = {
+        person_id: stored_key(session, person_id) for person_id in (ASA, DUPLICATE, PROSPECT, BO)
+    }
+    for key in keys.values():
+        unsubscribe(session, key)
+    stored_delivery(session, stored_message(session), ASA, state="waiting")
+    follow_prospects(session, {PROSPECT: DUPLICATE})
+    handle(session, erased(ASA), merged(DUPLICATE, ASA))
+    assert session.scalars(select(Choice.person_id)).all() == [BO]
+    assert session.scalars(select(MergedPerson)).all() == []
+    others = session.scalars(select(Delivery).where(Delivery.person_id.is_distinct_from(BO))).all()
+    assert sorted(each.state for each in others) == ["sent", "sent", "sent", "suppressed"]
+    assert {(each.person_id, each.address_id, each.key_digest) for each in others} == {(None,) * 3}
+    assert not get_choices(session, keys[BO]).mailings
+    with pytest.raises(NotFound):
+        get_choices(session, keys[ASA])
+
+
+def test_erasure_forgets_who_sent_a_mailing(session: Session) -> None:
+    messages = [stored_message(session, creator=creator) for creator in (ASA, BO)]
+    handle(session, erased(ASA))
+    session.expire_all()
+    assert [each.creator for each in messages] == [None, BO]
+
+
+def test_erasure_removes_id_without_widening_any_audience(session: Session) -> None:
+    audiences = [
+        {"member_ids": [str(ASA), str(BO)]},
+        {"member_ids": [str(ASA)]},
+        {"after": str(ASA)},
+    ]
+    both, alone, paged = (
+        stored_message(session, audience=audience, is_prepared=False) for audience in audiences
+    )
+    handle(session, erased(ASA))
+    session.expire_all()
+    assert (both.audience, both.is_prepared) == ({"member_ids": [str(BO)]}, False)
+    assert (alone.audience, alone.is_prepared) == ({"member_ids": []}, True)
+    assert str(ASA) not in str(paged.audience)
+    assert not paged.is_prepared

@@ -1,0 +1,30 @@
+from datetime import timedelta
+from uuid import uuid4
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from services.mail.choices.preferences import read_choices
+from services.mail.choices.unsubscribe_links import unsubscribe
+from services.mail.messages.deliveries import Delivery
+from services.mail.messages.models import Message
+from services.mail.messages.retention import delete_old_messages
+from tests.mail.factories import stored_delivery, stored_key, stored_message
+
+
+def test_old_messages_go_in_batches_and_choices_stay(session: Session) -> None:
+    old, recent = (
+        stored_message(session, created_at=clock.now() - timedelta(days=days))
+        for days in (401, 399)
+    )
+    person_id, kept = uuid4(), stored_delivery(session, recent, uuid4())
+    unsubscribe(session, stored_key(session, person_id, old))
+    for _ in range(2):
+        stored_delivery(session, old, uuid4())
+    assert delete_old_messages(session, limit=2)
+    assert len(session.scalars(select(Delivery.id)).all()) == 2
+    assert [delete_old_messages(session, limit=2) for _ in range(3)] == [True, True, False]
+    assert session.scalars(select(Message.id)).all() == [recent.id]
+    assert session.scalars(select(Delivery.id)).all() == [kept.id]
+    assert not read_choices(session, person_id)["mailings"]

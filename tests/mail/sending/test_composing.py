@@ -1,0 +1,96 @@
+from dataclasses import replace
+from email.headerregistry import Address
+from uuid import uuid4
+
+import pytest
+from icalendar import Calendar
+
+from services.mail.sending.composing import Composer
+from services.mail.texts.contents import Content, calendar_entry
+from services.mail.texts.phrases import PHRASES
+from services.mail.texts.templates import BUILT_IN, Wording
+from tests.mail.office import Office, meeting
+from tests.servers.smtp import Received, SmtpServer
+
+KEY = "k" * 32
+
+
+def compose(office: Office, kind: str, content: Content, template: Wording | None = None):
+    composer = Composer(office.settings, kind, template or BUILT_IN["sv"][kind])
+    return Received(*composer.compose(uuid4(), "asa@example.se", KEY, content))
+
+
+@pytest.mark.parametrize(
+    "name", ["Åsa\r\nBcc: x@example.se", "=?utf-8?q?a=0D=0ABcc:_x@example.se?=", "A\x85Bcc: x"]
+)
+def test_name_in_subject_cannot_add_a_header(office: Office, name: str) -> None:
+    template = Wording("Hej {{ first_name }}", "Hej")
+    message = compose(office, "mailing", Content({"first_name": name}), template)
+    assert "Bcc" not in message.email
+    assert len(message.subject.splitlines()) == 1
+
+
+def test_each_recipient_is_written_to_in_their_language(office: Office, smtp: SmtpServer) -> None:
+    people = [office.person(), office.person(language="en")]
+    office.write("confirmation")
+    office.send()
+
+    [swedish], [english] = (smtp.received(each.email) for each in people)
+    assert [swedish.subject, english.subject] == [
+        "Du är anmäld: Skolan",
+        "You are signed up: Skolan",
+    ]
+    assert "Var: Folkets hus" in swedish.text
+    assert "Where: Folkets hus" in english.text
+    assert "Sent by Partiet in Malmö. Choose which mail you get" in english.text
+    assert '<html lang="en">' in english.email.get_body(("html",)).get_content()
+
+
+def test_mailing_has_unfolded_one_click_headers(office: Office) -> None:
+    raw = compose(office, "mailing", Content({"subject": "Å" * 200, "text": "ö" * 5000})).raw
+    address = f"https://samtal.party.example/mail/unsubscribe?key={KEY}"
+    assert f"\r\nList-Unsubscribe: <{address}>\r\n".encode() in raw
+    assert b"\r\nList-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n" in raw
+    assert raw.isascii()
+    assert max(map(len, raw.splitlines())) < 120
+
+
+def test_html_part_escapes_text_and_keeps_links(office: Office) -> None:
+    values = {"subject": "Hej", "text": "<img src=x> https://a.example/b?c=1", "unit": "<b>Ö</b>"}
+    html = compose(office, "mailing", Content(values)).email.get_body(("html",)).get_content()
+    assert "&lt;img src=x&gt;" in html
+    assert "<b>" not in html
+    assert 'href="https://a.example/b?c=1"' in html
+
+
+def test_each_delivery_has_its_own_return_address(office: Office) -> None:
+    mail = replace(office.settings.mail, bounce_address=Address("", "studs", "party.example"))
+    composer = Composer(replace(office.settings, mail=mail), "mailing", BUILT_IN["sv"]["mailing"])
+    delivery_id = uuid4()
+    envelope = composer.compose(delivery_id, "asa@example.se", KEY, Content())
+    assert envelope.sender == f"studs+{delivery_id.hex}@party.example"
+
+
+@pytest.mark.parametrize(("is_cancelled", "method"), [(False, "REQUEST"), (True, "CANCEL")])
+def test_calendar_file_updates_entry_by_uid(
+    office: Office, is_cancelled: bool, method: str
+) -> None:
+    occasion = meeting(version=3, is_cancelled=is_cancelled)
+    content = Content({}, calendar_entry(occasion, "Ta med; fika", PHRASES["sv"]))
+    message = compose(office, "moved", content)
+    calendar = Calendar.from_ical(message.calendar)
+    (event,) = calendar.events
+    assert (
+        next(message.email.iter_attachments()).get_param("method") == calendar["METHOD"] == method
+    )
+    assert (event["UID"], event["SEQUENCE"], event["DESCRIPTION"]) == (
+        occasion.uid,
+        3,
+        "Ta med; fika",
+    )
+    assert event.start == occasion.starts_at.replace(microsecond=0)
+
+
+def test_long_swedish_subject_keeps_its_spaces(office: Office) -> None:
+    subject = "Inbjudan: omsorg arbetarekommun, Folkets arbetarekommun, – ”skolan” – på årsmötet"
+    assert compose(office, "mailing", Content({"subject": subject})).subject == subject

@@ -1,0 +1,142 @@
+"""Monday's mail, against a real mail server and scripted facts."""
+
+from dataclasses import dataclass, field
+from datetime import date
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence import weeks
+from infra.correspondence.recipients import Recipient
+from infra.errors import Unavailable
+from samtal.begin_epoch import begin_epoch
+from services.mail.automatic.use_cases import is_time_for_week, write_to_officers
+from services.mail.choices.preferences import save_choices
+from services.mail.texts.monday_mail import format_things
+from services.mail.texts.phrases import PHRASES
+from services.mail.this_week.rules import Thing
+from tests.mail.office import Office, Others
+from tests.servers.smtp import SmtpServer
+
+DAY = date(2026, 12, 21)
+
+
+@dataclass
+class Sources(Others):
+    """Three new members wait, and nothing is planned, unless `is_done`."""
+
+    posts: list[weeks.Officer] = field(default_factory=list)
+    down: str | None = None
+    is_done: bool = False
+
+    def officers(self, unit: str) -> list[weeks.Officer]:
+        return self.posts
+
+    def week(self, source: str, request: weeks.WeekRequest, result: type) -> object:
+        if source == self.down:
+            raise Unavailable
+        waiting = None if self.is_done else weeks.Group(count=3, first_on=DAY)
+        people = weeks.PeopleFacts(unit="1280", newcomers=waiting, vacancies=[])
+        planned = weeks.Calendar(unit="1280", last_on=None, next_on=clock.today())
+        return {
+            "membership": weeks.PeopleOfUnits(items=[people]),
+            "campaign": weeks.Calendars(items=[planned] if self.is_done else []),
+            "training": weeks.NearestSeats(seats=None),
+            "metrics": weeks.GoalPaces(items=[]),
+        }[source]
+
+
+@pytest.fixture
+def sources(office: Office) -> Sources:
+    office.others = Sources()
+    return office.others
+
+
+def appoint(office: Office, sources: Sources, *posts: str, **changes: str) -> Recipient:
+    person = office.person(**changes)
+    sources.posts += [weeks.Officer(unit="1280", member_id=person.person_id, post=p) for p in posts]
+    return person
+
+
+def write(office: Office, sources: Sources) -> None:
+    with office.database.transaction() as session:
+        write_to_officers(session, sources.posts)
+
+
+def test_officer_gets_one_mail_with_own_links(
+    office: Office, sources: Sources, smtp: SmtpServer
+) -> None:
+    chair = appoint(office, sources, "chair", "registrar")
+    planner = appoint(office, sources, "programme_officer", language="en")
+    for _ in range(2):
+        write(office, sources)
+        assert office.send()
+    [swedish], [english] = smtp.received(chair.email), smtp.received(planner.email)
+    assert "1. Ring 3 nya medlemmar\n" in swedish.text
+    assert "sedan 21 december 2026" in swedish.text
+    assert "/calls?list=newcomers&unit=1280" in swedish.text
+    assert "1. Set the next meeting\n" in english.text
+    assert "2. Call 3 new members\n" in english.text
+    assert "/calls" not in english.text
+
+
+def test_former_and_unwilling_officers_get_nothing(office: Office, sources: Sources) -> None:
+    unwilling, former = appoint(office, sources, "chair"), appoint(office, sources, "registrar")
+    write(office, sources)
+    sources.posts.pop()
+    with office.database.transaction() as session:
+        save_choices(session, unwilling.person_id, {"week": False})
+    assert office.send()
+    assert office.state_of(unwilling) == ("suppressed", "unsubscribed")
+    assert office.state_of(former) == ("suppressed", "outdated")
+
+
+def test_week_without_things_sends_nothing(office: Office, sources: Sources) -> None:
+    chair, sources.is_done = appoint(office, sources, "chair"), True
+    write(office, sources)
+    assert office.send()
+    assert office.state_of(chair) == ("suppressed", "outdated")
+    assert sources.read_ids == []
+
+
+def test_mail_waits_two_days_for_a_source(office: Office, sources: Sources, travel) -> None:
+    chair, sources.down = appoint(office, sources, "chair"), "metrics"
+    write(office, sources)
+    assert not office.send()
+    assert office.state_of(chair)[0] == "waiting"
+    assert sources.read_ids == []
+    sources.down = None
+    travel(days=2, minutes=1)
+    assert office.send()
+    assert office.state_of(chair) == ("suppressed", "outdated")
+
+
+def test_week_is_written_on_monday_unless_restored_since_morning(session: Session, travel) -> None:
+    travel(days=7 - clock.today().weekday(), hours=-8)
+    assert not is_time_for_week(session)
+    travel(hours=8)
+    assert is_time_for_week(session)
+    begin_epoch(session)
+    assert not is_time_for_week(session)
+    travel(days=6)
+    assert not is_time_for_week(session)
+    travel(days=1)
+    assert is_time_for_week(session)
+
+
+@pytest.mark.parametrize("language", PHRASES)
+def test_every_thing_of_a_branch_has_its_facts_in_words(language) -> None:
+    seats = weeks.Seats(place="Lund", starts_on=DAY, free=None)
+    things = {
+        "Lund": Thing(kind="invite_to_course", count=4, day=DAY, seats=seats, may_act=True),
+        "1. 4 ": Thing(kind="plan_course", count=4, day=DAY, may_act=True),
+        "21 ": Thing(kind="call_prospects", count=1, day=DAY, may_act=True),
+        "2026": Thing(kind="plan_meeting", day=DAY, may_act=True),
+        PHRASES[language].posts["union_leader"]: Thing(kind="fill_post", post="union_leader"),
+    }
+    for value, key in enumerate(("members_recruited", "conversations", "local_activities"), 61):
+        goal = weeks.GoalPace(key=key, value=value, target=90, expected=80)
+        things[str(value)] = Thing(kind="catch_up", count=3, goal=goal, may_act=True)
+    for fact, thing in things.items():
+        assert fact in format_things([thing], PHRASES[language], "https://party.example", "1280")

@@ -1,0 +1,53 @@
+"""The week's facts, from the real services. No other test uses these branches."""
+
+from datetime import timedelta
+from typing import Any
+
+from infra.clock import now, rfc3339, today
+from tests.access.client import ok
+from tests.conftest import System
+from tests.support.people import somebody
+
+
+def join(system: System, unit: str, days_ago: int, **changes: object) -> str:
+    member = {**somebody(), "unit": unit, "source": "digital", **changes}
+    member["joined_on"] = str(today() - timedelta(days=days_ago))
+    return str(ok(system.call("POST", "membership", "/members", member))["id"])
+
+
+def things(system: System, unit: str, reader: str) -> dict[str, Any]:
+    system.settle()
+    token = system.token("membership:read", unit=reader)
+    week = ok(system.call("GET", "mail", f"/week?unit={unit}", token=token))
+    assert week["missing"] == []
+    return {each["kind"]: each for each in week["things"]}
+
+
+def test_protected_member_is_counted_only_by_own_unit(embedded: System) -> None:
+    join(embedded, "1760", 2)
+    join(embedded, "1760", 9, protected=True)
+    own, above = (things(embedded, "1760", each)["call_newcomers"] for each in ("1760", "varmland"))
+    assert [(e["count"], e["is_undone"]) for e in (own, above)] == [(2, True), (1, False)]
+
+
+def test_district_sees_what_stays_undone_until_it_is_done(embedded: System) -> None:
+    def undone() -> dict[str, int]:
+        embedded.settle()
+        items = ok(embedded.call("GET", "mail", "/week/undone?unit=varmland"))["items"]
+        [branch] = [each for each in items if each["unit"] == "1761"]
+        return {each["kind"]: each["count"] for each in branch["things"]}
+
+    join(embedded, "1761", 9)
+    prospect = {"unit": "1761", "source": "conversation", "name": "Nyfiken Nilsson"}
+    prospect |= {"phone": somebody()["phone"], "consent_at": rfc3339(now())}
+    ok(embedded.call("POST", "membership", "/prospects", prospect))
+    assert things(embedded, "1761", "1761")["call_prospects"]["count"] == 1
+    assert undone() == {"call_newcomers": 1, "plan_meeting": 0}
+    # Most of the district's 16 branches have no members.
+    assert things(embedded, "varmland", "varmland")["support_branches"]["count"] < 16
+
+    start = now() + timedelta(days=3)
+    meeting = {"unit": "1761", "kind": "social", "title": "Fika", "mode": "physical"}
+    meeting |= {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=1))}
+    ok(embedded.call("POST", "campaign", "/activities", meeting))
+    assert undone() == {"call_newcomers": 1}

@@ -1,0 +1,121 @@
+from datetime import date, timedelta
+from typing import Any, get_args
+
+import pytest
+
+from infra.correspondence.weeks import Calendar, GoalPace, Group, NearestSeats, PeopleFacts, Seats
+from services.access.posts.scopes import SCOPES_OF_POSTS
+from services.mail.this_week import rules
+from services.mail.this_week.rules import Facts, Kind, Thing, own_first, things_to_do
+
+TODAY = date(2026, 9, 28)
+SEATS = Seats(place="Linköping", starts_on=date(2026, 10, 17), free=6)
+
+
+def day(offset: int | None) -> date | None:
+    return None if offset is None else TODAY + timedelta(days=offset)
+
+
+def group(offset: int) -> Group:
+    return Group(count=3, first_on=TODAY + timedelta(days=offset))
+
+
+def people(**values: Any) -> PeopleFacts:
+    return PeopleFacts(**{"unit": "0581", "vacancies": [], **values})
+
+
+def calendar(last: int | None, coming: int | None) -> Calendar:
+    return Calendar(unit="0581", last_on=day(last), next_on=day(coming))
+
+
+def kinds(**facts: Any) -> list[tuple[str, bool]]:
+    return [(each.kind, each.is_undone) for each in things_to_do(Facts(today=TODAY, **facts))]
+
+
+@pytest.mark.parametrize("who", ["newcomers", "prospects"])
+@pytest.mark.parametrize(("since", "is_undone"), [(-7, False), (-8, True)])
+def test_call_is_undone_after_a_week(who: str, since: int, is_undone: bool) -> None:
+    assert kinds(people=people(**{who: group(since)})) == [(f"call_{who}", is_undone)]
+
+
+@pytest.mark.parametrize(
+    ("due", "nearest", "expected"),
+    [
+        (100, NearestSeats(seats=SEATS), [("invite_to_course", False)]),
+        (61, NearestSeats(seats=None), []),
+        (60, NearestSeats(seats=None), [("plan_course", False)]),
+        (0, None, [("offer_course", False)]),
+        (-1, None, [("offer_course", True)]),
+    ],
+)
+def test_course_follows_seats_and_deadline(due: int, nearest: object, expected: object) -> None:
+    assert kinds(people=people(owed=group(due)), nearest=nearest) == expected
+
+
+def test_vacancy_needs_willing_members_and_waits_from_later_day() -> None:
+    vacant = {"vacancies": ["union_leader"]}
+    assert kinds(people=people(**vacant)) == kinds(people=people(willing=group(-9))) == []
+    assert kinds(people=people(**vacant, willing=group(-9))) == [("fill_post", True)]
+    lately = people(**vacant, willing=group(-9), vacated_on=day(-2))
+    assert kinds(people=lately) == [("fill_post", False)]
+
+
+def test_empty_calendar_is_undone_after_a_quiet_week() -> None:
+    assert kinds(calendar=calendar(None, 30)) == []
+    assert kinds(calendar=calendar(-7, 31)) == [("plan_meeting", False)]
+    assert kinds(calendar=calendar(-8, None)) == [("plan_meeting", True)]
+
+
+def test_district_counts_its_quiet_branches() -> None:
+    branches = [calendar(None, None), calendar(-8, 40), calendar(-1, None), calendar(None, 3)]
+    [thing] = things_to_do(Facts(today=TODAY, branches=branches))
+    assert (thing.kind, thing.count) == ("support_branches", 2)
+
+
+def test_branch_without_members_leaves_nothing_undone() -> None:
+    empty, quiet = people(without_members=["0581"]), calendar(None, None)
+    assert kinds(people=empty, branches=[quiet]) == []
+    assert kinds(people=empty, calendar=quiet) == [("plan_meeting", False)]
+
+
+@pytest.mark.parametrize(("today", "per_week"), [(TODAY, 5), (date(2026, 12, 31), 60)])
+def test_goal_furthest_behind_gets_a_weekly_number(today: date, per_week: int) -> None:
+    goals = [
+        GoalPace(key="conversations", value=800, target=1300, expected=1000),
+        GoalPace(key="members_recruited", value=30, target=90, expected=67),
+    ]
+    [thing] = things_to_do(Facts(today=today, goals=goals))
+    assert (thing.goal, thing.count) == (goals[1], per_week)
+
+
+@pytest.mark.parametrize(("value", "expected"), [(90, 100), (0, 0)])
+def test_goal_near_its_pace_is_left_alone(value: int, expected: int) -> None:
+    goal = GoalPace(key="conversations", value=value, target=200, expected=expected)
+    assert kinds(goals=[goal]) == []
+
+
+def test_own_things_come_first() -> None:
+    things = own_first([Thing(kind="call_newcomers"), Thing(kind="plan_meeting")], ["union_leader"])
+    assert [(e.kind, e.may_act) for e in things] == [
+        ("plan_meeting", True),
+        ("call_newcomers", False),
+    ]
+
+
+def test_buttons_go_to_the_posts_with_their_scope() -> None:
+    def posts_with(scope: str) -> set[str]:
+        """A screen opens for its own scope only, not for a broader one."""
+        return {post for post, scopes in SCOPES_OF_POSTS.items() if scope in scopes}
+
+    needed = {
+        "membership:welcome": ("call_newcomers", "call_prospects", "members_recruited"),
+        "training:write": ("invite_to_course", "plan_course", "offer_course"),
+        "membership:appoint": ("fill_post",),
+        "campaign:write": ("plan_meeting", "conversations", "local_activities"),
+        "metrics:targets": ("support_branches",),
+    }
+    able = {name: set(posts) for name, posts in rules.POSTS_OF_KINDS.items()}
+    assert {*able, "catch_up"} == set(get_args(Kind))
+    assert able | {name: set(posts) for name, posts in rules.POSTS_OF_GOALS.items()} == {
+        name: posts_with(scope) for scope, names in needed.items() for name in names
+    }

@@ -397,7 +397,7 @@ def letters(site: Site, service: str) -> list[dict[str, Any]]:
     return items
 
 
-def read_all(site: Site) -> None:
+def record_impersonal_routes(site: Site) -> None:
     """Record the responses of the routes that must not expose personal data."""
     for service in SERVICES:
         for path in ("/prometheus", "/openapi.json", "/freshness", "/health/ready"):
@@ -429,7 +429,7 @@ def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path)
     import_and_rotate(site, people[3], tmp_path)
     fail_in_every_way(site, people[4])
     site.system.settle()
-    read_all(site)
+    record_impersonal_routes(site)
 
     marks = [text, *keys, *(mark for person in people for mark in person.marks())]
     search = Search([site.control, *marks])

@@ -180,7 +180,7 @@ def test_guesses_end_after_five_and_reveal_no_member(system: System) -> None:
         )
 
 
-def test_former_chair_makes_nothing_lasting_with_last_token(
+def test_former_chair_cannot_create_links_or_keys_or_change_posts(
     system: System, officer: Officers
 ) -> None:
     chair, colleague = officer(CHAIR), officer(CHAIR)

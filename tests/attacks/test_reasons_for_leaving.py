@@ -75,7 +75,7 @@ def list_paths() -> list[str]:
     return sorted(paths)
 
 
-def read(system: System, path: str, scopes: str, unit: str) -> Any:
+def comparable_response(system: System, path: str, scopes: str, unit: str) -> Any:
     response = system.call("GET", "metrics", path, token=system.token(scopes, unit))
     assert response.status_code in (200, 403, 422), (path, response.text)
     if not response.ok:
@@ -94,7 +94,8 @@ def find_differences(worlds: list[System], scopes: str, unit: str) -> set[str]:
     return {
         path.partition("?")[0]
         for path in list_paths()
-        if read(one, path, scopes, unit) != read(other, path, scopes, unit)
+        if comparable_response(one, path, scopes, unit)
+        != comparable_response(other, path, scopes, unit)
     }
 
 
@@ -121,6 +122,6 @@ def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
 
 def test_district_token_cannot_compare_branches_by_number_of_leavers(worlds: list[System]) -> None:
     path = f"/weak-units?goal=members_left&unit={DISTRICT}&year={YEAR}"
-    (behind,) = read(worlds[0], path, CHAIR, "SE")["units"]
+    (behind,) = comparable_response(worlds[0], path, CHAIR, "SE")["units"]
     assert (behind["unit"], behind["compared_with"]) == (BRANCH, "like")
-    assert read(worlds[0], path, CHAIR, DISTRICT)["units"] == []
+    assert comparable_response(worlds[0], path, CHAIR, DISTRICT)["units"] == []

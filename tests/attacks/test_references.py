@@ -113,21 +113,21 @@ def test_district_token_cannot_read_or_change_another_district(
     attempts = [(op, list(attacks(attacker, given, op))) for op in attacked(api)]
     reads = [(op, given.unsent(op)[0]) for op, _ in attempts if op.method == "GET"]
     eventually(lambda: is_overdue(given), "training finds what is overdue")
-    before = read_all(given, reads)
+    before = own_responses(given, reads)
     faults, accepted = [], []
     for op, requests in attempts:
         for request in requests:
-            answer = send(attacker, op, request)
+            answer = send_as_district(attacker, op, request)
             if is_refused(answer):
                 continue
             accepted.append(f"{op} with {request.reference}")
             in_path = request.reference.startswith("path")
             if in_path or given.home in answer.text:
                 faults.append(f"{accepted[-1]}: {answer.status_code} {answer.text[:200]}")
-        answer = send(attacker, op, good_request(attacker, op))
+        answer = send_as_district(attacker, op, good_request(attacker, op))
         if is_refused(answer):
             faults.append(f"{op}: its good request is refused: {answer.text[:300]}")
-    after = read_all(given, reads)
+    after = own_responses(given, reads)
     changed = [name for name in before if after[name] != before[name]]
     faults += [f"{name} changed:\n{before[name]}\n{after[name]}" for name in changed]
     assert not faults, "\n".join([*faults, "accepted:", *accepted])
@@ -139,7 +139,7 @@ def attacked(api: Api) -> list[Operation]:
     return [op for op in with_token if place(op) not in FROM_ANY_UNIT and not is_party_wide(op)]
 
 
-def send(caller: Given, op: Operation, request: Request) -> Answer:
+def send_as_district(caller: Given, op: Operation, request: Request) -> Answer:
     """Send the request with a token that has every scope in the caller's district."""
     token = caller.api.token_for(op, unit=caller.district)
     return caller.api.send(op, request.path, request.body, request.query, token)
@@ -202,7 +202,7 @@ def is_overdue(given: Given) -> bool:
     return bool(given.api.system.call("GET", "training", path).json()["overdue"])
 
 
-def read_all(given: Given, reads: list[tuple[Operation, dict[str, str]]]) -> dict[str, str]:
+def own_responses(given: Given, reads: list[tuple[Operation, dict[str, str]]]) -> dict[str, str]:
     """Return the GET responses for the unit's own data, with timestamps removed."""
     given.api.system.settle_mail()
     given.membership.settle_imports()

@@ -4,22 +4,22 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.containers.site import Caller, Site, engine_answers
+from tests.containers.stack import Caller, Stack, engine_answers
 
 collect_ignore_glob = [] if engine_answers() else ["test_*.py"]
 
 
 @pytest.fixture(scope="session")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     """One start of docker-compose.yml.
 
     test_cluster.py has its own under the same project name, so it must run before the others.
     """
-    with Site.cloned(tmp_path_factory.mktemp("compose")) as site:
-        site.up("--build")
-        yield site
+    with Stack.cloned(tmp_path_factory.mktemp("compose")) as stack:
+        stack.up("--build")
+        yield stack
 
 
 @pytest.fixture
-def caller(site: Site) -> Caller:
-    return Caller(site)
+def caller(stack: Stack) -> Caller:
+    return Caller(stack)

@@ -10,7 +10,7 @@ import requests
 
 from infra.config import SERVICES
 from infra.rabbitmq.topology import queue_of
-from tests.containers.site import BRANCH, CLUSTER, DAY, Caller, Site
+from tests.containers.stack import BRANCH, CLUSTER, DAY, Caller, Stack
 from tests.support.process import eventually
 
 pytestmark = pytest.mark.timeout(1800)
@@ -18,14 +18,14 @@ NODES = {"rabbitmq", "rabbitmq-2", "rabbitmq-3"}
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     """An installation that started with one broker node and was extended to a cluster."""
-    with Site.cloned(tmp_path_factory.mktemp("cluster")) as site:
-        site.up("--build")
-        log(Caller(site), 10)
-        site.files = CLUSTER
-        site.up()
-        yield site
+    with Stack.cloned(tmp_path_factory.mktemp("cluster")) as cluster:
+        cluster.up("--build")
+        log(Caller(cluster), 10)
+        cluster.files = CLUSTER
+        cluster.up()
+        yield cluster
 
 
 def log(caller: Caller, count: int) -> None:
@@ -34,40 +34,42 @@ def log(caller: Caller, count: int) -> None:
         caller.log(report)
 
 
-def rabbitmq(site: Site, *command: str, node: str = "rabbitmq") -> str:
-    return site.compose("exec", "-T", node, *command)
+def rabbitmq(cluster: Stack, *command: str, node: str = "rabbitmq") -> str:
+    return cluster.compose("exec", "-T", node, *command)
 
 
-def members(site: Site) -> dict[str, int]:
+def members(cluster: Stack) -> dict[str, int]:
     """Return the number of replicas of each queue."""
     output = rabbitmq(
-        site,
+        cluster,
         *("rabbitmqctl", "--quiet", "--formatter", "json"),
         *("list_queues", "--vhost", "samtal", "name", "members"),
     )
     return {queue["name"]: len(queue["members"] or ()) for queue in json.loads(output)}
 
 
-def test_new_broker_nodes_join_existing_node(site: Site, caller: Caller) -> None:
+def test_new_broker_nodes_join_existing_node(cluster: Stack, caller: Caller) -> None:
     for node in NODES:
-        output = rabbitmq(site, "rabbitmqctl", "cluster_status", "--formatter", "json", node=node)
+        output = rabbitmq(
+            cluster, "rabbitmqctl", "cluster_status", "--formatter", "json", node=node
+        )
         assert set(json.loads(output)["running_nodes"]) == {f"rabbit@{name}" for name in NODES}
-    assert "3 in one cluster" in site.samtal("doctor")
+    assert "3 in one cluster" in cluster.samtal("doctor")
     caller.await_count(10)
 
 
-def test_existing_queues_are_replicated_to_new_nodes(site: Site) -> None:
+def test_existing_queues_are_replicated_to_new_nodes(cluster: Stack) -> None:
     def are_spread() -> bool:
-        counts = members(site)
+        counts = members(cluster)
         return all(counts.get(queue_of(service)) == len(NODES) for service in SERVICES)
 
     eventually(are_spread, "each queue has three members", 300)
 
 
-def test_counting_continues_while_one_node_is_paused(site: Site, caller: Caller) -> None:
+def test_counting_continues_while_one_node_is_paused(cluster: Stack, caller: Caller) -> None:
     total = caller.counted()
     log(caller, 10)
-    [paused] = site.containers("rabbitmq")
+    [paused] = cluster.containers("rabbitmq")
     subprocess.run(["docker", "pause", paused], check=True, capture_output=True)
     try:
         log(caller, 50)
@@ -78,17 +80,17 @@ def test_counting_continues_while_one_node_is_paused(site: Site, caller: Caller)
     caller.await_count(total + 70)
 
 
-def test_cluster_restarts_after_all_nodes_stop(site: Site) -> None:
-    total = Caller(site).counted()
-    site.compose("stop", *NODES)
-    site.up()
-    caller = Caller(site)
+def test_cluster_restarts_after_all_nodes_stop(cluster: Stack) -> None:
+    total = Caller(cluster).counted()
+    cluster.compose("stop", *NODES)
+    cluster.up()
+    caller = Caller(cluster)
     log(caller, 10)
     caller.await_count(total + 10)
 
 
-def test_every_replica_and_the_broker_are_scraped_by_prometheus(site: Site) -> None:
-    url = f"{site.url('prometheus')}/api/v1/query"
+def test_every_replica_and_the_broker_are_scraped_by_prometheus(cluster: Stack) -> None:
+    url = f"{cluster.url('prometheus')}/api/v1/query"
 
     def values(query: str) -> list[str]:
         response = requests.get(url, params={"query": query}, timeout=30)

@@ -9,40 +9,40 @@ import requests
 
 from infra import clock
 from infra.config import DEFAULT_PORTS, SERVICES
-from tests.containers.site import BRANCH, Caller, Failed, Site, report
+from tests.containers.stack import BRANCH, Caller, Failed, Stack, report
 from tests.support.process import eventually
 from tests.support.slow_clients import crowd, drip
 
 pytestmark = pytest.mark.timeout(1800)
 
 
-def test_first_start_prints_address_and_setup_command(site: Site) -> None:
-    output = site.compose("logs", "--no-color", "--no-log-prefix", "organisation")
+def test_first_start_prints_address_and_setup_command(stack: Stack) -> None:
+    output = stack.compose("logs", "--no-color", "--no-log-prefix", "organisation")
     assert "Samtal is ready at http://localhost:8080" in output
     command = output.strip().splitlines()[-1].partition(" samtal ")[2].split()
     chair = ("--name", "Åsa Öberg", "--email", "asa.oberg@example.org", "--branch", "Lund")
-    address, _, key = site.samtal(*command, *chair).strip().partition("/start#i=")
+    address, _, key = stack.samtal(*command, *chair).strip().partition("/start#i=")
     assert address == "http://localhost:8080"
     preview = requests.post(
-        f"{site.url()}/access/invitations/preview", json={"key": key}, timeout=60
+        f"{stack.url()}/access/invitations/preview", json={"key": key}, timeout=60
     )
     assert preview.json()["name"] == "Åsa Öberg"
-    assert requests.get(site.url(), timeout=60).text.startswith("<!doctype html>")
+    assert requests.get(stack.url(), timeout=60).text.startswith("<!doctype html>")
 
 
-def test_only_setup_containers_print_logs_to_terminal(site: Site) -> None:
-    services = site.config()["services"]
+def test_only_setup_containers_print_logs_to_terminal(stack: Stack) -> None:
+    services = stack.config()["services"]
     shown = {name for name, service in services.items() if service.get("attach", True)}
     assert shown == {"migrate", "organisation"}
 
 
-def test_every_service_is_restarted_after_a_crash(site: Site) -> None:
-    services = site.config()["services"]
+def test_every_service_is_restarted_after_a_crash(stack: Stack) -> None:
+    services = stack.config()["services"]
     assert {services[name]["restart"] for name in SERVICES} == {"unless-stopped"}
 
 
-def test_containers_are_hardened(site: Site) -> None:
-    for name, service in site.config()["services"].items():
+def test_containers_are_hardened(stack: Stack) -> None:
+    for name, service in stack.config()["services"].items():
         assert service["read_only"] is True, name
         assert service["cap_drop"] == ["ALL"], name
         user_id = service["user"].partition(":")[0]
@@ -94,8 +94,8 @@ def test_large_batch_passes_through_gateway(caller: Caller) -> None:
     assert caller.post("/campaign/conversations/batch", {"items": items}).json()["created"] == 1000
 
 
-def test_rate_limit_affects_only_offending_caller(site: Site, caller: Caller) -> None:
-    token = site.tokens().sign("eager", "", "SE", 600)
+def test_rate_limit_affects_only_offending_caller(stack: Stack, caller: Caller) -> None:
+    token = stack.tokens().sign("eager", "", "SE", 600)
     request = f"GET /campaign/health/live HTTP/1.0\r\nAuthorization: Bearer {token}\r\n\r\n"
     with crowd(caller.gateway, 1000, request.encode()) as clients:
         assert caller.get("/campaign/health/live").ok
@@ -114,15 +114,17 @@ def test_1500_slow_clients_do_not_delay_other_requests(caller: Caller) -> None:
     assert min(times) < 0.5
 
 
-def test_welcome_message_is_kept_in_the_mailbox_volume(site: Site, caller: Caller) -> None:
+def test_welcome_message_is_kept_in_the_mailbox_volume(stack: Stack, caller: Caller) -> None:
     member = {"name": "Kim Öst", "email": "kim@party.example", "unit": BRANCH, "source": "digital"}
     joined = caller.post("/membership/members", {**member, "joined_on": str(clock.today())})
     joined.raise_for_status()
     read = ("exec", "-T", "mail", "sh", "-c", "cat /var/lib/samtal/mailbox/new/* || true")
-    eventually(lambda: "kim@party.example" in site.compose(*read), "the message is there", 180)
+    eventually(lambda: "kim@party.example" in stack.compose(*read), "the message is there", 180)
 
 
-def test_member_is_imported_and_then_exported_from_all_services(site: Site, caller: Caller) -> None:
+def test_member_is_imported_and_then_exported_from_all_services(
+    stack: Stack, caller: Caller
+) -> None:
     def wait_for(status: str) -> None:
         eventually(lambda: caller.get(path).json()["status"] == status, f"it is {status}", 180)
 
@@ -137,22 +139,22 @@ def test_member_is_imported_and_then_exported_from_all_services(site: Site, call
     caller.post(f"{path}/apply", {})
     wait_for("applied")
     address = f"{caller.gateway}/membership/members/{member_id}/export"
-    export = site.http.get(address, headers={"X-Purpose": "Request"}, timeout=60)
+    export = stack.http.get(address, headers={"X-Purpose": "Request"}, timeout=60)
     assert export.ok, export.text
     assert set(SERVICES) - set(export.json()) == {"membership"}
 
 
-def test_each_port_of_the_gateway_reaches_its_service(site: Site) -> None:
+def test_each_port_of_the_gateway_reaches_its_service(stack: Stack) -> None:
     urls = [f"http://gateway:{port}/openapi.json" for port in DEFAULT_PORTS.values()]
     code = f"import requests\nfor url in {urls}: print(requests.get(url).json()['info']['title'])"
-    titles = site.compose("exec", "-T", "mail", "python", "-c", code).splitlines()
+    titles = stack.compose("exec", "-T", "mail", "python", "-c", code).splitlines()
     assert titles == [f"Samtal {name}" for name in SERVICES]
 
 
-def test_doctor_reports_no_problems(site: Site) -> None:
+def test_doctor_reports_no_problems(stack: Stack) -> None:
     def problems() -> list[str]:
         try:
-            site.samtal("doctor")
+            stack.samtal("doctor")
         except Failed as error:
             return [line for line in str(error).splitlines() if line.startswith("not ok")]
         return []
@@ -161,9 +163,9 @@ def test_doctor_reports_no_problems(site: Site) -> None:
     eventually(lambda: not problems(), "the doctor finds nothing wrong", 180)
 
 
-def test_new_subscriber_can_read_events_from_queue_and_feed(site: Site, caller: Caller) -> None:
-    broker = site.url("broker").replace("http", "amqp")
-    output = site.samtal(
+def test_new_subscriber_can_read_events_from_queue_and_feed(stack: Stack, caller: Caller) -> None:
+    broker = stack.url("broker").replace("http", "amqp")
+    output = stack.samtal(
         *("subscriber", "add", "atlas", "--events", "campaign"),
         *("--broker", broker, "--gateway", caller.gateway),
     )
@@ -172,25 +174,25 @@ def test_new_subscriber_can_read_events_from_queue_and_feed(site: Site, caller: 
     with pika.BlockingConnection(pika.URLParameters(settings["AMQP_URI"])) as connection:
         channel = connection.channel()
         eventually(lambda: channel.basic_get(settings["AMQP_QUEUE"])[0], "the event arrives")
-    assert "of 500000" in site.samtal("subscriber", "list")
+    assert "of 500000" in stack.samtal("subscriber", "list")
     headers = {"Authorization": f"Bearer {settings['FEED_TOKEN']}"}
     feed = requests.get(f"{settings['CAMPAIGN_URL']}/events.jsonl", headers=headers, timeout=60)
     assert feed.status_code == 200, feed.text
 
 
-def test_webhooks_are_sent_from_dedicated_container(site: Site, caller: Caller) -> None:
+def test_webhooks_are_sent_from_dedicated_container(stack: Stack, caller: Caller) -> None:
     hook = ("exec", "-T", "webhooks", "samtal", "webhook")
-    site.compose(
+    stack.compose(
         *(*hook, "add", "atlas", "https://nowhere.invalid/hooks", "--from-start"),
         *("--events", "campaign.conversation_logged"),
     )
     caller.log(report())
-    eventually(lambda: "was not found" in site.compose(*hook, "list"), "it is tried")
+    eventually(lambda: "was not found" in stack.compose(*hook, "list"), "it is tried")
 
 
-def test_each_service_has_its_own_broker_user(site: Site) -> None:
+def test_each_service_has_its_own_broker_user(stack: Stack) -> None:
     def users() -> set[str]:
-        listed = site.compose(
+        listed = stack.compose(
             *("exec", "-T", "rabbitmq", "rabbitmqctl", "--quiet", "list_connections", "user")
         )
         return set(listed.split()) - {"user"}
@@ -198,18 +200,18 @@ def test_each_service_has_its_own_broker_user(site: Site) -> None:
     eventually(lambda: users() == set(SERVICES), "each service is connected as itself")
 
 
-def test_service_can_access_only_its_own_database(site: Site) -> None:
+def test_service_can_access_only_its_own_database(stack: Stack) -> None:
     # Connect over the network, because the server trusts local connections without a password.
-    url = site.secret("training_database_url")
+    url = stack.secret("training_database_url")
     psql = ("exec", "-T", "postgres", "psql", "--command", "SELECT 1")
-    site.compose(*psql, url.format(service="training"))
+    stack.compose(*psql, url.format(service="training"))
     with pytest.raises(Failed, match="permission denied"):
-        site.compose(*psql, url.format(service="campaign"))
+        stack.compose(*psql, url.format(service="campaign"))
     with pytest.raises(Failed, match="password authentication failed"):
-        site.compose(*psql, url.replace("training:", "campaign:").format(service="campaign"))
+        stack.compose(*psql, url.replace("training:", "campaign:").format(service="campaign"))
 
 
-def test_image_does_not_contain_pytest_or_second_python(site: Site) -> None:
+def test_image_does_not_contain_pytest_or_second_python(stack: Stack) -> None:
     script = "ls -d /venv/lib/python*; ! ls -d /venv/lib/python*/site-packages/pytest*"
-    output = site.compose("exec", "-T", "metrics", "sh", "-c", f"{script} 2>/dev/null")
+    output = stack.compose("exec", "-T", "metrics", "sh", "-c", f"{script} 2>/dev/null")
     assert len(output.split()) == 1

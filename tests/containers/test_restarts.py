@@ -8,92 +8,92 @@ from pathlib import Path
 import pika
 import pytest
 
-from tests.containers.site import Caller, Site, report
+from tests.containers.stack import Caller, Stack, report
 from tests.support.process import eventually
 
 pytestmark = pytest.mark.timeout(1800)
 CRASHING = ("campaign", "metrics", "rabbitmq", "postgres", "gateway")
 
 
-def test_counts_are_exact_after_any_container_crashes(site: Site, caller: Caller) -> None:
+def test_counts_are_exact_after_any_container_crashes(stack: Stack, caller: Caller) -> None:
     total = caller.counted()
     for name in CRASHING:
-        site.crash(name)
+        stack.crash(name)
         for _ in range(20):
             caller.log(report(3))
         total += 60
     caller.await_count(total)
-    site.up()
+    stack.up()
 
 
-def test_data_survives_compose_down_and_up(site: Site, caller: Caller) -> None:
+def test_data_survives_compose_down_and_up(stack: Stack, caller: Caller) -> None:
     eventually(lambda: caller.get("/metrics/freshness").json().get("current"), "all is counted")
     total = caller.counted() + 7
     caller.log(report(7))
     caller.await_count(total)
-    site.compose("down")
-    site.up()
+    stack.compose("down")
+    stack.up()
     assert caller.counted() == total
-    assert "already" in site.compose("logs", "organisation")
+    assert "already" in stack.compose("logs", "organisation")
 
 
-def test_backup_is_restored_by_the_guide(site: Site, caller: Caller, tmp_path: Path) -> None:
+def test_backup_is_restored_by_the_guide(stack: Stack, caller: Caller, tmp_path: Path) -> None:
     total = caller.counted() + 7
     caller.log(report(7))
     run = ("run", "--rm", "--no-deps", "-T", "--user", str(os.getuid()))
     samtal = (*run, "--volume", f"{tmp_path}:/backups", "migrate", "samtal")
-    site.compose(*samtal, "backup", "/backups/night.zip")
+    stack.compose(*samtal, "backup", "/backups/night.zip")
     caller.log(report(5))
-    site.compose("down", "--volumes")
-    site.up("postgres", "rabbitmq")
-    assert "The restore is complete" in site.compose(*samtal, "restore", "/backups/night.zip")
-    site.up()
+    stack.compose("down", "--volumes")
+    stack.up("postgres", "rabbitmq")
+    assert "The restore is complete" in stack.compose(*samtal, "restore", "/backups/night.zip")
+    stack.up()
     caller.await_count(total)
 
 
-def test_events_are_counted_once_with_two_replicas(site: Site, caller: Caller) -> None:
-    site.up("--scale", "campaign=2", "--scale", "metrics=2")
+def test_events_are_counted_once_with_two_replicas(stack: Stack, caller: Caller) -> None:
+    stack.up("--scale", "campaign=2", "--scale", "metrics=2")
     total = caller.counted()
     for _ in range(100):
         caller.log(report())
     # Scale down under load. The remaining replica must take over the unacknowledged events.
-    site.up("--no-deps", "--scale", "campaign=1", "--scale", "metrics=1", "campaign", "metrics")
+    stack.up("--no-deps", "--scale", "campaign=1", "--scale", "metrics=1", "campaign", "metrics")
     caller.await_count(total + 100)
 
 
-def test_gateway_returns_503_for_stopped_service(site: Site, caller: Caller) -> None:
-    site.compose("stop", "training")
+def test_gateway_returns_503_for_stopped_service(stack: Stack, caller: Caller) -> None:
+    stack.compose("stop", "training")
     response = caller.get("/training/health/live")
     assert response.status_code == 503
     assert response.headers["Retry-After"] == "1"
-    site.up("--no-deps", "training")
+    stack.up("--no-deps", "training")
     eventually(lambda: caller.get("/training/health/live").ok, "the gateway finds it again")
 
 
-def test_code_change_rebuilds_only_one_image_layer(site: Site) -> None:
+def test_code_change_rebuilds_only_one_image_layer(stack: Stack) -> None:
     def layers() -> list[str]:
         command = ["docker", "image", "inspect", "samtal:1.0.0", "--format", "{{.RootFS.Layers}}"]
         result = subprocess.run(command, capture_output=True, text=True, check=True, env=os.environ)
         return result.stdout.strip("[]\n").split()
 
     before = set(layers())
-    with (site.folder / "samtal" / "main.py").open("a", encoding="utf-8") as code:
+    with (stack.folder / "samtal" / "main.py").open("a", encoding="utf-8") as code:
         code.write("# Changed.\n")
-    site.compose("build")
+    stack.compose("build")
     assert len(before - set(layers())) == 1
 
 
-def test_gateway_and_broker_are_encrypted_when_tls_is_on(site: Site) -> None:
+def test_gateway_and_broker_are_encrypted_when_tls_is_on(stack: Stack) -> None:
     """This test must be the last in the file, because it leaves TLS enabled."""
-    (site.folder / ".env").write_text("SAMTAL_TLS=on\n", encoding="utf-8")
-    site.up("--no-deps", "gateway", "rabbitmq")
-    trusted = str(site.folder / "secrets/tls_certificate")
-    goals = f"{site.url()}/metrics/goals?unit=SE"
-    assert site.http.get(goals, timeout=60).status_code == 400
-    assert site.http.get(goals.replace("http:", "https:"), verify=trusted, timeout=60).ok
+    (stack.folder / ".env").write_text("SAMTAL_TLS=on\n", encoding="utf-8")
+    stack.up("--no-deps", "gateway", "rabbitmq")
+    trusted = str(stack.folder / "secrets/tls_certificate")
+    goals = f"{stack.url()}/metrics/goals?unit=SE"
+    assert stack.http.get(goals, timeout=60).status_code == 400
+    assert stack.http.get(goals.replace("http:", "https:"), verify=trusted, timeout=60).ok
 
-    broker = pika.URLParameters(site.secret("amqp_uri"))
-    broker.host, broker.port = "127.0.0.1", site.ports["broker"]
+    broker = pika.URLParameters(stack.secret("amqp_uri"))
+    broker.host, broker.port = "127.0.0.1", stack.ports["broker"]
     with pytest.raises(pika.exceptions.AMQPConnectionError):
         pika.BlockingConnection(broker)
     broker.ssl_options = pika.SSLOptions(ssl.create_default_context(cafile=trusted))

@@ -53,7 +53,7 @@ console.log(JSON.stringify(cases.map(([pattern, text]) => new RegExp(pattern, "u
 """
 
 
-def run(folder: Path, *command: str | Path) -> str:
+def run_tool(folder: Path, *command: str | Path) -> str:
     """Run a tool and return all that it printed. It must succeed."""
     result = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stdout + result.stderr
@@ -98,7 +98,7 @@ def clients(embedded: System, folder: Path) -> Iterator[Clients]:
     generate = (sys.executable, "-m", "openapi_python_client", "generate", "--fail-on-warning")
     for service in SERVICES:
         files = (f"--path={service}.json", f"--output-path={service}_client")
-        run(folder, *generate, "--meta=none", "--config=generator.yaml", *files)
+        run_tool(folder, *generate, "--meta=none", "--config=generator.yaml", *files)
     with pytest.MonkeyPatch.context() as patch:
         patch.syspath_prepend(folder)
         yield Clients(embedded)
@@ -118,7 +118,7 @@ def test_spectral_finds_no_error_or_warning(folder: Path) -> None:
     # The contact is whoever runs the installation.
     rules = {"extends": "spectral:oas", "rules": {"info-contact": "off"}}
     (folder / ".spectral.json").write_text(json.dumps(rules), "utf-8")
-    run(folder, NODE_TOOLS / "spectral", "lint", "--fail-severity=warn", *DOCUMENTS)
+    run_tool(folder, NODE_TOOLS / "spectral", "lint", "--fail-severity=warn", *DOCUMENTS)
 
 
 def test_patterns_mean_the_same_in_javascript(folder: Path) -> None:
@@ -128,7 +128,7 @@ def test_patterns_mean_the_same_in_javascript(folder: Path) -> None:
     samples = ("skola", "vård och omsorg", "a@b.se", "070-123 45 67", "19800102-1230", "! a@b.se !")
     cases = [(pattern, text) for pattern in patterns for text in samples]
 
-    matches = json.loads(run(folder, "node", "--eval", MATCH, json.dumps(cases)))
+    matches = json.loads(run_tool(folder, "node", "--eval", MATCH, json.dumps(cases)))
 
     assert matches == [bool(re.fullmatch(pattern, text)) for pattern, text in cases]
     member = json.loads(texts["membership"])["components"]["schemas"]["MemberRequest"]
@@ -138,13 +138,13 @@ def test_patterns_mean_the_same_in_javascript(folder: Path) -> None:
 def test_tutorial_request_compiles_with_generated_types(folder: Path) -> None:
     for service in SERVICES:
         tool = NODE_TOOLS / "openapi-typescript"
-        printed = run(folder, tool, f"{service}.json", "--output", f"{service}.ts")
+        printed = run_tool(folder, tool, f"{service}.json", "--output", f"{service}.ts")
         assert len(printed.splitlines()) == 2, f"more than its name and the result: {printed}"
     tutorial = (PROJECT / "docs" / "tutorial.md").read_text("utf-8")
     request = re.findall(r"/conversations \\.*?--data '(.*?)'", tutorial, re.DOTALL)[0]
     (folder / "caller.ts").write_text(TYPESCRIPT.replace("TUTORIAL", request), "utf-8")
     sources = [f"{name}.ts" for name in ("caller", *SERVICES)]
-    run(folder, NODE_TOOLS / "tsc", "--strict", "--noEmit", "--lib", "es5", *sources)
+    run_tool(folder, NODE_TOOLS / "tsc", "--strict", "--noEmit", "--lib", "es5", *sources)
 
 
 def test_python_client_counts_join_conversation_and_course(clients: Clients, unit: str) -> None:

@@ -31,7 +31,7 @@ VERSIONS = ("1.31", "1.37")
 """The oldest and newest Kubernetes versions that the manifests are validated against."""
 
 
-def read(folder: Path) -> Iterator[dict[str, Any]]:
+def resources_in(folder: Path) -> Iterator[dict[str, Any]]:
     """Yield each resource in the folder's kustomization, flattening `List` resources."""
     for name in yaml.safe_load((folder / "kustomization.yaml").read_text())["resources"]:
         if (folder / name).is_dir():
@@ -40,7 +40,7 @@ def read(folder: Path) -> Iterator[dict[str, Any]]:
             yield from resource["items"] if resource["kind"] == "List" else [resource]
 
 
-RESOURCES = {f"{each['kind']} {each['metadata']['name']}": each for each in read(FOLDER)}
+RESOURCES = {f"{each['kind']} {each['metadata']['name']}": each for each in resources_in(FOLDER)}
 SPECS = yaml.safe_load((FOLDER / "schemas.yaml").read_text())
 DEPLOYMENTS = {
     name: RESOURCES[f"Deployment {name}"]["spec"] for name in (*SERVICES, "webhooks", "gateway")

@@ -29,7 +29,7 @@ SUBSCRIBERS = tuple(name for name in SERVICES if name not in PUBLISHERS)
 BRANCH, YEAR = "1280", 2025
 
 
-class Site:
+class Installation:
     """An installation whose database server and virtual host the test can destroy."""
 
     def __init__(self, home: Path, broker: RabbitServer) -> None:
@@ -65,13 +65,13 @@ class Site:
 
 
 @pytest.fixture
-def site(tmp_path: Path, broker: RabbitServer) -> Iterator[Site]:
+def installation(tmp_path: Path, broker: RabbitServer) -> Iterator[Installation]:
     """An installation with its own virtual host and no services running yet."""
     with virtual_host(broker, VHOST):
-        yield Site(tmp_path, broker)
+        yield Installation(tmp_path, broker)
 
 
-def tell(system: System, conversations: int, member: str, unit: str) -> None:
+def report_and_register(system: System, conversations: int, member: str, unit: str) -> None:
     """Report conversations, register a member, and register a unit."""
     talk = {"unit": BRANCH, "arena": "door", "held_on": f"{YEAR}-05-01", "count": 1}
     join = {"id": member, "unit": BRANCH, "joined_on": f"{YEAR}-04-05", "source": "digital"}
@@ -85,7 +85,7 @@ def tell(system: System, conversations: int, member: str, unit: str) -> None:
         assert response.ok, response.text
 
 
-def boards(system: System) -> Any:
+def branch_goals(system: System) -> Any:
     """Return the test branch's goals from the metrics service."""
     return system.call("GET", "metrics", f"/goals?unit={BRANCH}&year={YEAR}").json()["goals"]
 
@@ -145,51 +145,55 @@ def as_of(moment: str, folder: Path) -> Iterator[PostgresServer]:
         server.discard()
 
 
-def live(site: Site, server: PostgresServer, folder: Path, members: list[str]) -> tuple[str, int]:
+def live(
+    installation: Installation, server: PostgresServer, folder: Path, members: list[str]
+) -> tuple[str, int]:
     """Take a base backup, then write data before and after a recovery point.
 
     Returns (recovery timestamp, unit count). The units are counted after the first write, which all
     services handle before the recovery point.
     """
-    with site.running(server) as system:
-        site.samtal("import", "units", str(ORGANISATION))
+    with installation.running(server) as system:
+        installation.samtal("import", "units", str(ORGANISATION))
         system.settle()
         server.back_up(folder / "base")
-        tell(system, 10, members[0], "kept")
+        report_and_register(system, 10, members[0], "kept")
         system.settle()
         [known] = units(system)
         # Pause the subscribers, so that the next events are unhandled at the recovery point.
         system.running["metrics"].process.send_signal(signal.SIGSTOP)
-        tell(system, 20, members[1], "unheard")
+        report_and_register(system, 20, members[1], "unheard")
         moment = server.execute("SELECT clock_timestamp()")
         system.running["metrics"].process.send_signal(signal.SIGCONT)
-        tell(system, 40, members[2], "lost")
+        report_and_register(system, 40, members[2], "lost")
         system.settle()
         assert (talked(system), units(system), owing(system)) == (70, {known + 2}, set(members))
         archive(server)
     return moment, known
 
 
-def test_backup_can_be_restored_consistently_after_broker_is_lost(site: Site) -> None:
+def test_backup_can_be_restored_consistently_after_broker_is_lost(
+    installation: Installation,
+) -> None:
     members = [str(uuid4()) for _ in range(3)]
     with folder_for("backup", None) as folder:
         folder.chmod(0o777)
         with archiving(folder) as server:
-            site.env["SAMTAL_DATABASE_URL"] = server.url_template
-            site.samtal("migrate")
-            moment, known = live(site, server, folder, members)
-        site.lose_broker()
+            installation.env["SAMTAL_DATABASE_URL"] = server.url_template
+            installation.samtal("migrate")
+            moment, known = live(installation, server, folder, members)
+        installation.lose_broker()
         with as_of(moment, folder) as server:
-            site.env["SAMTAL_DATABASE_URL"] = server.url_template
+            installation.env["SAMTAL_DATABASE_URL"] = server.url_template
             for service in SERVICES:
-                site.samtal("begin-epoch", service)
-            with site.running(server) as system:
+                installation.samtal("begin-epoch", service)
+            with installation.running(server) as system:
                 system.settle()
                 assert (talked(system), units(system)) == (30, {known + 1})
                 assert owing(system) == set(members[:2])
-                shown = boards(system)
-                site.samtal("rebuild")
-                assert boards(system) == shown
-                tell(system, 5, members[2], "lost")
+                shown = branch_goals(system)
+                installation.samtal("rebuild")
+                assert branch_goals(system) == shown
+                report_and_register(system, 5, members[2], "lost")
                 system.settle()
                 assert (talked(system), owing(system)) == (35, set(members))

@@ -79,8 +79,8 @@ class Platform:
             response = self.running[service].call("GET", service, path)
             return [] if response.status_code == 503 else [response.json()]
 
-        (found,) = eventually(answers, f"{service} answers {path}")
-        return found
+        (body,) = eventually(answers, f"{service} answers {path}")
+        return body
 
     def counts(self, expected: int) -> None:
         """Wait for all events, then assert that the conversation count is exactly `expected`."""
@@ -91,8 +91,8 @@ class Platform:
     def last_event(self) -> dict[str, Any]:
         """Return the latest event that the campaign service has published."""
         head = eventually(lambda: self._events(0)["head"], "campaign has published")
-        (found,) = self._events(head - 1)["items"]
-        return dict(found)
+        (event,) = self._events(head - 1)["items"]
+        return dict(event)
 
     def _events(self, after: int) -> Any:
         return self.get("campaign", f"/events?after={after}&limit=1")
@@ -122,10 +122,10 @@ class Platform:
 
     def stranger(self, count: int) -> bytes:
         """Return the body of a valid conversation event with a random id and feed epoch."""
-        found = self.last_event()
-        data = {**found["data"], "count": count}
+        event = self.last_event()
+        data = {**event["data"], "count": count}
         return json.dumps(
-            {**found, "id": str(uuid4()), "epoch": str(uuid4()), "position": 1, "data": data}
+            {**event, "id": str(uuid4()), "epoch": str(uuid4()), "position": 1, "data": data}
         ).encode()
 
     def join(self) -> None:

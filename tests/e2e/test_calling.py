@@ -16,7 +16,7 @@ from tests.support.calling_guide import examples
 from tests.support.process import PROJECT, eventually
 
 
-def run(command: list[str], folder: Path, env: dict[str, str]) -> str:
+def output_of(command: list[str], folder: Path, env: dict[str, str]) -> str:
     result = subprocess.run(
         command, cwd=folder, env=env, capture_output=True, text=True, timeout=100, check=False
     )
@@ -31,7 +31,7 @@ def ticker(real: System, broker: RabbitServer, tmp_path: Path) -> Iterator[dict[
     operator = {**real.running["campaign"].env, **path, "SAMTAL_BROKER_API": broker.api}
     script, output = examples("sh")
     try:
-        assert re.fullmatch(output, run(["bash", "-euc", script], tmp_path, operator))
+        assert re.fullmatch(output, output_of(["bash", "-euc", script], tmp_path, operator))
         lines = (tmp_path / "ticker.env").read_text("utf-8").splitlines()
         yield dict(line.split("=", 1) for line in lines)
     finally:
@@ -41,7 +41,7 @@ def ticker(real: System, broker: RabbitServer, tmp_path: Path) -> Iterator[dict[
 def test_guide_examples_print_documented_output(ticker: dict[str, str], tmp_path: Path) -> None:
     assert ticker["AMQP_URI"].startswith("amqp://ticker:")
     script, output = examples("python")
-    printed = run([sys.executable, "-c", script], tmp_path, ticker)
+    printed = output_of([sys.executable, "-c", script], tmp_path, ticker)
     assert re.fullmatch(output, printed), printed
 
     log = tmp_path / "log"

@@ -57,9 +57,9 @@ class Example:
     def _kept_lines(self) -> dict[str, int]:
         file = self._folder / "conversations.jsonl"
         lines = file.read_text("utf-8").splitlines() if file.exists() else []
-        found = [line for line in map(json.loads, lines) if "id" in line]
-        assert len({line["id"] for line in found}) == len(found), "one was kept twice"
-        return {line["id"]: line["count"] for line in found}
+        reports = [line for line in map(json.loads, lines) if "id" in line]
+        assert len({line["id"] for line in reports}) == len(reports), "one was kept twice"
+        return {line["id"]: line["count"] for line in reports}
 
 
 @pytest.fixture(params=list(COMMANDS))
@@ -76,9 +76,9 @@ def example(
     arguments = ["subscriber", "add", name, "--events", "campaign.conversation_logged"]
     settings = in_process.samtal(arguments, tmp_path, operator).stdout.splitlines()
     env = dict(line.split("=", 1) for line in settings)
-    found = Example(request.param, tmp_path, {"PATH": os.environ["PATH"], **env})
-    yield found
-    found.kill()
+    subscriber = Example(request.param, tmp_path, {"PATH": os.environ["PATH"], **env})
+    yield subscriber
+    subscriber.kill()
     in_process.samtal(["subscriber", "remove", name], tmp_path, operator)
 
 

@@ -94,21 +94,21 @@ class Reporter(threading.Thread):
 @contextmanager
 def reporters(running: Running) -> Iterator[list[Reporter]]:
     urls = {name: running.url(name) for name in SERVICES}
-    found = [Reporter(urls, running.token(), SEED + n) for n in range(4)]
-    for reporter in found:
+    started = [Reporter(urls, running.token(), SEED + n) for n in range(4)]
+    for reporter in started:
         reporter.start()
-    yield found
-    for reporter in found:
+    yield started
+    for reporter in started:
         reporter.stopping = True
-    for reporter in found:
+    for reporter in started:
         reporter.join(60)
         assert not reporter.is_alive()
         assert reporter.failure is None
 
 
 def goal(running: Running, key: str, unit: str) -> int:
-    found = running.call("GET", "metrics", f"/goals/{key}?unit={unit}&year=2026").json()
-    value: int = found["value"]
+    body = running.call("GET", "metrics", f"/goals/{key}?unit={unit}&year=2026").json()
+    value: int = body["value"]
     return value
 
 

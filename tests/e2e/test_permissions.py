@@ -47,7 +47,7 @@ def unbind(queue: str) -> dict[str, Any]:
     return {"queue": queue, "exchange": "campaign.events", "routing_key": LOGGED}
 
 
-class Site:
+class RestrictedSystem:
     """All services in a dedicated virtual host, each with its own broker user."""
 
     def __init__(self, home: Path, broker: RabbitServer, env: dict[str, str]) -> None:
@@ -101,63 +101,67 @@ class Site:
 
 
 @pytest.fixture(scope="module")
-def site(
+def restricted(
     tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, databases: PostgresServer
-) -> Iterator[Site]:
+) -> Iterator[RestrictedSystem]:
     home = tmp_path_factory.mktemp("permissions")
-    found = Site(home, broker, copied_for_all(databases, "permissions"))
-    found.load()
+    restricted = RestrictedSystem(home, broker, copied_for_all(databases, "permissions"))
+    restricted.load()
     try:
-        found.start(*SERVICES)
+        restricted.start(*SERVICES)
         organisation = ["import", "units", str(process.ORGANISATION)]
-        in_process.samtal(organisation, home, found.system.running["membership"].env)
-        found.system.settle()
-        yield found
+        in_process.samtal(organisation, home, restricted.system.running["membership"].env)
+        restricted.system.settle()
+        yield restricted
     finally:
-        for running in found.system.running.values():
+        for running in restricted.system.running.values():
             running.close()
         manage(broker, "DELETE", f"vhosts/{VHOST}")
 
 
-def test_reports_are_counted_when_broker_permissions_are_restricted(site: Site) -> None:
-    site.counts_one_more()
+def test_reports_are_counted_when_broker_permissions_are_restricted(
+    restricted: RestrictedSystem,
+) -> None:
+    restricted.counts_one_more()
 
 
-def test_service_recreates_deleted_queue_without_missing_events(site: Site) -> None:
-    site.delete_queue("metrics.subscription")
-    site.counts_one_more()
-    site.system.settle()
+def test_service_recreates_deleted_queue_without_missing_events(
+    restricted: RestrictedSystem,
+) -> None:
+    restricted.delete_queue("metrics.subscription")
+    restricted.counts_one_more()
+    restricted.system.settle()
 
 
-def test_queue_is_not_declared_until_exchange_exists(site: Site) -> None:
-    running = site.system.running
+def test_queue_is_not_declared_until_exchange_exists(restricted: RestrictedSystem) -> None:
+    running = restricted.system.running
     # Follow the runbook: stop all subscribers of the exchange and delete their queues.
     for name in ("campaign", "membership", "metrics"):
         assert running[name].stop() == 0
     for name in ("membership", "metrics"):
-        site.delete_queue(f"{name}.subscription")
-    operator = pika.BlockingConnection(pika.URLParameters(site.uri("samtal")))
+        restricted.delete_queue(f"{name}.subscription")
+    operator = pika.BlockingConnection(pika.URLParameters(restricted.uri("samtal")))
     operator.channel().exchange_delete("campaign.events")
-    site.start("metrics")
+    restricted.start("metrics")
     log = running["metrics"].log
     missing = "no exchange 'campaign.events'"
     eventually(lambda: missing in log.read_text(encoding="utf-8"), "metrics waits")
     with pytest.raises(ChannelClosedByBroker, match="NOT_FOUND"):
         operator.channel().queue_declare("metrics.subscription", passive=True)
     operator.close()
-    site.start("campaign", "membership")
-    site.counts_one_more()
-    site.system.settle()
+    restricted.start("campaign", "membership")
+    restricted.counts_one_more()
+    restricted.system.settle()
 
 
 @pytest.mark.parametrize("script", [f"{name}.py" for name in SUBSCRIBERS])
 def test_subscriber_with_restricted_permissions_receives_events(
-    site: Site, script: str, tmp_path: Path
+    restricted: RestrictedSystem, script: str, tmp_path: Path
 ) -> None:
-    subscriber = Subscriber(script, site.uri(script.removesuffix(".py")), tmp_path / "log")
+    subscriber = Subscriber(script, restricted.uri(script.removesuffix(".py")), tmp_path / "log")
     try:
         assert subscriber.next_line() == "ready"
-        reported = site.report()
+        reported = restricted.report()
         event = json.loads(subscriber.next_line())
     finally:
         subscriber.stop()
@@ -174,25 +178,29 @@ def test_subscriber_with_restricted_permissions_receives_events(
     assert event["position"] > 0
 
 
-def test_every_service_answers_calls_with_restricted_permissions(site: Site) -> None:
-    with stock_proxy(site.uri(CALLER), site.system.token()) as rpc:
+def test_every_service_answers_calls_with_restricted_permissions(
+    restricted: RestrictedSystem,
+) -> None:
+    with stock_proxy(restricted.uri(CALLER), restricted.system.token()) as rpc:
         for name in SERVICES:
             assert "current" in rpc[name].get_lag()
 
 
-def test_membership_collects_an_export_with_restricted_permissions(site: Site) -> None:
-    membership = site.system.running["membership"]
+def test_membership_collects_an_export_with_restricted_permissions(
+    restricted: RestrictedSystem,
+) -> None:
+    membership = restricted.system.running["membership"]
     path = f"/members/{post_member(membership)['id']}/export"
-    assert read(membership, path, site.system.token()).json()["metrics"]["posts"] == []
+    assert read(membership, path, restricted.system.token()).json()["metrics"]["posts"] == []
 
 
-def test_only_access_and_mail_reach_an_internal_method(site: Site) -> None:
+def test_only_access_and_mail_reach_an_internal_method(restricted: RestrictedSystem) -> None:
     body = {"person_ids": [str(uuid4())], "purpose": "mail"}
-    call = ("membership.internal_get_recipients", site.system.token(), {"body": body})
+    call = ("membership.internal_get_recipients", restricted.system.token(), {"body": body})
     for name in ("access", "mail"):
-        with closing(PlainCaller(site.uri(name), name)) as service:
+        with closing(PlainCaller(restricted.uri(name), name)) as service:
             assert service.call(*call)["result"]["unreachable"][0]["obstacle"] == "not_member"
-    with closing(PlainCaller(site.uri(CALLER))) as other:
+    with closing(PlainCaller(restricted.uri(CALLER))) as other:
         other.channel.confirm_delivery()
         with pytest.raises(ChannelClosedByBroker, match=r"ACCESS_REFUSED.*internal_"):
             other.call(*call)
@@ -200,11 +208,11 @@ def test_only_access_and_mail_reach_an_internal_method(site: Site) -> None:
 
 @pytest.mark.parametrize("detour", ["copy", "dead letter"])
 def test_detour_around_topic_permissions_reaches_no_internal_method(
-    site: Site, detour: str
+    restricted: RestrictedSystem, detour: str
 ) -> None:
     body = payload(body={"person_ids": [str(uuid4())], "purpose": "mail"})
-    token = site.system.token()
-    with closing(PlainCaller(site.uri(CALLER))) as caller:
+    token = restricted.system.token()
+    with closing(PlainCaller(restricted.uri(CALLER))) as caller:
         address, copy = "membership.x.internal_get_recipients", "membership.x"
         if detour == "dead letter":
             address, copy, queue = "membership.x.x", str(uuid4()), f"rpc.reply-{uuid4()}"
@@ -263,9 +271,9 @@ FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {
 
 @pytest.mark.parametrize(("user", "method", "arguments"), FORBIDDEN.values(), ids=FORBIDDEN)
 def test_broker_refuses_operations_outside_user_permissions(
-    site: Site, user: str, method: str, arguments: dict[str, Any]
+    restricted: RestrictedSystem, user: str, method: str, arguments: dict[str, Any]
 ) -> None:
-    connection = pika.BlockingConnection(pika.URLParameters(site.uri(user)))
+    connection = pika.BlockingConnection(pika.URLParameters(restricted.uri(user)))
     try:
         if arguments.get("queue") == "rpc.reply-x":
             connection.channel().queue_declare("rpc.reply-x", durable=True, auto_delete=True)

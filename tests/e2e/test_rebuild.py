@@ -27,7 +27,7 @@ YEAR = 2023
 BATCH_SIZE = 50
 
 
-def report(count: int, size: int = BATCH_SIZE) -> dict[str, Any]:
+def report_batch(count: int, size: int = BATCH_SIZE) -> dict[str, Any]:
     """Return a batch of `size` conversation reports, spread over branches and days."""
     items = [
         {
@@ -44,11 +44,11 @@ def report(count: int, size: int = BATCH_SIZE) -> dict[str, Any]:
 
 def load(system: System, batches: int) -> None:
     for _ in range(batches):
-        response = system.call("POST", "campaign", "/conversations/batch", report(2))
+        response = system.call("POST", "campaign", "/conversations/batch", report_batch(2))
         assert response.json()["created"] == BATCH_SIZE
 
 
-def join(system: System, count: int) -> None:
+def register_members(system: System, count: int) -> None:
     for number in range(count):
         body = {
             "unit": UNITS[number % len(UNITS)],
@@ -81,7 +81,7 @@ def begin(running: System | Running) -> dict[str, Any]:
     return payload
 
 
-def status(running: System | Running) -> dict[str, Any]:
+def rebuild_status(running: System | Running) -> dict[str, Any]:
     response = running.call("GET", "metrics", "/rebuild")
     assert response.status_code == 200, response.text
     payload: dict[str, Any] = response.json()
@@ -92,7 +92,7 @@ def ended(running: System | Running) -> dict[str, Any]:
     """Wait for the running rebuild to end and return its final status."""
 
     def over() -> dict[str, Any] | None:
-        payload = status(running)
+        payload = rebuild_status(running)
         return payload if payload["state"] != "running" else None
 
     payload: dict[str, Any] = eventually(over, "the rebuild ends")
@@ -129,14 +129,14 @@ def watched(system: System) -> Iterator[list[tuple[int, Any]]]:
 
 def test_rebuild_command_reproduces_same_goal_values(real: System) -> None:
     load(real, 1)
-    join(real, 5)
+    register_members(real, 5)
     real.settle()
     before, published, counted = boards(real), heads(real), counted_heads(real)
     output = in_process.operate(real.running["metrics"], "rebuild").stdout
     match = re.search(r"Rebuilt from (\d+) events\.", output)
     assert match
     assert counted <= int(match[1]) <= counted_heads(real)
-    payload = status(real)
+    payload = rebuild_status(real)
     assert (payload["state"], payload["error"]) == ("done", None)
     for source in payload["sources"]:
         assert source["position"] >= published[source["source"]]
@@ -153,8 +153,8 @@ def test_reports_sent_during_rebuild_are_counted_once(system: System) -> None:
     with watched(system) as seen:
         eventually(lambda: seen, "the board is read")
         begin(system)
-        while status(system)["state"] == "running":
-            system.call("POST", "campaign", "/conversations/batch", report(1, 5))
+        while rebuild_status(system)["state"] == "running":
+            system.call("POST", "campaign", "/conversations/batch", report_batch(1, 5))
             sent += 5
         assert ended(system)["state"] == "done"
         system.settle()
@@ -194,15 +194,17 @@ def test_counters_are_unchanged_when_rebuild_is_killed(
 ) -> None:
     system, running, ports = mortal
     load(system, 1)
-    join(system, 5)
+    register_members(system, 5)
     system.settle()
     before = boards(system)
     begun = begin(running)
-    eventually(lambda: any(s["position"] for s in status(running)["sources"]), "it has begun")
+    eventually(
+        lambda: any(s["position"] for s in rebuild_status(running)["sources"]), "it has begun"
+    )
     assert system.call("POST", "metrics", "/rebuild", {}).status_code == 409
     replayed = system.call("POST", "metrics", "/rebuild", {"id": begun["id"]})
     assert (replayed.status_code, replayed.json()["id"]) == (200, begun["id"])
-    assert status(running)["state"] == "running"
+    assert rebuild_status(running)["state"] == "running"
     running.kill()
     env = {name: value for name, value in running.env.items() if name.startswith("SAMTAL_")}
     again = fork_server.start(running.services, tmp_path, env, ports=ports)
@@ -250,7 +252,7 @@ def test_events_lost_in_restore_are_not_counted_after_rebuild(
         in_process.samtal(["begin-epoch", "campaign"], home, {})
         running = fork_server.start(SERVICES, home, ports=running.ports)
         system.running = dict.fromkeys(SERVICES, running)
-        response = system.call("POST", "campaign", "/conversations/batch", report(1))
+        response = system.call("POST", "campaign", "/conversations/batch", report_batch(1))
         assert response.json()["created"] == BATCH_SIZE
         system.settle()
         assert conversations(system) == counted + BATCH_SIZE, "none is taken for a lost one"

@@ -24,7 +24,7 @@ QUEUE = "metrics.subscription"
 QUORUM = {"x-queue-type": "quorum"}
 
 
-class Site:
+class VirtualHost:
     """A dedicated virtual host and databases for these tests."""
 
     def __init__(self, home: Path, uri: str, databases: PostgresServer) -> None:
@@ -49,38 +49,38 @@ class Site:
 
 
 @pytest.fixture(scope="module")
-def whole(
+def shared_vhost(
     tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, databases: PostgresServer
-) -> Iterator[Site]:
+) -> Iterator[VirtualHost]:
     with virtual_host(broker, "refusal") as uri:
-        site = Site(tmp_path_factory.mktemp("refusal"), uri, databases)
-        yield site
-        site.transport.close()
+        vhost = VirtualHost(tmp_path_factory.mktemp("refusal"), uri, databases)
+        yield vhost
+        vhost.transport.close()
 
 
 @pytest.fixture
-def site(whole: Site) -> Iterator[Site]:
+def vhost(shared_vhost: VirtualHost) -> Iterator[VirtualHost]:
     """The shared virtual host. Conflicting queues and exchanges are deleted after each test."""
-    yield whole
+    yield shared_vhost
     for queue in (QUEUE, f"{QUEUE}.dead"):
-        whole.channel.queue_delete(queue)
+        shared_vhost.channel.queue_delete(queue)
     for exchange in ("campaign.events", f"{QUEUE}.dead"):
-        whole.channel.exchange_delete(exchange)
+        shared_vhost.channel.exchange_delete(exchange)
 
 
-def queue_of_another_type(site: Site) -> str:
-    site.channel.queue_declare(QUEUE, durable=True, auto_delete=False)
+def queue_of_another_type(vhost: VirtualHost) -> str:
+    vhost.channel.queue_declare(QUEUE, durable=True, auto_delete=False)
     return f"queue {QUEUE} "
 
 
-def queue_with_another_limit(site: Site) -> str:
+def queue_with_another_limit(vhost: VirtualHost) -> str:
     arguments = {**QUORUM, "x-delivery-limit": 3}
-    site.channel.queue_declare(QUEUE, durable=True, auto_delete=False, arguments=arguments)
+    vhost.channel.queue_declare(QUEUE, durable=True, auto_delete=False, arguments=arguments)
     return f"queue {QUEUE} "
 
 
-def exchange_of_another_type(site: Site) -> str:
-    site.channel.exchange_declare("campaign.events", "fanout", durable=True, auto_delete=False)
+def exchange_of_another_type(vhost: VirtualHost) -> str:
+    vhost.channel.exchange_declare("campaign.events", "fanout", durable=True, auto_delete=False)
     return "exchange campaign.events "
 
 
@@ -88,32 +88,32 @@ def exchange_of_another_type(site: Site) -> str:
     "wrong", [queue_of_another_type, queue_with_another_limit, exchange_of_another_type]
 )
 def test_service_refuses_to_start_with_conflicting_queue_or_exchange(
-    site: Site, wrong: Any
+    vhost: VirtualHost, wrong: Any
 ) -> None:
-    named = wrong(site)
-    started = site.start("metrics")
+    named = wrong(vhost)
+    started = vhost.start("metrics")
     try:
         assert started.wait(process.TIMEOUT_SECONDS) == 1
     finally:
         started.kill()
         started.wait()
-    (refused,) = site.refusals()
+    (refused,) = vhost.refusals()
     assert (refused["service"], refused["level"]) == ("metrics", "error")
     assert named in refused["reason"]
     assert "delete it" in refused["reason"]
-    assert site.said()[-1] == f"samtal: {refused['reason']}"
-    assert not any("raceback" in line for line in site.said())
+    assert vhost.said()[-1] == f"samtal: {refused['reason']}"
+    assert not any("raceback" in line for line in vhost.said())
 
 
-def test_producer_refuses_exchange_of_wrong_type(site: Site) -> None:
-    exchange_of_another_type(site)
-    started = site.start("campaign")
+def test_producer_refuses_exchange_of_wrong_type(vhost: VirtualHost) -> None:
+    exchange_of_another_type(vhost)
+    started = vhost.start("campaign")
     try:
         assert started.wait(process.TIMEOUT_SECONDS) == 1
     finally:
         started.kill()
         started.wait()
-    assert site.said()[-1].startswith("samtal: The broker has another exchange campaign.events ")
+    assert vhost.said()[-1].startswith("samtal: The broker has another exchange campaign.events ")
 
 
 def is_ready(port: int) -> bool:
@@ -127,42 +127,42 @@ def is_ready(port: int) -> bool:
         return False
 
 
-def test_other_services_keep_running_when_one_refuses_to_start(site: Site) -> None:
-    queue_of_another_type(site)
+def test_other_services_keep_running_when_one_refuses_to_start(vhost: VirtualHost) -> None:
+    queue_of_another_type(vhost)
     others = [name for name in SERVICES if name != "metrics"]
-    started = site.start(*SERVICES)
+    started = vhost.start(*SERVICES)
     try:
-        eventually(site.refusals, "metrics refuses")
-        ports = site.running.ports
+        eventually(vhost.refusals, "metrics refuses")
+        ports = vhost.running.ports
         for name in others:
             eventually(partial(is_ready, ports[name]), f"{name} is ready")
         with pytest.raises(requests.ConnectionError):
             requests.get(f"http://127.0.0.1:{ports['metrics']}/health/live", timeout=5)
-        eventually(lambda: consumers(site, "rpc-campaign") == 1, "RPC of the others is answered")
-        eventually(lambda: not consumers(site, "rpc-metrics"), "RPC of metrics is not")
+        eventually(lambda: consumers(vhost, "rpc-campaign") == 1, "RPC of the others is answered")
+        eventually(lambda: not consumers(vhost, "rpc-metrics"), "RPC of metrics is not")
         started.terminate()
         assert started.wait(process.TIMEOUT_SECONDS) == 1
     finally:
         started.kill()
         started.wait()
-    assert site.said()[-1].startswith("samtal: The broker has another queue")
+    assert vhost.said()[-1].startswith("samtal: The broker has another queue")
 
 
-def test_service_starts_once_conflicting_queue_is_deleted(site: Site) -> None:
-    queue_of_another_type(site)
-    assert site.start("metrics").wait(process.TIMEOUT_SECONDS) == 1
-    site.channel.queue_delete(QUEUE)
-    running: Running = fork_server.start(["metrics"], site.home, site.env)
+def test_service_starts_once_conflicting_queue_is_deleted(vhost: VirtualHost) -> None:
+    queue_of_another_type(vhost)
+    assert vhost.start("metrics").wait(process.TIMEOUT_SECONDS) == 1
+    vhost.channel.queue_delete(QUEUE)
+    running: Running = fork_server.start(["metrics"], vhost.home, vhost.env)
     try:
-        eventually(lambda: consumers(site, QUEUE), "the queue is there, and taken from")
+        eventually(lambda: consumers(vhost, QUEUE), "the queue is there, and taken from")
         assert running.stop() == 0
     finally:
         running.close()
 
 
-def consumers(site: Site, queue: str) -> int:
+def consumers(vhost: VirtualHost, queue: str) -> int:
     """Return the number of consumers on a queue, or 0 if the queue does not exist."""
-    channel = site.transport.channel()
+    channel = vhost.transport.channel()
     try:
         return int(channel.queue_declare(queue, passive=True).consumer_count)
     except amqp.NotFound:

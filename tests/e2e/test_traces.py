@@ -44,7 +44,9 @@ class Traced:
         return [span for span in spans if span["trace"] == TRACE]
 
 
-def start(home: Path, services: list[str], env: dict[str, str], ports: Any) -> tuple[Running, Path]:
+def start_traced(
+    home: Path, services: list[str], env: dict[str, str], ports: Any
+) -> tuple[Running, Path]:
     file = home / f"{services[0]}.spans"
     script = [str(process.PROJECT / "tests/support/traced.py"), str(file)]
     return scripted.start(script, services, home, env, ports), file
@@ -54,7 +56,7 @@ def start(home: Path, services: list[str], env: dict[str, str], ports: Any) -> t
 def embedded_traced(tmp_path: Path) -> Iterator[Traced]:
     for name in SERVICES:
         copy_empty_file(name, tmp_path / f"{name}.db")
-    running, file = start(tmp_path, [*SERVICES], {}, None)
+    running, file = start_traced(tmp_path, [*SERVICES], {}, None)
     yield Traced(System(dict.fromkeys(SERVICES, running), "embedded"), [file])
     running.close()
 
@@ -69,7 +71,7 @@ def real_traced(
         env = {"SAMTAL_AMQP_URI": uri, **copied_for_all(databases, "traced")}
         traced = Traced(System({}, "real"), [])
         for names in (SERVICES[:1], SERVICES[1:]):
-            running, file = start(tmp_path, [*names], env, ports)
+            running, file = start_traced(tmp_path, [*names], env, ports)
             stack.callback(running.close)
             traced.system.running |= dict.fromkeys(names, running)
             traced.files.append(file)

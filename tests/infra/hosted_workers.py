@@ -41,7 +41,7 @@ class Client:
 
 
 @pytest.fixture
-def site(container_factory, caplog):
+def hosted(container_factory, caplog):
     """Membership and campaign with a tracer, and functions that call membership in both ways."""
     hooks = defaultdict(list)
 
@@ -87,64 +87,70 @@ def site(container_factory, caplog):
     )
 
 
-def join(site, kind, **changes):
+def join_through(hosted, kind, **changes):
     body = {"unit": "1280", "joined_on": str(clock.today()), "source": "digital"}
     body |= PEOPLE[kind] | changes
     is_http = kind == "HttpEntrypoint"
-    return site.http("POST", "/members", body) if is_http else site.rpc("join", body=body)
+    return hosted.http("POST", "/members", body) if is_http else hosted.rpc("join", body=body)
 
 
-def results(site, method):
-    traces = [each for each in site.traces() if each["stage"] == "response"]
+def results(hosted, method):
+    traces = [each for each in hosted.traces() if each["stage"] == "response"]
     return [each for each in traces if each["entrypoint_name"] == method]
 
 
-def test_tracer_sees_all_entrypoints_but_no_personal_data(site, monkeypatch):
+def test_tracer_sees_all_entrypoints_but_no_personal_data(hosted, monkeypatch):
     def fail(_session, _tree, body, *_):
         raise ValueError(f"{body.name} at {body.email}")
 
     for kind, person in PEOPLE.items():
-        member = join(site, kind)["id"]
-        assert join(site, kind, id=member, source="union")["status"] == 409
-        assert person["email"] in str(site.http("GET", f"/members/{member}"))
-        read = site.rpc("get_member", member_id=member, headers={"X-Purpose": "test"})
+        member = join_through(hosted, kind)["id"]
+        assert join_through(hosted, kind, id=member, source="union")["status"] == 409
+        assert person["email"] in str(hosted.http("GET", f"/members/{member}"))
+        read = hosted.rpc("get_member", member_id=member, headers={"X-Purpose": "test"})
         assert person["email"] in str(read)
     monkeypatch.setattr(entrypoints, "join", fail)
-    assert [join(site, kind)["status"] for kind in PEOPLE] == [500, 500]
-    eventually(lambda: results(site, "copy_units") and results(site, "close_waves"), "traced", 20)
+    assert [join_through(hosted, kind)["status"] for kind in PEOPLE] == [500, 500]
+    eventually(
+        lambda: results(hosted, "copy_units") and results(hosted, "close_waves"), "traced", 20
+    )
 
     for kind in PEOPLE:
-        joins = [each for each in results(site, "join") if each["entrypoint_type"] == kind]
+        joins = [each for each in results(hosted, "join") if each["entrypoint_type"] == kind]
         assert [each.get("exception_type") for each in joins] == [None, "Conflict", "ValueError"]
         assert joins[0]["context_data"]["caller"] == "registrar"
-    traces = [*results(site, "join"), *results(site, "copy_units"), *results(site, "close_waves")]
+    traces = [
+        *results(hosted, "join"),
+        *results(hosted, "copy_units"),
+        *results(hosted, "close_waves"),
+    ]
     assert {each["entrypoint_type"] for each in traces} == {*PEOPLE, "Subscribe", "Job"}
-    assert [site.hooks[each["call_id"]] for each in traces] == [HOOKS] * len(traces)
+    assert [hosted.hooks[each["call_id"]] for each in traces] == [HOOKS] * len(traces)
     logged = "\n".join(
-        f"{logging.Formatter().format(each)} {vars(each)}" for each in site.records()
+        f"{logging.Formatter().format(each)} {vars(each)}" for each in hosted.records()
     )
     assert "Failed to log" not in logged
     assert "calling handler for <WorkerContext [membership.join]" in logged
     for secret in (
-        site.token,
+        hosted.token,
         member,
         *(text for each in PEOPLE.values() for text in each.values()),
     ):
         assert secret not in logged
 
 
-def test_anonymous_routes_leave_no_trace(site):
+def test_anonymous_routes_leave_no_trace(hosted):
     report = {"unit": "SE", "text": "Something happened."}
-    site.http("POST", "/me/harassment-reports", report)
-    site.rpc("report_harassment", body=report)
+    hosted.http("POST", "/me/harassment-reports", report)
+    hosted.rpc("report_harassment", body=report)
     questions = ("voice_matters", "influence_local", "influence_regional", "influence_national")
     answer = {"token": "invitation", "participated": False} | dict.fromkeys(questions, 3)
-    site.http("POST", "/panel/answers", answer)
-    join(site, "HttpEntrypoint")
+    hosted.http("POST", "/panel/answers", answer)
+    join_through(hosted, "HttpEntrypoint")
 
-    methods = [call_id.split(".")[1] for call_id in site.hooks]
+    methods = [call_id.split(".")[1] for call_id in hosted.hooks]
     assert (methods.count("report_harassment"), methods.count("answer_panel")) == (2, 1)
-    traced = {each["entrypoint_name"] for each in site.traces()}
+    traced = {each["entrypoint_name"] for each in hosted.traces()}
     assert traced & {"join", "report_harassment", "answer_panel"} == {"join"}
 
 

@@ -24,7 +24,7 @@ with postgres() as database, rabbitmq() as broker:
 """
 
 
-def running(pid: int) -> bool:
+def is_alive(pid: int) -> bool:
     """Whether the process is alive. A zombie does not count."""
     stat = Path(f"/proc/{pid}/stat")
     return stat.exists() and stat.read_text().rpartition(")")[2].split()[0] not in "ZX"
@@ -43,7 +43,7 @@ def test_killed_test_process_leaves_no_servers_or_files(tmp_path: Path) -> None:
         assert holder.stdout
         pids = [int(pid) for pid in holder.stdout.readline().split()]
         assert len(pids) == 3
-        assert all(map(running, pids))
+        assert all(map(is_alive, pids))
         holder.send_signal(signal.SIGKILL)
-    wait_until(lambda: not any(map(running, pids)), timeout=30)
+    wait_until(lambda: not any(map(is_alive, pids)), timeout=30)
     wait_until(lambda: not list(temporary.iterdir()), timeout=30)

@@ -23,7 +23,7 @@ def sequence(database: Database, limit: int = 1000) -> int:
         return outbox.sequence(session, limit)
 
 
-def read(database: Database, after: int, limit: int) -> Page:
+def read_page(database: Database, after: int, limit: int) -> Page:
     return LocalFeed(database).read(after, limit)
 
 
@@ -38,7 +38,7 @@ def tables(database: Database) -> dict[str, int]:
 
 def positions_and_numbers(database: Database) -> list[tuple[int, int]]:
     pairs: list[tuple[int, int]] = []
-    while page := read(database, len(pairs), 33).entries:
+    while page := read_page(database, len(pairs), 33).entries:
         pairs += [(entry.position, decode(entry.body).data["number"]) for entry in page]
     return pairs
 

@@ -45,7 +45,7 @@ def pump_of(takes: Takes, database: Database) -> FeedReader:
     return FeedReader(takes.subscription, {"sample": LocalFeed(database)})
 
 
-def read_all(pump: FeedReader) -> None:
+def catch_up(pump: FeedReader) -> None:
     pump.run("sample", lambda: True)
     assert pump.behind() == []
 
@@ -55,7 +55,7 @@ def test_reader_yields_to_other_threads_between_batches(database: Database) -> N
     takes.subscription.add(Handler(TYPE, ThingData, lambda *_: steps.append("batch")))
     published(database, 1, 2, 3)
     with patch("infra.events.feed_reader.time", sleep=lambda _: steps.append("requests")):
-        read_all(FeedReader(takes.subscription, {"sample": LocalFeed(database)}, batch_size=2))
+        catch_up(FeedReader(takes.subscription, {"sample": LocalFeed(database)}, batch_size=2))
     assert steps == ["batch", "requests", "batch"]
 
 
@@ -64,7 +64,7 @@ def test_reader_respects_subscription_batch_size(database: Database) -> None:
     takes.subscription.batch_size = 2
     takes.subscription.add(Handler(TYPE, ThingData, lambda _, some: sizes.append(len(some))))
     published(database, 1, 2, 3, 4, 5)
-    read_all(pump_of(takes, database))
+    catch_up(pump_of(takes, database))
     assert sizes == [2, 2, 1]
 
 
@@ -75,12 +75,12 @@ def test_new_event_type_is_backfilled_without_duplicates(
     published(database, 1)
     others(database, 2)
     published(database, 3)
-    read_all(pump_of(takes, database))
+    catch_up(pump_of(takes, database))
     assert takes.taken == [1, 3]
     wants(takes, OtherHappened)
     pump = pump_of(takes, database)
     assert pump.behind() == ["sample"]
-    read_all(pump)
+    catch_up(pump)
     assert takes.taken == [1, 3, 2]
 
 
@@ -88,18 +88,18 @@ def test_unsubscribing_from_event_type_does_not_reread_feed(database: Database) 
     takes = Takes(database)
     wants(takes, OtherHappened)
     others(database, 1)
-    read_all(pump_of(takes, database))
+    catch_up(pump_of(takes, database))
     assert pump_of(Takes(database), database).behind() == []
 
 
 def test_new_event_type_is_backfilled_when_reader_is_behind(database: Database) -> None:
     takes = Takes(database)
     others(database, 1)
-    read_all(pump_of(takes, database))
+    catch_up(pump_of(takes, database))
     wants(takes, OtherHappened)
     pump = pump_of(takes, database)
     pump.fall_behind()
-    read_all(pump)
+    catch_up(pump)
     assert takes.taken == [1]
 
 
@@ -110,14 +110,14 @@ def test_lag_includes_old_events_of_newly_subscribed_type(
     others(database, 1)
     append(database, *range(GAP_WINDOW + 10))
     sequence(database, limit=5000)
-    read_all(pump_of(takes, database))
+    catch_up(pump_of(takes, database))
     feeds = {"sample": LocalFeed(database)}
     assert LagReport(takes.subscription, feeds).report().current
     wants(takes, OtherHappened)
     report = LagReport(takes.subscription, feeds).report()
     assert not report.current
     assert report.sources[0].behind_events > 0
-    read_all(pump_of(takes, database))
+    catch_up(pump_of(takes, database))
     assert LagReport(takes.subscription, feeds).report().current
     assert takes.taken[-1] == 1
 
@@ -151,7 +151,7 @@ def test_large_lag_is_estimated_from_all_remaining_events(
     monkeypatch.setattr(lag_report, "BATCH_SIZE", 2)
     monkeypatch.setattr(lag_report, "MAX_MISSING", 2)
     takes = Takes(database)
-    read_all(pump_of(takes, database))
+    catch_up(pump_of(takes, database))
     published(database, *range(5))
     others(database, 6, 7)
     report = LagReport(takes.subscription, {"sample": LocalFeed(database)}).report()

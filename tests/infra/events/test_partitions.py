@@ -17,7 +17,7 @@ from tests.infra.events.feeds import (
     append,
     in_threads,
     positions_and_numbers,
-    read,
+    read_page,
     sequence,
     tables,
 )
@@ -40,7 +40,12 @@ def test_feed_is_read_in_order_across_partitions(database: Database) -> None:
         append(database, *numbers[start : start + 30])
         assert sequence(database) == 30
     assert positions_and_numbers(database) == [(number, number) for number in numbers]
-    assert [entry.position for entry in read(database, SIZE - 2, 4).entries] == [39, 40, 41, 42]
+    assert [entry.position for entry in read_page(database, SIZE - 2, 4).entries] == [
+        39,
+        40,
+        41,
+        42,
+    ]
 
 
 @on_postgresql
@@ -117,7 +122,7 @@ def test_creating_partition_does_not_block_readers_or_writers(
         with database.transaction() as session:
             session.execute(text("SET LOCAL lock_timeout = '1s'"))
             outbox.sequence(session)
-            assert read(database, 0, 10).head == 1, "the partitions are not committed yet"
+            assert read_page(database, 0, 10).head == 1, "the partitions are not committed yet"
             append(database, 102)
         assert len(feed_table.read(reader, 0, 200).entries) == 101
 

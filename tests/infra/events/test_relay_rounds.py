@@ -49,7 +49,7 @@ def quiet(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]
     made.close()
 
 
-def run(database: Database, *outcomes: Exception | None) -> list[float]:
+def waits_after(database: Database, *outcomes: Exception | None) -> list[float]:
     """Run one relay iteration per outcome, and return the wait times in seconds.
 
     Each outcome is either an exception that the fake publisher raises, or None for success.
@@ -73,7 +73,7 @@ def test_backoff_grows_until_publishing_succeeds(
 ) -> None:
     failure = ConnectionError("away")
     with capture_logs() as logs:
-        waits = run(quiet, failure, failure, failure, failure, None, failure)
+        waits = waits_after(quiet, failure, failure, failure, failure, None, failure)
     assert waits == [1000, 2000, 3000, 3000, 9000, 1000]
     # Each outage is logged once when it begins and once when it ends.
     assert [line["event"] for line in logs] == ["outage_started", "outage_ended"] * 2
@@ -104,7 +104,7 @@ def test_relay_without_publisher_still_assigns_feed_positions(quiet: Database) -
 
 def test_conflicting_exchange_declaration_stops_the_relay(quiet: Database) -> None:
     with pytest.raises(DeclarationConflict):
-        run(quiet, DeclarationConflict("exchange", "events", "type"))
+        waits_after(quiet, DeclarationConflict("exchange", "events", "type"))
 
 
 def test_positions_are_assigned_while_broker_is_down(
@@ -112,7 +112,7 @@ def test_positions_are_assigned_while_broker_is_down(
 ) -> None:
     with quiet.transaction() as session:
         outbox.append(session, ThingHappened(1))
-    run(quiet, ConnectionError("away"))
+    waits_after(quiet, ConnectionError("away"))
     with quiet.read_only() as session:
         assert feed_table.read(session, 0, 10).head == 1
 

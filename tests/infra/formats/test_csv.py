@@ -11,7 +11,7 @@ import pytest
 from infra.formats.csv import lines
 
 
-def read(rows: list[list[Any]], delimiter: str = ",") -> list[list[str]]:
+def round_trip(rows: list[list[Any]], delimiter: str = ",") -> list[list[str]]:
     return list(csv.reader(io.StringIO(lines(rows).decode(), newline=""), delimiter=delimiter))
 
 
@@ -20,7 +20,7 @@ def test_cell_values_survive_a_round_trip() -> None:
     instant = datetime(2026, 1, 2, 3, 4, 5, tzinfo=UTC)
     row = [text, None, 12, date(2026, 1, 2), instant, ["skola", "vård"], []]
     expected = [text, "", "12", "2026-01-02", "2026-01-02T03:04:05.000000Z", "skola|vård", ""]
-    assert read([row]) == [expected]
+    assert round_trip([row]) == [expected]
 
 
 @pytest.mark.parametrize("separator", [",", ";", "\t"])
@@ -47,7 +47,7 @@ def test_cell_values_survive_a_round_trip() -> None:
     ],
 )
 def test_formulas_are_escaped_regardless_of_separator(text: str, separator: str) -> None:
-    for cell in read([["ett", text, 3]], separator)[0]:
+    for cell in round_trip([["ett", text, 3]], separator)[0]:
         assert not cell.strip().startswith(tuple("=+-@＝＋－＠"))
 
 
@@ -55,7 +55,7 @@ def test_formulas_are_escaped_regardless_of_separator(text: str, separator: str)
     "text", ["volontär-1280-17", "1+1=2", "a@torget", "Ängs-vägen", "Malmö - Lund"]
 )
 def test_harmless_text_is_not_escaped(text: str) -> None:
-    assert read([[text]]) == [[text]]
+    assert round_trip([[text]]) == [[text]]
 
 
 def test_cell_with_many_separators_is_written_quickly() -> None:

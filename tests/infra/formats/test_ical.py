@@ -31,7 +31,7 @@ WINDOW = Occasion(
 )
 
 
-def read(text: bytes) -> tuple[Calendar, list[Event]]:
+def parse_calendar(text: bytes) -> tuple[Calendar, list[Event]]:
     """Parse the text, and return the calendar and its events."""
     calendar = Calendar.from_ical(text)
     return calendar, calendar.events
@@ -43,7 +43,7 @@ def plain(event: Event, name: str) -> Any:
 
 
 def test_rendered_calendar_survives_a_round_trip() -> None:
-    calendar, (meeting, window) = read(render("1280", "Malmö", TODAY, (MEETING, WINDOW)))
+    calendar, (meeting, window) = parse_calendar(render("1280", "Malmö", TODAY, (MEETING, WINDOW)))
 
     assert (str(calendar["VERSION"]), calendar.calendar_name) == ("2.0", "Malmö")
     assert calendar.refresh_interval == timedelta(hours=4)
@@ -62,7 +62,7 @@ def test_rendered_calendar_survives_a_round_trip() -> None:
 
 def test_first_day_of_summer_time_has_23_hours() -> None:
     text = render("1280", "Malmö", TODAY, (MEETING,))
-    _, (meeting,) = read(text)
+    _, (meeting,) = parse_calendar(text)
     starts, ends = plain(meeting, "DTSTART"), plain(meeting, "DTEND")
 
     assert b"DTSTART;TZID=Europe/Stockholm:20270327T180000\r\n" in text
@@ -71,7 +71,7 @@ def test_first_day_of_summer_time_has_23_hours() -> None:
 
 
 def test_vtimezone_matches_the_time_zone_database() -> None:
-    calendar, _ = read(render("1280", "Malmö", TODAY, ()))
+    calendar, _ = parse_calendar(render("1280", "Malmö", TODAY, ()))
     (zone,) = calendar.walk("VTIMEZONE")
     assert isinstance(zone, Timezone)
     told = zone.to_tz(lookup_tzid=False)
@@ -92,7 +92,7 @@ def test_long_lines_are_folded_at_75_bytes() -> None:
     assert text.endswith(b"END:VCALENDAR\r\n")
     assert max(len(line) for line in text.split(b"\r\n")) <= 75
     assert text.count(b"\n") == text.count(b"\r\n")
-    assert str(read(text)[1][0]["SUMMARY"]) == "Å" * 200
+    assert str(parse_calendar(text)[1][0]["SUMMARY"]) == "Å" * 200
 
 
 def test_rendering_is_deterministic() -> None:
@@ -104,7 +104,7 @@ def test_rendering_is_deterministic() -> None:
 
 def test_title_cannot_inject_calendar_properties() -> None:
     evil = MEETING._replace(title="Möte\r\nATTENDEE:mailto:x\r\nEND:VEVENT", about="a\nb\rc")
-    _, (meeting,) = read(render("1280", "Malmö", TODAY, (evil,)))
+    _, (meeting,) = parse_calendar(render("1280", "Malmö", TODAY, (evil,)))
 
     assert "ATTENDEE" not in meeting
     assert "ATTENDEE" in str(meeting["SUMMARY"])
@@ -116,6 +116,6 @@ def test_every_kind_of_line_break_is_escaped(end: str) -> None:
     written = render("1280", text, TODAY, (MEETING._replace(title=text, about=text, place=text),))
 
     assert not [line for line in written.decode().splitlines() if line.startswith("ATTENDEE")]
-    calendar, (meeting,) = read(written)
+    calendar, (meeting,) = parse_calendar(written)
     assert calendar.calendar_name == "Möte ATTENDEE:mailto:x"
     assert str(meeting["SUMMARY"]) == "Möte\nATTENDEE:mailto:x"

@@ -35,7 +35,7 @@ def alone(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     running.close()
 
 
-def report(running: Running, unit: str = "1280") -> bytes:
+def raw_report(running: Running, unit: str = "1280") -> bytes:
     """Return the raw bytes of an HTTP request that logs a conversation."""
     conversation = {"id": str(uuid4()), "unit": unit, "arena": "door", "held_on": "2026-05-04"}
     body = json.dumps(conversation).encode()
@@ -81,7 +81,7 @@ def test_requests_above_limit_are_rejected_immediately_with_503(
         closing(psycopg2.connect(databases.url("campaign"))) as holding,
     ):
         holding.cursor().execute("LOCK TABLE conversation")
-        with crowd(url, admission.MAX_REQUESTS + EXCESS, report(campaign)) as clients:
+        with crowd(url, admission.MAX_REQUESTS + EXCESS, raw_report(campaign)) as clients:
             refused = eventually(lambda: answered(clients), "requests are refused")
             assert requests.get(f"{url}/health/live", timeout=90).ok
             holding.rollback()
@@ -99,7 +99,7 @@ def test_requests_above_limit_are_rejected_immediately_with_503(
 
 @pytest.mark.parametrize("sent", [0, 1, 40, -5])
 def test_thousand_slow_clients_do_not_delay_others(alone: Running, sent: int) -> None:
-    with crowd(alone.url("campaign"), 1000, report(alone)[:sent]) as clients:
+    with crowd(alone.url("campaign"), 1000, raw_report(alone)[:sent]) as clients:
         times = []
         for _ in range(20):
             assert drip(clients[:50], b"") == 0
@@ -111,7 +111,7 @@ def test_thousand_slow_clients_do_not_delay_others(alone: Running, sent: int) ->
 
 @pytest.mark.parametrize("is_json", [False, True])
 def test_truncated_body_returns_400(alone: Running, is_json: bool) -> None:
-    whole = report(alone)
+    whole = raw_report(alone)
     with connect(alone.url("campaign")) as client:
         client.sendall(whole.replace(b"Length: ", b"Length: 1") if is_json else whole[:-5])
         client.shutdown(socket.SHUT_WR)
@@ -120,8 +120,8 @@ def test_truncated_body_returns_400(alone: Running, is_json: bool) -> None:
 
 
 def batch_of_reports() -> dict[str, object]:
-    report = {"unit": "1280", "arena": "door", "held_on": "2026-05-04"}
-    return {"items": [{"id": str(uuid4()), **report} for _ in range(100)]}
+    raw_report = {"unit": "1280", "arena": "door", "held_on": "2026-05-04"}
+    return {"items": [{"id": str(uuid4()), **raw_report} for _ in range(100)]}
 
 
 @pytest.mark.parametrize("system", ["real"], indirect=True)

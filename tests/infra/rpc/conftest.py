@@ -23,7 +23,7 @@ VHOST = "calls"
 
 
 @dataclass
-class Site:
+class Callee:
     """Membership, which reaches the broker through `proxy`."""
 
     home: Path
@@ -49,9 +49,9 @@ class Site:
 
 
 @pytest.fixture(scope="package")
-def site(
+def callee(
     tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, databases: PostgresServer
-) -> Iterator[Site]:
+) -> Iterator[Callee]:
     passwords = {name: f"of {name}" for name in ("membership", "access", "ombud")}
     allowed = [user for user in [*own_users(), users.caller("ombud")] if user.name in passwords]
     definitions = users.definitions(VHOST, allowed, passwords)
@@ -59,7 +59,7 @@ def site(
     home, env = tmp_path_factory.mktemp("calls"), own_databases(databases, "calls")
     migrate(home, {**env, "SAMTAL_AMQP_URI": broker.uri})
     with closing(Network()) as network:
-        found = Site(home, env, broker, network, network.proxy(broker.nodes[0].port))
+        found = Callee(home, env, broker, network, network.proxy(broker.nodes[0].port))
         found.start()
         try:
             organisation = ["import", "units", str(process.ORGANISATION)]
@@ -73,11 +73,11 @@ def site(
 
 
 @pytest.fixture
-def token(site: Site) -> str:
-    return site.membership.token()
+def token(callee: Callee) -> str:
+    return callee.membership.token()
 
 
 @pytest.fixture
-def plain(site: Site) -> Iterator[PlainCaller]:
-    with closing(PlainCaller(site.uri("ombud"))) as caller:
+def plain(callee: Callee) -> Iterator[PlainCaller]:
+    with closing(PlainCaller(callee.uri("ombud"))) as caller:
         yield caller

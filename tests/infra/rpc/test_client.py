@@ -13,7 +13,7 @@ import requests
 from infra.config import SERVICES
 from infra.rabbitmq.connections import MAX_IDLE, ChannelPool
 from tests.chaos.proxy import Proxy
-from tests.infra.rpc.conftest import VHOST, Site
+from tests.infra.rpc.conftest import VHOST, Callee
 from tests.infra.rpc.test_entrypoint import joining
 from tests.servers import free_ports
 from tests.support import fork_server, process
@@ -40,14 +40,14 @@ def started(home: Path, services: list[str], env: Mapping[str, str]) -> Iterator
 
 
 @pytest.fixture(scope="module")
-def proxy(site: Site) -> Proxy:
-    return site.network.proxy(site.broker.nodes[0].port)
+def proxy(callee: Callee) -> Proxy:
+    return callee.network.proxy(callee.broker.nodes[0].port)
 
 
 @pytest.fixture(scope="module")
-def by_broker(site: Site, proxy: Proxy) -> Iterator[Running]:
-    env = {**site.env, "SAMTAL_AMQP_URI": site.uri("access", proxy)}
-    with started(site.home, ["access"], env) as running:
+def by_broker(callee: Callee, proxy: Proxy) -> Iterator[Running]:
+    env = {**callee.env, "SAMTAL_AMQP_URI": callee.uri("access", proxy)}
+    with started(callee.home, ["access"], env) as running:
         yield running
 
 
@@ -112,14 +112,14 @@ def test_service_that_never_ran_is_unavailable(access: Running) -> None:
 
 
 @pytest.mark.long
-def test_call_to_absent_service_fails_and_never_runs(site: Site, by_broker: Running) -> None:
-    site.proxy.cut()
+def test_call_to_absent_service_fails_and_never_runs(callee: Callee, by_broker: Running) -> None:
+    callee.proxy.cut()
     try:
-        eventually(lambda: "rpc-membership\t0" in queues(site, "consumers"), "membership is away")
+        eventually(lambda: "rpc-membership\t0" in queues(callee, "consumers"), "membership is away")
         assert fails_in_time(by_broker)
-        eventually(lambda: "rpc-membership\t0" in queues(site, "messages"), "the call expires")
+        eventually(lambda: "rpc-membership\t0" in queues(callee, "messages"), "the call expires")
     finally:
-        site.proxy.heal()
+        callee.proxy.heal()
     eventually(lambda: "result" in get_unit(by_broker), "membership is back")
 
 
@@ -145,13 +145,13 @@ def test_connections_lost_while_idle_fail_no_call(by_broker: Running, proxy: Pro
 
 
 @pytest.mark.long
-def test_calls_leave_no_queue(site: Site, by_broker: Running) -> None:
+def test_calls_leave_no_queue(callee: Callee, by_broker: Running) -> None:
     assert all("result" in get_unit(by_broker) for _ in range(3))
-    eventually(lambda: "rpc.reply-access" not in queues(site, "messages"), "the queues are gone")
+    eventually(lambda: "rpc.reply-access" not in queues(callee, "messages"), "the queues are gone")
 
 
-def test_pool_keeps_few_connections_after_a_burst(site: Site) -> None:
-    with closing(ChannelPool(site.uri("access"))) as pool:
+def test_pool_keeps_few_connections_after_a_burst(callee: Callee) -> None:
+    with closing(ChannelPool(callee.uri("access"))) as pool:
         with ExitStack() as burst:
             used = [burst.enter_context(pool.borrow()).connection for _ in range(MAX_IDLE + 4)]
         assert sum(bool(each.connected) for each in used) == MAX_IDLE
@@ -159,5 +159,5 @@ def test_pool_keeps_few_connections_after_a_burst(site: Site) -> None:
             assert channel.connection in used
 
 
-def queues(site: Site, column: str) -> str:
-    return site.broker.ctl("list_queues", "-p", VHOST, "name", column)
+def queues(callee: Callee, column: str) -> str:
+    return callee.broker.ctl("list_queues", "-p", VHOST, "name", column)

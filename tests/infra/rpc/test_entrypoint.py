@@ -10,15 +10,15 @@ import pytest
 from nameko.exceptions import IncorrectSignature, MethodNotFound, RemoteError
 
 from infra.security.caller import Person
-from tests.infra.rpc.conftest import Site
+from tests.infra.rpc.conftest import Callee
 from tests.support.rpc import stock_proxy
 
 NAME = "Signe Hemlig"
 
 
 @pytest.fixture
-def membership(site: Site, token: str) -> Iterator[Any]:
-    with stock_proxy(site.uri("ombud"), token) as rpc:
+def membership(callee: Callee, token: str) -> Iterator[Any]:
+    with stock_proxy(callee.uri("ombud"), token) as rpc:
         yield rpc.membership
 
 
@@ -34,21 +34,21 @@ def refusal(method: Any, **arguments: Any) -> RemoteError:
     return error
 
 
-def test_join_is_replayed_by_id_on_both_ways(site: Site, membership: Any) -> None:
+def test_join_is_replayed_by_id_on_both_ways(callee: Callee, membership: Any) -> None:
     body = joining()
     member = membership.join(body=body)
     assert member["id"] == body["id"]
     assert membership.join(body=body) == member
-    over_http = site.membership.call("POST", "membership", "/members", body)
+    over_http = callee.membership.call("POST", "membership", "/members", body)
     assert (over_http.status_code, over_http.json()) == (200, member)
     assert refusal(membership.join, body={**body, "source": "union"}).exc_type == "Conflict"
 
 
-def test_only_the_first_sender_gets_a_replay(site: Site, membership: Any) -> None:
+def test_only_the_first_sender_gets_a_replay(callee: Callee, membership: Any) -> None:
     body = joining()
-    member = site.membership.call("POST", "membership", "/members", body).json()
+    member = callee.membership.call("POST", "membership", "/members", body).json()
     assert membership.join(body=body) == member
-    with stock_proxy(site.uri("ombud"), site.membership.token(subject="other")) as rpc:
+    with stock_proxy(callee.uri("ombud"), callee.membership.token(subject="other")) as rpc:
         assert refusal(rpc.membership.join, body=body).exc_type == "Conflict"
 
 
@@ -90,13 +90,13 @@ def test_query_takes_numbers_and_pages_by_cursor(membership: Any) -> None:
     ],
 )
 def test_error_keeps_its_type_and_names_the_field(
-    site: Site, membership: Any, method: str, arguments: dict[str, Any], kind: str, text: str
+    callee: Callee, membership: Any, method: str, arguments: dict[str, Any], kind: str, text: str
 ) -> None:
     error = refusal(getattr(membership, method), **arguments)
     assert (error.exc_type, text in error.value) == (kind, True), error
-    line = site.logged("call_answered")[-1]
+    line = callee.logged("call_answered")[-1]
     assert (line["method"], line["error"], line["caller"]) == (method, kind, "test")
-    assert NAME not in error.value + site.membership.log.read_text(encoding="utf-8")
+    assert NAME not in error.value + callee.membership.log.read_text(encoding="utf-8")
 
 
 def test_error_shows_only_the_type_that_http_shows(membership: Any) -> None:
@@ -114,22 +114,22 @@ def test_wrong_arguments_and_methods_raise_errors_of_nameko(membership: Any) -> 
         membership.check_live()
 
 
-def test_call_without_token_is_told_where_it_goes(site: Site) -> None:
-    with stock_proxy(site.uri("ombud"), None) as rpc:
+def test_call_without_token_is_told_where_it_goes(callee: Callee) -> None:
+    with stock_proxy(callee.uri("ombud"), None) as rpc:
         error = refusal(rpc.membership.join, body=joining())
     assert (error.exc_type, "auth_token" in error.value) == ("Unauthorized", True)
-    assert site.logged("call_answered")[-1]["error"] == "Unauthorized"
+    assert callee.logged("call_answered")[-1]["error"] == "Unauthorized"
 
 
-def test_anonymous_method_leaves_no_log_line(site: Site, membership: Any) -> None:
+def test_anonymous_method_leaves_no_log_line(callee: Callee, membership: Any) -> None:
     contacts = {"members": [membership.join(body=joining())["id"] for _ in range(2)]}
-    site.membership.call("PUT", "membership", "/units/skane/harassment-contacts", contacts)
-    before = site.logged("call_answered")
+    callee.membership.call("PUT", "membership", "/units/skane/harassment-contacts", contacts)
+    before = callee.logged("call_answered")
     reporter = contacts["members"][0]
-    token = site.membership.token(
+    token = callee.membership.token(
         "me", "", subject=reporter, person=Person(UUID(reporter), uuid4())
     )
-    with stock_proxy(site.uri("ombud"), token) as rpc:
+    with stock_proxy(callee.uri("ombud"), token) as rpc:
         assert rpc.membership.report_harassment(body={"unit": "skane", "text": "Det hände i går."})
         assert refusal(rpc.membership.report_harassment, body={}).exc_type == "Invalid"
-    assert site.logged("call_answered") == before
+    assert callee.logged("call_answered") == before

@@ -10,7 +10,7 @@ import pika
 import psycopg2
 import pytest
 
-from tests.infra.rpc.conftest import Site
+from tests.infra.rpc.conftest import Callee
 from tests.infra.rpc.test_entrypoint import NAME, joining
 from tests.servers import PostgresServer
 from tests.support.process import eventually
@@ -39,12 +39,12 @@ def is_answered(plain: PlainCaller, token: str) -> bool:
     ids=range(8),
 )
 def test_bad_body_gets_an_error_and_a_log_line(
-    site: Site, plain: PlainCaller, token: str, body: bytes, kind: str
+    callee: Callee, plain: PlainCaller, token: str, body: bytes, kind: str
 ) -> None:
     plain.send("membership.join_batch", body, headers={"nameko.auth_token": token})
     error = plain.reply()["error"]
-    assert error["exc_type"] == site.logged("call_answered")[-1]["error"] == kind
-    assert NAME not in str(error) + site.membership.log.read_text(encoding="utf-8")
+    assert error["exc_type"] == callee.logged("call_answered")[-1]["error"] == kind
+    assert NAME not in str(error) + callee.membership.log.read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("value", [5, None, b"\xff", "\n" * 300, [5, [""]], {"a": 1}], ids=repr)
@@ -85,7 +85,7 @@ def nested(depth: int) -> bytes:
 
 @pytest.mark.long
 def test_unreadable_calls_are_dropped_and_others_answered(
-    site: Site, plain: PlainCaller, token: str
+    callee: Callee, plain: PlainCaller, token: str
 ) -> None:
     times = [b"T" + struct.pack(">Q", seconds) for seconds in (2**40, 2**62, 2**64 - 1)]
     for value in (*times, nested(5000)):
@@ -102,55 +102,55 @@ def test_unreadable_calls_are_dropped_and_others_answered(
         assert is_answered(plain, token)
     plain.send(b"membership.\xff", MALMO, reply_to="nobody")
     assert is_answered(plain, token)
-    assert site.logged("call_dropped")
-    assert_nothing_is_left(site)
+    assert callee.logged("call_dropped")
+    assert_nothing_is_left(callee)
 
 
 @pytest.mark.long
 def test_reply_that_the_broker_refuses_is_given_up(
-    site: Site, plain: PlainCaller, token: str
+    callee: Callee, plain: PlainCaller, token: str
 ) -> None:
     key, full = str(uuid4()), {"x-max-length": 0, "x-overflow": "reject-publish"}
     plain.channel.queue_declare(f"rpc.reply-{key}", exclusive=True, arguments=full)
     plain.channel.queue_bind(f"rpc.reply-{key}", EXCHANGE, key)
     plain.send(GET_UNIT, MALMO, reply_to=key)
     assert is_answered(plain, token)
-    assert_nothing_is_left(site)
+    assert_nothing_is_left(callee)
 
 
-def assert_nothing_is_left(site: Site) -> None:
+def assert_nothing_is_left(callee: Callee) -> None:
     def is_empty() -> bool:
-        counts = site.broker.ctl("list_queues", "-p", "calls", "name", "messages")
+        counts = callee.broker.ctl("list_queues", "-p", "calls", "name", "messages")
         return "rpc-membership\t0" in counts
 
     eventually(is_empty, "every call is acknowledged", 30)
-    assert site.logged("service_died") == []
+    assert callee.logged("service_died") == []
 
 
 @pytest.mark.long
 def test_calls_are_answered_again_after_an_outage(
-    site: Site, plain: PlainCaller, token: str
+    callee: Callee, plain: PlainCaller, token: str
 ) -> None:
     assert is_answered(plain, token)
 
     def broker_outages() -> int:
-        return sum(line["down"] == "broker" for line in site.logged("outage_started"))
+        return sum(line["down"] == "broker" for line in callee.logged("outage_started"))
 
     before = broker_outages()
-    site.proxy.cut()
+    callee.proxy.cut()
     eventually(lambda: broker_outages() > before, "membership notices")
     plain.send(GET_UNIT, MALMO, headers={"nameko.auth_token": token})
-    site.proxy.heal()
+    callee.proxy.heal()
     assert plain.reply()["result"]["code"] == "1280"
     assert broker_outages() == before + 1
 
 
 @pytest.mark.long
 def test_stop_answers_the_calls_in_progress(
-    site: Site, plain: PlainCaller, token: str, databases: PostgresServer
+    callee: Callee, plain: PlainCaller, token: str, databases: PostgresServer
 ) -> None:
     def queue() -> Any:
-        with pika.BlockingConnection(pika.URLParameters(site.uri("membership"))) as connection:
+        with pika.BlockingConnection(pika.URLParameters(callee.uri("membership"))) as connection:
             return connection.channel().queue_declare("rpc-membership", passive=True).method
 
     body = joining()
@@ -158,12 +158,12 @@ def test_stop_answers_the_calls_in_progress(
         holding.cursor().execute("LOCK TABLE member")
         plain.send("membership.join", payload(body=body), headers={"nameko.auth_token": token})
         eventually(lambda: databases.execute(WAITING, database="calls_membership") != "0", "waits")
-        site.membership.process.send_signal(signal.SIGTERM)
+        callee.membership.process.send_signal(signal.SIGTERM)
         eventually(lambda: queue().consumer_count == 0, "new calls go to other replicas")
     try:
         assert plain.reply()["result"]["id"] == body["id"]
-        assert site.membership.process.wait(60) == 0
+        assert callee.membership.process.wait(60) == 0
         assert queue().message_count == 0
     finally:
-        site.membership.close()
-        site.start()
+        callee.membership.close()
+        callee.start()

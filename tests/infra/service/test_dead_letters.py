@@ -27,7 +27,7 @@ WRONG = {"unit": UNIT, "held_on": "2026-03-03", "count": "many"}
 
 
 @dataclass
-class Site:
+class PoisonedSystem:
     """A running system, with helpers that create and inspect dead letters."""
 
     system: System
@@ -67,18 +67,18 @@ class Site:
 
 
 @pytest.fixture(scope="module")
-def own(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+def own(tmp_path_factory: pytest.TempPathFactory) -> Iterator[PoisonedSystem]:
     """A dedicated embedded instance, because these tests put invalid events in its feed."""
     home = tmp_path_factory.mktemp("poisoned")
     running = fork_server.start(SERVICES, home)
     system = System(dict.fromkeys(SERVICES, running), "embedded")
     closed = partial(poison.closed_table_of_sqlite, home, UNIT)
-    yield Site(system, partial(poison.into_outbox, home), closed)
+    yield PoisonedSystem(system, partial(poison.into_outbox, home), closed)
     system.running["metrics"].close()
 
 
 @pytest.fixture
-def shared(real: System, broker: RabbitServer, databases: PostgresServer) -> Site:
+def shared(real: System, broker: RabbitServer, databases: PostgresServer) -> PoisonedSystem:
     """The shared system on RabbitMQ and PostgreSQL.
 
     Invalid events are published directly to the broker. This keeps them out of the event feed,
@@ -89,69 +89,71 @@ def shared(real: System, broker: RabbitServer, databases: PostgresServer) -> Sit
         body = json.dumps({**event, "position": 2**40, "epoch": "none"}).encode()
         poison.onto_exchange(broker.uri, body)
 
-    return Site(real, offer, partial(poison.closed_table_of_postgresql, databases, UNIT))
+    return PoisonedSystem(real, offer, partial(poison.closed_table_of_postgresql, databases, UNIT))
 
 
 @pytest.fixture(params=["own", pytest.param("shared", id="real")])
-def site(request: pytest.FixtureRequest) -> Iterator[Site]:
+def poisoned(request: pytest.FixtureRequest) -> Iterator[PoisonedSystem]:
     """Runs the test in each mode, and discards all dead letters afterwards."""
-    result: Site = request.getfixturevalue(request.param)
+    result: PoisonedSystem = request.getfixturevalue(request.param)
     yield result
     result.call("POST", "/discard", {"all": True})
 
 
 def test_failed_event_is_counted_once_after_successful_retry(
-    site: Site,
+    poisoned: PoisonedSystem,
 ) -> None:
-    before = site.conversations()
-    with site.closed():
-        site.report()
-        letter = site.kept()
+    before = poisoned.conversations()
+    with poisoned.closed():
+        poisoned.report()
+        letter = poisoned.kept()
         assert letter["type"] == LOGGED
         assert letter["subscription"] == "metrics"
         assert "called from services.metrics." in letter["error"]
         assert poison.CLOSED not in letter["error"]
-        assert site.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
-        again = site.kept()
+        assert poisoned.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
+        again = poisoned.kept()
         assert again["attempts"] > letter["attempts"]
         assert again["first_failed_at"] == letter["first_failed_at"] < again["failed_at"]
-        assert "Traceback" not in str(site.shown(letter))
-    assert site.conversations() == before
+        assert "Traceback" not in str(poisoned.shown(letter))
+    assert poisoned.conversations() == before
     for _ in range(3):
-        assert site.call("POST", "/retry", {"type": LOGGED}).status_code == 200
-        assert site.letters() == []
-        assert site.conversations() == before + 3
-    assert site.call("POST", "/retry", {"all": True}).json() == {"retried": 0}
-    assert site.call("GET", f"/{letter['id']}").status_code == 404
+        assert poisoned.call("POST", "/retry", {"type": LOGGED}).status_code == 200
+        assert poisoned.letters() == []
+        assert poisoned.conversations() == before + 3
+    assert poisoned.call("POST", "/retry", {"all": True}).json() == {"retried": 0}
+    assert poisoned.call("GET", f"/{letter['id']}").status_code == 404
 
 
-def test_invalid_event_stays_a_dead_letter_until_discarded(site: Site) -> None:
+def test_invalid_event_stays_a_dead_letter_until_discarded(poisoned: PoisonedSystem) -> None:
     event = poison.event(**WRONG)
-    site.offer(event)
-    letter = site.kept()
+    poisoned.offer(event)
+    letter = poisoned.kept()
     assert letter["set_aside"]
     assert letter["retry_at"] is None
     assert (letter["type"], letter["attempts"]) == (LOGGED, 1)
-    assert site.letters("?set_aside=true&type=" + LOGGED) == [letter]
-    assert site.letters("?set_aside=false") == site.letters("?type=campaign.nothing.v1") == []
-    shown = site.shown(letter)
+    assert poisoned.letters("?set_aside=true&type=" + LOGGED) == [letter]
+    assert (
+        poisoned.letters("?set_aside=false") == poisoned.letters("?type=campaign.nothing.v1") == []
+    )
+    shown = poisoned.shown(letter)
     assert not shown["body_is_base64"]
     assert json.loads(shown["body"])["data"] == WRONG
-    freshness = site.system.call("GET", "metrics", "/freshness").json()
+    freshness = poisoned.system.call("GET", "metrics", "/freshness").json()
     assert (freshness["kept"], freshness["set_aside"]) == (1, 1)
-    assert site.call("POST", "/retry", {"all": True}).json() == {"retried": 1}
-    assert (site.kept()["attempts"], site.kept()["set_aside"]) == (2, True)
+    assert poisoned.call("POST", "/retry", {"all": True}).json() == {"retried": 1}
+    assert (poisoned.kept()["attempts"], poisoned.kept()["set_aside"]) == (2, True)
     for expected in (1, 0):
-        response = site.call("POST", "/discard", {"ids": [letter["id"]]})
+        response = poisoned.call("POST", "/discard", {"ids": [letter["id"]]})
         assert response.json() == {"discarded": expected}
-    assert site.letters() == []
+    assert poisoned.letters() == []
 
 
-def test_discarding_is_logged_without_the_message_body(site: Site) -> None:
-    site.offer(poison.event(**WRONG, note="nobody may read this"))
-    site.kept()
-    site.call("POST", "/discard", {"type": LOGGED})
-    log = site.system.running["metrics"].log.read_text(encoding="utf-8")
+def test_discarding_is_logged_without_the_message_body(poisoned: PoisonedSystem) -> None:
+    poisoned.offer(poison.event(**WRONG, note="nobody may read this"))
+    poisoned.kept()
+    poisoned.call("POST", "/discard", {"type": LOGGED})
+    log = poisoned.system.running["metrics"].log.read_text(encoding="utf-8")
     lines = [json.loads(line) for line in log.splitlines() if "dead_letters_discarded" in line]
     logged = {name: lines[-1][name] for name in ("count", "subscription", "caller")}
     assert logged == {"count": 1, "subscription": "metrics", "caller": "test"}
@@ -174,44 +176,46 @@ def test_discarding_is_logged_without_the_message_body(site: Site) -> None:
     ],
 )
 def test_invalid_selection_returns_422_naming_the_fields(
-    site: Site, verb: str, body: dict[str, Any], fields: set[str]
+    poisoned: PoisonedSystem, verb: str, body: dict[str, Any], fields: set[str]
 ) -> None:
-    response = site.call("POST", f"/{verb}", body)
+    response = poisoned.call("POST", f"/{verb}", body)
     assert response.status_code == 422
     assert set(response.json()["errors"]) == fields
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_each_service_sees_only_its_own_dead_letters(site: Site, service: str) -> None:
-    site.offer(poison.event(**WRONG))
-    site.kept()
-    result = site.call("GET", "", service=service).json()["items"]
+def test_each_service_sees_only_its_own_dead_letters(
+    poisoned: PoisonedSystem, service: str
+) -> None:
+    poisoned.offer(poison.event(**WRONG))
+    poisoned.kept()
+    result = poisoned.call("GET", "", service=service).json()["items"]
     assert [letter["subscription"] for letter in result] == ["metrics"] * (service == "metrics")
     if service != "metrics":
-        response = site.call("POST", "/discard", {"all": True}, service)
+        response = poisoned.call("POST", "/discard", {"all": True}, service)
         assert response.json() == {"discarded": 0}
 
 
-@pytest.mark.parametrize("site", [pytest.param("shared", id="real")], indirect=True)
-def test_binary_body_is_shown_as_base64(site: Site, broker: RabbitServer) -> None:
+@pytest.mark.parametrize("poisoned", [pytest.param("shared", id="real")], indirect=True)
+def test_binary_body_is_shown_as_base64(poisoned: PoisonedSystem, broker: RabbitServer) -> None:
     body = b"\x00\xff\xfe no event"
     poison.onto_exchange(broker.uri, body)
-    letter = site.kept()
+    letter = poisoned.kept()
     assert (letter["type"], letter["set_aside"]) == (None, True)
-    shown = site.shown(letter)
+    shown = poisoned.shown(letter)
     assert shown["body_is_base64"]
     assert b64decode(shown["body"]) == body
-    assert site.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
-    assert site.kept()["attempts"] == 2
-    assert site.call("POST", "/discard", {"all": True}).json() == {"discarded": 1}
+    assert poisoned.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
+    assert poisoned.kept()["attempts"] == 2
+    assert poisoned.call("POST", "/discard", {"all": True}).json() == {"discarded": 1}
     # The membership service received the same message. Discard that dead letter too, or later tests
     # would see the service as lagging.
-    discard = partial(site.call, "POST", "/discard", {"all": True}, "membership")
+    discard = partial(poisoned.call, "POST", "/discard", {"all": True}, "membership")
     eventually(lambda: discard().json()["discarded"], "membership has discarded its letter")
-    site.system.settle()
+    poisoned.system.settle()
 
 
-def test_dead_letters_survive_a_killed_service(own: Site) -> None:
+def test_dead_letters_survive_a_killed_service(own: PoisonedSystem) -> None:
     own.offer(poison.event(**WRONG))
     letter = own.kept()
     running = own.system.running["metrics"]

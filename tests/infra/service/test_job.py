@@ -15,7 +15,7 @@ from infra.service.job import job
 OUTAGE = OperationalError("SELECT 1", {}, ConnectionError("gone"))
 
 
-def run(outcomes: list[Any], interval_seconds: Any) -> list[str]:
+def run_job(outcomes: list[Any], interval_seconds: Any) -> list[str]:
     """Run a job until it has returned or raised each outcome, and return the logged events."""
 
     class Sweeper:
@@ -38,17 +38,17 @@ def run(outcomes: list[Any], interval_seconds: Any) -> list[str]:
 
 
 def test_job_continues_at_once_while_it_returns_true() -> None:
-    assert run([True, True, False], interval_seconds=3600) == []
+    assert run_job([True, True, False], interval_seconds=3600) == []
 
 
 def test_job_keeps_its_interval_when_clock_goes_back(monkeypatch: pytest.MonkeyPatch) -> None:
     hours_back = count(time.time(), -3600)
     monkeypatch.setattr(time, "time", lambda: next(hours_back))
-    assert run([False, False, False], interval_seconds=0.01) == []
+    assert run_job([False, False, False], interval_seconds=0.01) == []
 
 
 @pytest.mark.parametrize(
     ("error", "event"), [(OUTAGE, "outage_started"), (KeyError(), "job_failed")]
 )
 def test_failed_job_is_logged_and_runs_again(error: Exception, event: str) -> None:
-    assert run([error, False], interval_seconds=0.01) == [event]
+    assert run_job([error, False], interval_seconds=0.01) == [event]

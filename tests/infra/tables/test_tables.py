@@ -19,14 +19,14 @@ DAY = date(2024, 3, 1)
 IS_HEADER = header_test(["id", "name", "unit", "personal_number", "joined_on", "phone"], {})
 
 
-def read(path: Path, **layout) -> Table:
+def read_table(path: Path, **layout) -> Table:
     return tables.read(path, IS_HEADER, Layout(**layout))
 
 
-def write(folder: Path, content: bytes, **layout) -> Table:
+def table_from(folder: Path, content: bytes, **layout) -> Table:
     path = folder / "rows.csv"
     path.write_bytes(content)
-    return read(path, **layout)
+    return read_table(path, **layout)
 
 
 @pytest.mark.parametrize(
@@ -43,7 +43,7 @@ def write(folder: Path, content: bytes, **layout) -> Table:
     ],
 )
 def test_all_csv_dialects_give_same_rows(tmp_path: Path, content: bytes) -> None:
-    table = write(tmp_path, content)
+    table = table_from(tmp_path, content)
     assert table.columns == ["id", "name"]
     assert [row.cells for row in table.rows()] == [{"id": "1", "name": "Österåker"}]
 
@@ -56,22 +56,22 @@ NAMES = ["Björn Sjögård", "Märta Sjögård", "Åsa Öberg"]
 )
 def test_swedish_names_are_decoded_in_every_excel_encoding(tmp_path: Path, encoding: str) -> None:
     text = "\r\n".join(["name;unit", *(f"{name};1280" for name in NAMES)])
-    rows = write(tmp_path, text.encode(encoding)).rows()
+    rows = table_from(tmp_path, text.encode(encoding)).rows()
     assert [row.cells["name"] for row in rows if row.cells] == NAMES
 
 
 def test_encodings_are_suggested_when_detection_is_ambiguous(tmp_path: Path) -> None:
     with pytest.raises(TableError) as raised:
-        write(tmp_path, "name\nÇelik\nŠimić\n".encode("cp1252", "replace"))
+        table_from(tmp_path, "name\nÇelik\nŠimić\n".encode("cp1252", "replace"))
     assert "cp1252: Çelik" in raised.value.message
-    assert read(tmp_path / "rows.csv", encoding="cp1252").columns == ["name"]
+    assert read_table(tmp_path / "rows.csv", encoding="cp1252").columns == ["name"]
 
 
 @pytest.mark.parametrize("suffix", ["xlsx", "ods"])
 def test_spreadsheet_dates_and_numbers_are_read_as_text(tmp_path: Path, suffix: str) -> None:
     file = tmp_path / f"members.{suffix}"
     spreadsheets.write(file, [["name", "joined_on", "personal_number"], ["Åsa", DAY, 198001011231]])
-    (row,) = read(file).rows()
+    (row,) = read_table(file).rows()
     assert row.cells == {
         "name": "Åsa",
         "joined_on": "2024-03-01",
@@ -80,14 +80,14 @@ def test_spreadsheet_dates_and_numbers_are_read_as_text(tmp_path: Path, suffix: 
 
 
 def test_newlines_in_quoted_cell_become_spaces(tmp_path: Path) -> None:
-    table = write(tmp_path, b'id;note\n1;"one\ntwo; ""three"""\n2;x\n')
+    table = table_from(tmp_path, b'id;note\n1;"one\ntwo; ""three"""\n2;x\n')
     rows = list(table.rows())
     assert [row.number for row in rows] == [2, 3]
     assert rows[0].cells == {"id": "1", "note": 'one two; "three"'}
 
 
 def test_row_with_wrong_cell_count_is_flagged(tmp_path: Path) -> None:
-    table = write(tmp_path, b"id,unit,count\n1,1280,2\n2,1280\n3,1280,4,5\n4,1280,6,,\n")
+    table = table_from(tmp_path, b"id,unit,count\n1,1280,2\n2,1280\n3,1280,4,5\n4,1280,6,,\n")
     rows = list(table.rows())
     assert [bool(row.problem) for row in rows] == [False, True, True, False]
 
@@ -106,12 +106,12 @@ def test_row_with_wrong_cell_count_is_flagged(tmp_path: Path) -> None:
 )
 def test_unusable_file_gives_readable_error(tmp_path: Path, content: bytes, sentence: str) -> None:
     with pytest.raises(TableError, match=sentence):
-        write(tmp_path, content)
+        table_from(tmp_path, content)
 
 
 def test_missing_column_is_named_in_error(tmp_path: Path) -> None:
     with pytest.raises(TableError, match="lacks the column unit"):
-        write(tmp_path, b"id,name\n").require("id", "unit")
+        table_from(tmp_path, b"id,name\n").require("id", "unit")
 
 
 @pytest.mark.parametrize(
@@ -125,7 +125,7 @@ def test_missing_column_is_named_in_error(tmp_path: Path) -> None:
 def test_rows_above_header_are_skipped_and_reported(
     tmp_path: Path, above: str, notes: list[str]
 ) -> None:
-    table = write(tmp_path, f"{above}Namn;Kommun\nBo Ek;1280\n".encode())
+    table = table_from(tmp_path, f"{above}Namn;Kommun\nBo Ek;1280\n".encode())
     (row,) = table.rows()
     assert (row.number, row.cells) == (above.count("\n") + 2, {"Namn": "Bo Ek", "Kommun": "1280"})
     assert table.notes == notes
@@ -133,19 +133,19 @@ def test_rows_above_header_are_skipped_and_reported(
 
 def test_header_row_option_overrides_detection(tmp_path: Path) -> None:
     content = b"Liste;2026\nVorname;Ort\nMedlem;Bern\n"
-    assert write(tmp_path, content).columns == ["Liste", "2026"]
-    assert write(tmp_path, content, header_row=2).columns == ["Vorname", "Ort"]
+    assert table_from(tmp_path, content).columns == ["Liste", "2026"]
+    assert table_from(tmp_path, content, header_row=2).columns == ["Vorname", "Ort"]
 
 
 def test_columns_with_same_header_are_kept_separate(tmp_path: Path) -> None:
-    (row,) = write(tmp_path, b"Telefon;Telefon\n1;2\n").rows()
+    (row,) = table_from(tmp_path, b"Telefon;Telefon\n1;2\n").rows()
     assert row.cells == {"Telefon": "1", "Telefon (2)": "2"}
 
 
 def test_column_without_header_is_reported(tmp_path: Path) -> None:
     file = tmp_path / "members.xlsx"
     spreadsheets.write(file, [["id", "name"], [1, "Bo"], [2, "Al", "avliden"]])
-    assert "Column C is not imported: it has no header (row 3)." in read(file).notes
+    assert "Column C is not imported: it has no header (row 3)." in read_table(file).notes
 
 
 @pytest.mark.parametrize(
@@ -160,19 +160,19 @@ def test_column_without_header_is_reported(tmp_path: Path) -> None:
 def test_totals_repeated_headers_and_malformed_rows_are_flagged(
     tmp_path: Path, lines: str, problem: str
 ) -> None:
-    person, other = write(tmp_path, f"name;id;unit\nSumma;1;Lund\n{lines}\n".encode()).rows()
+    person, other = table_from(tmp_path, f"name;id;unit\nSumma;1;Lund\n{lines}\n".encode()).rows()
     assert not person.problem
     assert problem in other.problem
 
 
 def test_unknown_encoding_is_refused(tmp_path: Path) -> None:
     with pytest.raises(TableError, match="There is no encoding excel"):
-        write(tmp_path, b"id\n1\n", encoding="excel")
+        table_from(tmp_path, b"id\n1\n", encoding="excel")
 
 
 @pytest.mark.parametrize("suffix", ["xlsx", "xls", "ods"])
 def test_skipped_sheets_are_reported(suffix: str) -> None:
-    table = read(SAVED / f"members.{suffix}")
+    table = read_table(SAVED / f"members.{suffix}")
     first = next(table.rows())
     assert (first.number, first.cells["Namn"]) == (5, "Aktuell Provsson")
     assert first.cells["Inträdesdatum"] == "2024-03-01"
@@ -186,7 +186,7 @@ def test_skipped_sheets_are_reported(suffix: str) -> None:
 
 @pytest.mark.parametrize("suffix", ["xlsx", "ods"])
 def test_hidden_rows_and_merged_cells_are_reported(suffix: str) -> None:
-    table = read(SAVED / f"members.{suffix}")
+    table = read_table(SAVED / f"members.{suffix}")
     rows = {row.number: row for row in table.rows()}
     assert [number for number, row in rows.items() if row.problem == HIDDEN_ROW] == [7]
     assert [rows[number].cells["E-post"] for number in (5, 6, 8)] == ["#N/A", "", "a@example.org"]
@@ -202,23 +202,23 @@ def test_hidden_rows_and_merged_cells_are_reported(suffix: str) -> None:
 def test_formula_without_result_is_read_as_error(tmp_path: Path) -> None:
     file = tmp_path / "members.xlsx"
     spreadsheets.write(file, [["id", "name"], [1, "=A2"]])
-    assert [row.cells for row in read(file).rows()] == [{"id": "1", "name": "#N/A"}]
+    assert [row.cells for row in read_table(file).rows()] == [{"id": "1", "name": "#N/A"}]
 
 
 def test_workbook_with_several_sheets_requires_sheet_option() -> None:
     with pytest.raises(TableError, match=r"several sheets.*Choose one.*“Gammal”"):
-        read(SAVED / "two_lists.xlsx")
+        read_table(SAVED / "two_lists.xlsx")
     with pytest.raises(TableError, match="has no sheet “Ny”"):
-        read(SAVED / "two_lists.xlsx", sheet="Ny")
-    (row,) = read(SAVED / "two_lists.xlsx", sheet="gammal").rows()
+        read_table(SAVED / "two_lists.xlsx", sheet="Ny")
+    (row,) = read_table(SAVED / "two_lists.xlsx", sheet="gammal").rows()
     assert row.cells["Namn"] == "Gammal Provsson"
 
 
 def test_format_is_detected_regardless_of_file_extension(tmp_path: Path) -> None:
-    assert "Namn" in write(tmp_path, (SAVED / "members.xlsx").read_bytes()).columns
+    assert "Namn" in table_from(tmp_path, (SAVED / "members.xlsx").read_bytes()).columns
     export = tmp_path / "export.xls"
     export.write_bytes(b"id\tname\n1\tBo\n")
-    assert read(export).columns == ["id", "name"]
+    assert read_table(export).columns == ["id", "name"]
 
 
 def test_workbook_with_xml_entity_bomb_is_refused(tmp_path: Path) -> None:
@@ -229,15 +229,15 @@ def test_workbook_with_xml_entity_bomb_is_refused(tmp_path: Path) -> None:
         for name in source.namelist():
             archive.writestr(name, bomb if name.endswith("sheet1.xml") else source.read(name))
     with pytest.raises(TableError, match="is damaged") as raised:
-        read(file)
+        read_table(file)
     assert "amplification" in str(raised.value.__cause__)
 
 
 def test_data_rows_above_header_are_refused(tmp_path: Path) -> None:
     content = b"Namn;Personnummer;Kommun\n".join([b"Al Ek;6101029806;1280\n", b"Ulf Ek;;1280\n"])
     with pytest.raises(TableError, match="record in row 1, above the header"):
-        write(tmp_path, content)
-    assert [row.number for row in write(tmp_path, content, header_row=2).rows()] == [3]
+        table_from(tmp_path, content)
+    assert [row.number for row in table_from(tmp_path, content, header_row=2).rows()] == [3]
 
 
 def test_damaged_workbook_is_read_or_refused_without_traceback(tmp_path: Path) -> None:
@@ -245,7 +245,7 @@ def test_damaged_workbook_is_read_or_refused_without_traceback(tmp_path: Path) -
     messages = set()
     for index in range(0, len(content), 37):
         try:
-            write(tmp_path, content[:index] + b"\xff" + content[index + 1 :])
+            table_from(tmp_path, content[:index] + b"\xff" + content[index + 1 :])
         except TableError as error:
             messages.add(error.message)
     assert any("is damaged" in message for message in messages)
@@ -257,7 +257,7 @@ def test_table_away_from_the_corner_keeps_its_rows_and_columns(tmp_path: Path) -
         sheet.write_row("C3", ["name", "unit"])
         sheet.write_row("C4", ["Åsa", "1280"])
         workbook.add_worksheet("Empty")
-    table = read(tmp_path / "moved.xlsx")
+    table = read_table(tmp_path / "moved.xlsx")
     assert (table.header_row, table.columns) == (3, ["", "", "name", "unit"])
     assert [(row.number, row.cells) for row in table.rows()] == [
         (4, {"name": "Åsa", "unit": "1280"})

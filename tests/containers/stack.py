@@ -62,7 +62,7 @@ class Failed(Exception):
 
 
 @dataclass
-class Site:
+class Stack:
     """A clone of the project and the containers that run from it."""
 
     folder: Path
@@ -74,19 +74,19 @@ class Site:
 
     @classmethod
     @contextmanager
-    def cloned(cls, folder: Path) -> Iterator["Site"]:
+    def cloned(cls, folder: Path) -> Iterator["Stack"]:
         """Clone the project and generate secrets. On exit, remove the containers and their data."""
-        site = cls(folder / "samtal")
-        site.folder.mkdir()
-        site.copy()
-        subprocess.run([site.folder / "scripts" / "secrets"], check=True, capture_output=True)
-        token = site.tokens().sign("test", " ".join(SCOPES), "SE", 7200)
-        site.http.headers["Authorization"] = f"Bearer {token}"
+        stack = cls(folder / "samtal")
+        stack.folder.mkdir()
+        stack.copy()
+        subprocess.run([stack.folder / "scripts" / "secrets"], check=True, capture_output=True)
+        token = stack.tokens().sign("test", " ".join(SCOPES), "SE", 7200)
+        stack.http.headers["Authorization"] = f"Bearer {token}"
         try:
-            yield site
+            yield stack
         finally:
-            site.files = CLUSTER
-            site.compose("down", "--volumes", "--timeout", "5")
+            stack.files = CLUSTER
+            stack.compose("down", "--volumes", "--timeout", "5")
 
     def copy(self) -> None:
         """Copy the project's files into the clone."""
@@ -173,9 +173,9 @@ class Site:
 class Caller:
     """An HTTP client that calls the gateway with a party-wide token and all scopes."""
 
-    def __init__(self, site: Site) -> None:
-        self._http = site.http
-        self.gateway = site.url()
+    def __init__(self, stack: Stack) -> None:
+        self._http = stack.http
+        self.gateway = stack.url()
 
     def get(self, path: str) -> requests.Response:
         return self._http.get(self.gateway + path, timeout=60, allow_redirects=False)

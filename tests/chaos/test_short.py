@@ -19,7 +19,7 @@ from tests.chaos.run import Outcome, Strike, conclude, conclude_mail, under_faul
 from tests.chaos.stage import Stage, stage, watched
 from tests.chaos.traffic import traffic
 from tests.chaos.truth import Difference, Truth, lost_and_double
-from tests.support.outbox import is_published
+from tests.support.databases import is_published
 from tests.support.process import eventually
 
 pytestmark = pytest.mark.timeout(1800)

@@ -14,7 +14,7 @@ from tests.chaos.proxy import Network
 from tests.samtal import in_process
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 from tests.support import fork_server
-from tests.support.outbox import is_published
+from tests.support.databases import is_published
 from tests.support.process import ORGANISATION, Running, eventually
 
 

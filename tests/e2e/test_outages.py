@@ -8,9 +8,9 @@ import requests
 
 from tests.e2e import scripted
 from tests.e2e.shared import Platform
+from tests.e2e.stuck_request import unanswered
 from tests.servers import free_ports
 from tests.support.process import eventually
-from tests.support.stuck_request import unanswered
 
 REQUESTS = 60
 FEED = "campaign feed"

@@ -1,4 +1,4 @@
-"""Creates test databases that are migrated to their service's current schema."""
+"""Creates test databases with their service's current schema, and inspects them."""
 
 import shutil
 import tempfile
@@ -14,6 +14,7 @@ from infra.events import partitions
 from tests.servers import PostgresServer
 
 SQLITE = "sqlite:///"
+UNSENT = "SELECT (SELECT count(*) FROM outbox) + head - position FROM feed_head, published"
 
 _dialects: dict[str, Dialect] = {}
 _compiled_statements: CompiledCacheType = {}
@@ -89,3 +90,8 @@ def _migrated(url: str, service: str) -> Database:
     database = Database(url, service)
     migrate.upgrade(database.engine, service)
     return database
+
+
+def is_published(databases: PostgresServer, service: str = "campaign") -> bool:
+    """Whether the broker has confirmed all of the service's events."""
+    return databases.execute(UNSENT, database=service) == "0"

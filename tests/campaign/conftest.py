@@ -11,6 +11,7 @@ from pathlib import Path
 from uuid import uuid4
 
 import pytest
+from nameko.testing.services import worker_factory
 from sqlalchemy import text
 from sqlalchemy.orm import Session
 
@@ -18,6 +19,8 @@ from infra import clock
 from infra.database import Database
 from infra.organisation import units
 from infra.organisation.tree import Tree
+from infra.security.caller import Caller
+from services.campaign.service import CampaignService
 from tests.campaign.factories.databases import Sample, sample_database, sqlite_database
 from tests.campaign.factories.organisation import add_sample_units
 from tests.servers import PostgresServer
@@ -108,3 +111,12 @@ def campaign(tmp_path_factory: pytest.TempPathFactory, sample: Sample) -> Iterat
     running = fork_server.start(["campaign"], home)
     yield running
     running.close()
+
+
+@pytest.fixture
+def service(database: Database) -> CampaignService:
+    """The service's methods in this process, called by an officer of the whole party."""
+    caller = Caller("officer", frozenset({"campaign:write"}), "SE", expires=0)
+    service: CampaignService = worker_factory(CampaignService, database=database, caller=caller)
+    service.units.tree = units.load_tree
+    return service

@@ -1,0 +1,139 @@
+"""Tests which locks the routes take, and in which order.
+
+SQLite has no such locks, so the tests record the requests for them.
+"""
+
+from collections.abc import Iterator
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import Select, event
+from sqlalchemy.orm import ORMExecuteState, Session
+
+from services.campaign.activities import schemas
+from services.campaign.activities.signup_schemas import SignupCancelRequest, SignupRequest
+from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange
+from services.campaign.conferences.schemas import ConferenceRequest
+from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.schemas import CorrectionRequest, VoidRequest
+from services.campaign.members import former_members
+from services.campaign.series.schemas import SeriesRequest
+from services.campaign.service import CampaignService
+from tests.campaign.factories.activities import NOW, activity_request
+from tests.campaign.factories.organisation import ANNA
+from tests.campaign.factories.visits import (
+    make_area_with_households,
+    make_past_assignment,
+    submit_visits,
+    visit_request,
+)
+
+CANCEL = schemas.ActivityCancelRequest(reason="weather")
+CHANGE = schemas.ActivityChange(limit=5)
+
+
+@pytest.fixture
+def locks(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
+    """The locks taken so far: `merges`, a table for one row, or `sorted` and a table."""
+    locks: list[str] = []
+
+    def record(state: ORMExecuteState) -> None:
+        if isinstance(state.statement, Select) and "FOR UPDATE" in (sql := str(state.statement)):
+            table = state.statement.get_final_froms()[0]
+            locks.append(f"sorted {table}" if "ORDER BY" in sql else str(table))
+
+    monkeypatch.setattr(former_members, "advisory_lock", lambda *_, **__: locks.append("merges"))
+    event.listen(Session, "do_orm_execute", record)
+    yield locks
+    event.remove(Session, "do_orm_execute", record)
+
+
+@pytest.mark.frozen(now=NOW)
+@pytest.mark.parametrize(
+    ("operation", "body"),
+    [
+        ("change_activity", CHANGE),
+        ("cancel_activity", CANCEL),
+        ("restore_activity", schemas.ActivityUndoRequest()),
+        ("record_attendance", schemas.AttendanceRequest(members=[ANNA])),
+        ("void_attendance", schemas.ActivityUndoRequest()),
+        ("sign_up", SignupRequest(member_id=ANNA)),
+        ("attend_conference", ConferenceRequest(units=["1280"])),
+    ],
+)
+def test_activity_route_locks_merges_before_the_activity(
+    service: CampaignService, locks: list[str], operation: str, body: object
+) -> None:
+    request = activity_request(unit="SE", kind="conference", starts_at=NOW)
+    service.plan_activity(request)
+
+    getattr(service, operation)(request.id, body)
+
+    assert locks == ["merges", "activity"]
+
+
+@pytest.mark.frozen(now=NOW)
+def test_cancel_signup_locks_merges_before_the_activity(
+    service: CampaignService, locks: list[str]
+) -> None:
+    activity, signup = activity_request(), SignupRequest(member_id=ANNA)
+    service.plan_activity(activity)
+    service.sign_up(activity.id, signup)
+    locks.clear()
+
+    service.cancel_signup(activity.id, signup.id, SignupCancelRequest())
+
+    assert locks == ["merges", "activity"]
+
+
+@pytest.mark.parametrize(
+    ("operation", "body"), [("change_series", CHANGE), ("cancel_series", CANCEL)]
+)
+def test_series_route_locks_no_date_ahead_of_the_others(
+    service: CampaignService, locks: list[str], operation: str, body: object
+) -> None:
+    request = SeriesRequest(**vars(activity_request()), every="week", count=3)
+    service.plan_series(request)
+
+    getattr(service, operation)(request.id, body)
+
+    assert locks == ["merges", "sorted activity"]
+
+
+@pytest.mark.frozen(now=NOW)
+@pytest.mark.parametrize(
+    ("operation", "body", "first"),
+    [
+        ("assign_area", AreaAssignmentRequest(assignee="v-1", until=NOW + timedelta(1)), "merges"),
+        ("change_area", AreaChange(name="Norr"), "unit"),
+    ],
+)
+def test_area_route_takes_wider_lock_before_the_area(
+    service: CampaignService, locks: list[str], operation: str, body: object, first: str
+) -> None:
+    with service.database.transaction() as session:
+        area_id = make_area_with_households(session, 10)
+    locks.clear()
+
+    getattr(service, operation)(area_id, body)
+
+    assert locks[:2] == [first, "area"]
+
+
+@pytest.mark.parametrize("operation", ["void_conversation", "correct_conversation"])
+def test_report_from_a_door_is_locked_after_its_area(
+    service: CampaignService, locks: list[str], operation: str
+) -> None:
+    with service.database.transaction() as session:
+        area_id = make_area_with_households(session, 10)
+        make_past_assignment(session, area_id)
+        submit_visits(session, [visit_request(area_id, "1.1.1", "conversation")])
+        report = session.query(Conversation).one()
+    correction = CorrectionRequest(id=uuid4(), unit="1280", arena="door", held_on=report.held_on)
+    body = VoidRequest() if operation == "void_conversation" else correction
+    locks.clear()
+
+    getattr(service, operation)(report.id, body)
+
+    assert list(dict.fromkeys(locks))[:3] == ["merges", "sorted area", "conversation"]

@@ -16,7 +16,6 @@ from tests.support.process import eventually
 TIMERS = {
     "membership.reading_limit_passed.v1",
     "campaign.consultation_closed.v1",
-    "campaign.volunteers_counted.v1",
     "campaign.year_counted.v1",
     "membership.segment_counted.v1",
     "metrics.goal_status_changed.v1",

@@ -35,9 +35,6 @@ PLUMBING = {
     "segment_published",
     "counting",
     # A job that runs every minute updates the weekly and yearly volunteer counts.
-    "late_report",
-    "volunteer_count",
-    "volunteer_week",
     "year_count",
     # A background job uses these tables to mark commitments as fulfilled, after a short delay.
     "fact_change",

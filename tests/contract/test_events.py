@@ -306,16 +306,9 @@ EVENTS: dict[str, Body] = {
     "campaign.activity_attended.v1": ATTENDANCE,
     "campaign.attendance_voided.v1": ATTENDANCE,
     "campaign.area_assigned.v1": {**AREA, "until": "instant"},
-    "campaign.area_expiring.v1": {**AREA, "until": "instant"},
     "campaign.area_released.v1": {**AREA, "reason": ("released", "expired")},
     "campaign.visits_logged.v1": VISITS,
     "campaign.visits_voided.v1": VISITS,
-    "campaign.volunteers_counted.v1": {
-        "unit": "unit",
-        "week": "week",
-        "volunteers": int,
-        "version": int,
-    },
     "campaign.year_counted.v1": {
         "unit": "unit",
         "year": int,
@@ -372,7 +365,6 @@ IN_THEIR_TIME = {
 """Event types published by scheduled jobs that may not run during these tests."""
 
 ONCE_A_MINUTE = {
-    "campaign.volunteers_counted.v1",
     "training.obligation_due_soon.v1",
     "training.obligation_overdue.v1",
 }

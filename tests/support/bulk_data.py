@@ -105,7 +105,6 @@ def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
         f"UPDATE published SET position = {years.count}",
         # Mark the weekly volunteer counts as up to date. Otherwise a background job would scan all
         # reports during the tests.
-        f"UPDATE volunteer_week SET next = date_trunc('week', date '{clock.today()}')",
         "VACUUM ANALYZE conversation",
         "ANALYZE feed",
         database=name,

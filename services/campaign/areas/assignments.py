@@ -14,13 +14,11 @@ from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.fields import HEX_ID
 from infra.validation.schema import from_attributes
-from services.campaign.areas.events import AreaAssigned, AreaExpiring, AreaReleased
+from services.campaign.areas.events import AreaAssigned, AreaReleased
 from services.campaign.areas.models import (
     ERASED_ASSIGNEE,
     MAX_BACKDATING,
     MAX_DURATION,
-    MIN_REMINDED_DURATION,
-    REMINDER_BEFORE,
     Area,
     AreaAssignment,
 )
@@ -66,10 +64,6 @@ def assign_area(
     )
     if is_new:
         outbox.append(session, from_attributes(AreaAssigned, stored, assignment_id=stored.id))
-        duration = stored.until - stored.assigned_at
-        is_soon_over = MIN_REMINDED_DURATION <= duration <= REMINDER_BEFORE
-        if is_soon_over and stored.is_active(clock.now()):
-            outbox.append(session, from_attributes(AreaExpiring, stored, assignment_id=stored.id))
     return stored, is_new
 
 
@@ -126,8 +120,6 @@ def _prepare(
         area.round += 1
         assignment.round = area.round
     assignment.until = assignment.until.astimezone(UTC)
-    if assignment.until - assignment.assigned_at > REMINDER_BEFORE:
-        assignment.remind_at = assignment.until - REMINDER_BEFORE
 
 
 def _check_free_since(session: Session, area_id: UUID, instant: datetime) -> None:
@@ -189,11 +181,26 @@ def end_assignments(
     for assignment in assignments:
         assignment.ended_at = ended_at or assignment.until
         assignment.end_reason = reason
-        assignment.remind_at = None
         events.append(
             from_attributes(AreaReleased, assignment, assignment_id=assignment.id, reason=reason)
         )
     outbox.append(session, *events)
+
+
+def expire_assignments(session: Session, now: datetime, limit: int) -> int:
+    """End up to `limit` expired assignments and return how many were ended.
+
+    An area is free as soon as its assignment expires. This only records and publishes the expiry.
+    """
+    query = (
+        select(AreaAssignment)
+        .where(AreaAssignment.ended_at.is_(None), AreaAssignment.until <= now)
+        .order_by(AreaAssignment.until)
+        .limit(limit)
+    )
+    assignments = session.scalars(query.with_for_update(skip_locked=True)).all()
+    end_assignments(session, assignments, "expired")
+    return len(assignments)
 
 
 def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:

@@ -33,16 +33,6 @@ class AreaAssigned(AssignmentFact, subject="area/{area_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class AreaExpiring(AssignmentFact, subject="area/{area_id}"):
-    """An area assignment will expire within 24 hours. Published once per assignment.
-
-    `until` is the expiry time.
-    """
-
-    until: datetime
-
-
-@dataclass(frozen=True, kw_only=True)
 class AreaReleased(AssignmentFact, subject="area/{area_id}"):
     """An assignment was released early or has expired, and the area is free."""
 

@@ -22,14 +22,7 @@ MAX_ROUNDS = 100
 
 MAX_DURATION = timedelta(days=90)
 MAX_BACKDATING = timedelta(days=7)
-REMINDER_BEFORE = timedelta(hours=24)
-"""The reminder is sent this long before an assignment expires.
 
-A shorter assignment gets its reminder immediately, provided that it lasts at least
-MIN_REMINDED_DURATION.
-"""
-
-MIN_REMINDED_DURATION = timedelta(hours=1)
 RELEASE_REASONS = ("done", "unfinished", "mistake")
 STATUSES = ("free", "assigned", "done")
 ERASED_ASSIGNEE = "forgotten"
@@ -93,7 +86,6 @@ class AreaAssignment(Replayable):
     round: Mapped[int]
     assigned_at: Mapped[datetime] = mapped_column(Instant)
     until: Mapped[datetime] = mapped_column(Instant)
-    remind_at: Mapped[datetime | None] = mapped_column(Instant)
     ended_at: Mapped[datetime | None] = mapped_column(Instant)
     end_reason: Mapped[str | None] = mapped_column(String(10))
     release_reason: Mapped[str | None] = mapped_column(String(20))

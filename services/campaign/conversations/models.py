@@ -1,11 +1,11 @@
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from uuid import UUID
 
 from sqlalchemy import JSON, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
-from infra.database import Base, BigKey, Instant
+from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
 
@@ -108,19 +108,3 @@ class TopicCount(Base):
     month: Mapped[date]
     logged_on: Mapped[date]
     conversations: Mapped[int]
-
-
-class LateReport(Base):
-    """Marks a past week for recounting after a late report or void.
-
-    `week` is the Monday of that week. Inserting a row needs no lock.
-    """
-
-    __tablename__ = "late_report"
-
-    id: Mapped[int] = mapped_column(BigKey, primary_key=True)
-    week: Mapped[date]
-
-
-def monday_of(day: date) -> date:
-    return day - timedelta(days=day.weekday())

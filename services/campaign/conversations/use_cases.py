@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 from uuid import UUID, uuid5
 
-from sqlalchemy import insert, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -20,13 +20,7 @@ from infra.validation.schema import from_attributes
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.campaigns.models import Campaign
 from services.campaign.conversations.events import ConversationLogged
-from services.campaign.conversations.models import (
-    UNNAMED,
-    Conversation,
-    LateReport,
-    Participation,
-    monday_of,
-)
+from services.campaign.conversations.models import UNNAMED, Conversation, Participation
 from services.campaign.conversations.schemas import ConversationRequest, DoorConversations
 from services.campaign.conversations.topic_counts import count_topics
 from services.campaign.members.former_members import lock_merges, resolve_member_ids
@@ -134,7 +128,7 @@ class _ReportBatch:
             conversations.append(conversation)
         new_ids = insert_ignore(self._session, Conversation, conversations)
         new = [conversation for conversation in conversations if conversation.id in new_ids]
-        count_reports(self._session, new, 1)
+        add_to_totals(self._session, new, 1)
         count_topics(self._session, new, {report.id: report.topics for report in reports})
         events = [
             from_attributes(ConversationLogged, each, conversation_id=each.id) for each in new
@@ -183,12 +177,8 @@ def allowed_topics(known: Set[str], campaign: Campaign | None, topics: list[str]
     return [topic for topic in topics if topic in allowed]
 
 
-def count_reports(session: Session, reports: Collection[Conversation], sign: int) -> None:
-    """Add the reports to the campaign and area totals, or subtract them if `sign` is -1.
-
-    If a report names a volunteer and belongs to a past week, a `LateReport` row is added. That row
-    marks the week's statistics as out of date.
-    """
+def add_to_totals(session: Session, reports: Collection[Conversation], sign: int) -> None:
+    """Add the reports to the campaign and area totals, or subtract them if `sign` is -1."""
     sums: Counter[tuple[UUID, str, str]] = Counter()
     for report in reports:
         if report.campaign_id is not None:
@@ -202,11 +192,6 @@ def count_reports(session: Session, reports: Collection[Conversation], sign: int
     ]
     if at_doors:
         add_progress(session, at_doors)
-    this_week = monday_of(clock.today())
-    weeks = {monday_of(report.held_on) for report in reports if report.logged_by is not None}
-    rows = [{"week": week} for week in sorted(weeks) if week < this_week]
-    if rows:
-        session.execute(insert(LateReport), rows)
 
 
 def add_participation(session: Session, sums: Mapping[tuple[UUID, str, str], int]) -> None:

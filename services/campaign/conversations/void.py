@@ -14,7 +14,7 @@ from services.campaign.areas.households import area_summaries
 from services.campaign.conversations.events import ConversationVoided
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationRequest, DoorConversations
-from services.campaign.conversations.use_cases import count_reports, log_conversation
+from services.campaign.conversations.use_cases import add_to_totals, log_conversation
 from services.campaign.members.former_members import lock_merges
 
 
@@ -49,7 +49,7 @@ def _lock_conversation(session: Session, conversation_id: UUID) -> Conversation:
 def _void(session: Session, conversation: Conversation, reason: str | None) -> bool:
     was_valid = conversation.void(reason)
     if was_valid:
-        count_reports(session, [conversation], -1)
+        add_to_totals(session, [conversation], -1)
         event = from_attributes(ConversationVoided, conversation, conversation_id=conversation.id)
         outbox.append(session, event)
     return was_valid

@@ -1,20 +1,10 @@
 from infra import clock
 from infra.service import Service
 from infra.service.job import job
-from services.campaign.volunteers.weekly_counts import count_week, weeks_to_count
 from services.campaign.volunteers.yearly_counts import count_year, years_to_count
 
 
 class VolunteerJobs(Service):
-    @job(60)
-    def count_volunteers(self) -> bool:
-        with self.database.read_only() as session:
-            weeks = weeks_to_count(session, clock.now())
-        for week in weeks:
-            with self.database.transaction() as session:
-                count_week(session, self.units.tree(session), week)
-        return False
-
     @job(600)
     def count_years(self) -> bool:
         with self.database.read_only() as session:

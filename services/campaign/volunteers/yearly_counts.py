@@ -10,8 +10,8 @@ from infra.events import outbox
 from infra.organisation.units import Unit
 from services.campaign.conversations.models import Conversation
 from services.campaign.volunteers.events import YearCounted
-from services.campaign.volunteers.weekly_counts import COUNTED_KINDS
 
+COUNTED_KINDS = ("party", "district", "branch")
 YEAR_COUNTS_LOCK_ID = 20180909
 
 

@@ -83,7 +83,7 @@ def test_conflict_error_does_not_reveal_current_assignee(database: Database, are
         assign(database, area_id, assignee="volontär 8")
 
     assert raised.value.detail == "The area is assigned until 2026-03-02T19:00:00.000000Z."
-    assert published_names(database) == ["area_assigned", "area_expiring"]
+    assert published_names(database) == ["area_assigned"]
 
 
 def test_replayed_request_returns_stored_assignment(
@@ -100,7 +100,7 @@ def test_replayed_request_returns_stored_assignment(
         with pytest.raises(Conflict):
             assign(database, elsewhere, **{**request, "until": NOW + 2 * DAY})
     assert find_assignment(database, elsewhere) is None
-    assert published_names(database) == ["area_assigned", "area_expiring"]
+    assert published_names(database) == ["area_assigned"]
 
 
 def test_assignment_end_time_accepts_any_time_zone(database: Database, area_id: UUID) -> None:
@@ -133,24 +133,6 @@ def test_assignment_must_end_within_next_ninety_days(
 
 def test_assignment_can_last_ninety_days(database: Database, area_id: UUID) -> None:
     assert assign(database, area_id, until=NOW + 90 * DAY)[1]
-
-
-@pytest.mark.parametrize(
-    ("span", "told"),
-    [
-        (HOUR - MINUTE, ["area_assigned"]),
-        (HOUR, ["area_assigned", "area_expiring"]),
-        (DAY, ["area_assigned", "area_expiring"]),
-        (DAY + MINUTE, ["area_assigned"]),
-    ],
-)
-def test_short_assignment_gets_its_reminder_immediately(
-    database: Database, area_id: UUID, span: timedelta, told: list[str]
-) -> None:
-    assignment, _ = assign(database, area_id, until=NOW + span)
-
-    assert published_names(database) == told
-    assert assignment.remind_at == (NOW + MINUTE if span > DAY else None)
 
 
 def test_area_can_be_reassigned_the_instant_it_expires(
@@ -188,7 +170,6 @@ def test_releasing_area_early_is_idempotent(
 
     assert new
     assert (released.ended_at, released.end_reason) == (NOW + HOUR, "released")
-    assert released.remind_at is None
     assert [(each.ended_at, new) for each, new in replays] == [(NOW + HOUR, False)] * 2
     ((_, told),) = published_events(database, "area_released")
     assert told == {

@@ -1,11 +1,12 @@
-"""Tests that area assignments get one reminder and expire exactly once."""
+"""Tests that area assignments expire exactly once."""
 
 from uuid import UUID
 
 import pytest
 
 from infra.database import Database
-from services.campaign.areas.expiry import expire_assignments, send_reminders
+from services.campaign.areas.assignments import expire_assignments
+from services.campaign.service import CampaignService
 from tests.campaign.factories.areas import (
     DAY,
     HOUR,
@@ -21,15 +22,10 @@ from tests.campaign.factories.outbox import published_events, published_names
 pytestmark = pytest.mark.frozen(now=NOW)
 
 
-def run_expiry(database: Database, days: float, limit: int = 100) -> tuple[int, int]:
-    """Run assignment expiry and reminders at the given number of days after `NOW`.
-
-    Returns (assignments ended, reminders sent).
-    """
+def run_expiry(database: Database, days: float, limit: int = 100) -> int:
+    """Expire assignments so many days after `NOW`, and return their number."""
     with database.transaction() as session:
-        instant = NOW + days * DAY
-        ended = expire_assignments(session, instant, limit)
-        return ended, send_reminders(session, instant, limit)
+        return expire_assignments(session, NOW + days * DAY, limit)
 
 
 def assign_new_area(database: Database, column: int, days: float) -> UUID:
@@ -43,34 +39,23 @@ def published_assignment_ids(database: Database, name: str) -> list[str]:
     return [data["assignment_id"] for _, data in published_events(database, name)]
 
 
-def test_reminder_and_expiry_events_are_published_once_when_due(any_database: Database) -> None:
+def test_expiry_is_published_once_when_due(any_database: Database) -> None:
     assignment_id = str(assign_new_area(any_database, 0, 3))
 
-    counts = [run_expiry(any_database, days) for days in (0, 1.99, 2, 2, 2.99, 3, 3, 4)]
+    counts = [run_expiry(any_database, days) for days in (0, 2.99, 3, 3, 4)]
 
-    assert counts == [(0, 0), (0, 0), (0, 1), (0, 0), (0, 0), (1, 0), (0, 0), (0, 0)]
-    assert published_names(any_database) == ["area_assigned", "area_expiring", "area_released"]
-    assert published_assignment_ids(any_database, "area_expiring") == [assignment_id]
+    assert counts == [0, 0, 1, 0, 0]
+    assert published_names(any_database) == ["area_assigned", "area_released"]
     ((_, data),) = published_events(any_database, "area_released")
     assert (data["assignment_id"], data["reason"]) == (assignment_id, "expired")
 
 
-def test_late_job_sends_no_reminder_for_expired_assignment(
-    any_database: Database,
-) -> None:
-    assign_new_area(any_database, 0, 3)
-
-    assert run_expiry(any_database, 5) == (1, 0)
-    assert published_names(any_database) == ["area_assigned", "area_released"]
-
-
-def test_released_assignment_gets_no_reminder(any_database: Database) -> None:
+def test_released_assignment_does_not_expire(any_database: Database) -> None:
     area_id = make_area(any_database, exclusive=False)
     assign(any_database, area_id, until=NOW + 3 * DAY)
     release(any_database, area_id)
 
-    assert run_expiry(any_database, 2.5) == (0, 0)
-    assert run_expiry(any_database, 4) == (0, 0)
+    assert run_expiry(any_database, 4) == 0
     assert published_names(any_database) == ["area_assigned", "area_released"]
 
 
@@ -82,7 +67,7 @@ def test_expiry_job_skips_assignment_that_was_already_replaced(
     freeze_clock(monkeypatch, NOW + HOUR)
     assign(any_database, area_id, until=NOW + 9 * DAY)
 
-    assert run_expiry(any_database, 1) == (0, 0)
+    assert run_expiry(any_database, 1) == 0
     assert published_assignment_ids(any_database, "area_released") == [str(first.id)]
 
 
@@ -92,6 +77,17 @@ def test_assignments_expire_in_batches_earliest_first(any_database: Database) ->
     ]
     sooner = [ids[1], ids[2], ids[0]]
 
-    assert [run_expiry(any_database, 4.5, limit=1) for _ in range(3)] == [(1, 1), (1, 1), (0, 0)]
+    assert [run_expiry(any_database, 4.5, limit=1) for _ in range(3)] == [1, 1, 0]
     assert published_assignment_ids(any_database, "area_released") == sooner[:2]
-    assert published_assignment_ids(any_database, "area_expiring") == sooner[2:]
+
+
+def test_job_expires_all_due_assignments_in_batches(
+    service: CampaignService, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("services.campaign.areas.jobs.BATCH_SIZE", 2)
+    for column in range(5):
+        assign_new_area(service.database, column, 3)
+    freeze_clock(monkeypatch, NOW + 3 * DAY)
+
+    assert [service.expire_assignments() for _ in range(4)] == [True, True, False, False]
+    assert published_names(service.database) == ["area_assigned"] * 5 + ["area_released"] * 5

@@ -15,8 +15,7 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, Problem
 from infra.organisation import units
-from services.campaign.areas.assignments import assign_area, release_area
-from services.campaign.areas.expiry import expire_assignments
+from services.campaign.areas.assignments import assign_area, expire_assignments, release_area
 from services.campaign.areas.models import Area
 from services.campaign.areas.queries import assigned_conflict
 from services.campaign.areas.schemas import AreaAssignmentRequest, ReleaseRequest

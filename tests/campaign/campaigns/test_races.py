@@ -1,12 +1,11 @@
 """Tests for campaign queries and race conditions on PostgreSQL."""
 
 from concurrent.futures import ThreadPoolExecutor
-from datetime import UTC, date, datetime
+from datetime import date
 from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import text
 from sqlalchemy.orm import Session
 
 from infra.database import Database
@@ -25,7 +24,6 @@ from services.campaign.conversation_counts.schemas import CampaignProgressRespon
 from services.campaign.conversation_counts.workplaces_reached import workplaces_reached
 from services.campaign.conversations.use_cases import log_conversation, log_conversations
 from services.campaign.conversations.void import void_conversation
-from services.campaign.volunteers.weekly_counts import count_week, weeks_to_count
 from services.campaign.workplaces.use_cases import list_workplaces
 from tests.campaign.factories.campaigns import (
     START,
@@ -35,20 +33,11 @@ from tests.campaign.factories.campaigns import (
     make_workplace,
     todays_report,
 )
-from tests.campaign.factories.outbox import published_data
 from tests.support.concurrency import during
 
-NOW = datetime(2026, 11, 18, 12, tzinfo=UTC)
 LAST = date(2026, 11, 11)
-WEEK = date(2026, 11, 9)
 
 pytestmark = pytest.mark.frozen(today=TODAY)
-
-
-@pytest.fixture(autouse=True)
-def reset_weekly_count(postgresql: Database) -> None:
-    with postgresql.transaction() as session:
-        session.execute(text("UPDATE volunteer_week SET next = NULL"))
 
 
 def progress(database: Database, key: UUID, unit: str = "SE") -> CampaignProgressResponse:
@@ -147,41 +136,6 @@ def test_adding_same_workplace_concurrently_raises_conflict(postgresql: Database
     )
 
     assert isinstance(future.exception(), Conflict)
-
-
-def count(session: Session) -> int:
-    """Count last week's volunteers, as the scheduled job does."""
-    return count_week(session, load_tree(session), WEEK)
-
-
-def test_two_replicas_publish_volunteer_counts_only_once(postgresql: Database) -> None:
-    with postgresql.transaction() as session:
-        log_todays_report(session, logged_by="a", held_on=LAST)
-
-    assert during(postgresql, count, count).result() == 0
-    with postgresql.read_only() as session:
-        assert len(published_data(session, "volunteers_counted")) == 3
-
-
-def test_week_is_recounted_if_report_arrives_during_counting(
-    postgresql: Database,
-) -> None:
-    with postgresql.transaction() as session:
-        log_todays_report(session, logged_by="a", held_on=LAST)
-    with postgresql.transaction() as late:
-        log_todays_report(late, unit="1281", logged_by="b", held_on=LAST)
-        with postgresql.transaction() as counting:
-            assert count(counting) == 3
-
-    with postgresql.transaction() as session:
-        assert weeks_to_count(session, NOW) == [WEEK]
-        count(session)
-        result = published_data(session, "volunteers_counted")[3:]
-    assert [(data["unit"], data["volunteers"], data["version"]) for data in result] == [
-        ("1281", 1, 1),
-        ("SE", 2, 2),
-        ("skane", 2, 2),
-    ]
 
 
 def test_concurrent_replay_of_report_is_counted_once(postgresql: Database) -> None:

@@ -11,7 +11,7 @@ from infra import clock
 from tests.campaign.factories.campaigns import Row, log_todays_report
 from tests.campaign.factories.databases import sqlite_database
 from tests.support import fork_server
-from tests.support.process import Running, eventually
+from tests.support.process import Running
 
 TODAY = clock.today()
 TOMORROW = TODAY + timedelta(days=1)
@@ -198,17 +198,6 @@ def test_workplace_name_must_be_valid_and_unique(call: Any) -> None:
             422,
             {"name"},
         )
-
-
-def test_scheduled_job_publishes_weekly_volunteer_counts(call: Any) -> None:
-    def told() -> list[Row]:
-        _, page = call("GET", "/events?limit=5000", scopes="events:read")
-        return [e["data"] for e in page["items"] if e["type"] == "campaign.volunteers_counted.v1"]
-
-    year, number, _ = START.isocalendar()
-    week = {"week": f"{year}-W{number:02}", "volunteers": 1, "version": 1}
-    result = eventually(told, "the timer tells of the week")
-    assert result == [{"unit": unit, **week} for unit in ("0180", "SE", "stockholms-lan")]
 
 
 def test_branch_token_is_limited_to_its_branch(call: Any) -> None:

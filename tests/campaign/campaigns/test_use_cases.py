@@ -174,7 +174,7 @@ def test_campaign_and_workplace_tables_are_not_queried_unnecessarily(
         session, load_tree(session), [todays_report(logged_by="v-1") for _ in range(3)]
     )
 
-    tables = ("campaign ", "workplace ", "participation ", "late_report ")
+    tables = ("campaign ", "workplace ", "participation ")
     assert statements
     assert not [text for text in statements for table in tables if f"FROM {table}" in text]
     assert not [text for text in statements for table in tables if f"INTO {table}" in text]

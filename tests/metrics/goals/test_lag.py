@@ -63,7 +63,7 @@ def test_recent_unhandled_event_does_not_mark_counters_stale(
 
 def test_events_without_subscription_do_not_count_as_lag(metrics: Metrics, watch: LagWatch) -> None:
     for _ in range(1200):
-        metrics.feeds["campaign"].publish("area_expiring", {})
+        metrics.feeds["campaign"].publish("area_released", {})
     assert watch.look().current
     rename(metrics, 2)
     assert not watch.look().current

@@ -8,7 +8,6 @@ import sqlalchemy as sa
 from alembic import op
 
 from infra.database.migrations.operations import (
-    BIG_KEY,
     INSTANT,
     where,
 )
@@ -132,7 +131,6 @@ def upgrade() -> None:
         sa.Column("round", sa.Integer, nullable=False),
         sa.Column("assigned_at", INSTANT, nullable=False),
         sa.Column("until", INSTANT, nullable=False),
-        sa.Column("remind_at", INSTANT),
         sa.Column("ended_at", INSTANT),
         sa.Column("end_reason", sa.String(10)),
         sa.Column("release_reason", sa.String(20)),
@@ -151,9 +149,6 @@ def upgrade() -> None:
     )
     op.create_index(
         "area_assignment_by_end", "area_assignment", ["until"], **where("ended_at IS NULL")
-    )
-    op.create_index(
-        "area_assignment_by_reminder", "area_assignment", ["remind_at"], **where("ended_at IS NULL")
     )
     op.create_table(
         "area_round",
@@ -357,12 +352,6 @@ def upgrade() -> None:
     op.create_index("household_in_order", "household", ["area_id", "ordinal"], unique=True)
     op.create_index("household_by_round", "household", ["area_id", "round", "ordinal"])
     op.create_table(
-        "late_report",
-        sa.Column("id", BIG_KEY, primary_key=True),
-        sa.Column("week", sa.Date, nullable=False),
-    )
-    op.create_index("late_report_by_week", "late_report", ["week"])
-    op.create_table(
         "member_calendar",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("digest", sa.LargeBinary, nullable=False),
@@ -508,19 +497,6 @@ def upgrade() -> None:
     )
     op.create_index("visit_by_household", "visit", ["household_id"])
     op.create_index("visit_by_assignment", "visit", ["assignment_id"])
-    op.create_table(
-        "volunteer_count",
-        sa.Column("week", sa.Date, primary_key=True),
-        sa.Column("unit", sa.String(64), primary_key=True),
-        sa.Column("volunteers", sa.Integer, nullable=False),
-        sa.Column("version", sa.Integer, nullable=False),
-    )
-    volunteer_week = op.create_table(
-        "volunteer_week",
-        sa.Column("id", sa.Integer, primary_key=True),
-        sa.Column("next", sa.Date),
-    )
-    op.bulk_insert(volunteer_week, [{"id": 1}])
     op.create_table(
         "wheel",
         sa.Column("id", sa.Uuid, primary_key=True),

@@ -7,7 +7,7 @@ from infra.http import Created, Raw, exports, route
 from infra.organisation.tree import ROOT, Tree
 from infra.service import Service
 from infra.validation.query_strings import Paging
-from infra.validation.schema import from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.campaign.activities import queries, schemas, use_cases
 from services.campaign.activities.attendance import (
     Attendees,
@@ -24,6 +24,7 @@ from services.campaign.activities.signups import (
 )
 from services.campaign.activities.stages import StageCounts, count_stages
 from services.campaign.templates.queries import check_template
+from services.campaign.wheel.queries import check_entry
 
 
 class ActivityRoutes(Service):
@@ -33,6 +34,7 @@ class ActivityRoutes(Service):
         with self.transaction_in(body.unit) as (session, tree):
             activity, is_new = use_cases.plan_activity(session, tree, body)
             if is_new:
+                check_entry(session, tree, body.entry_id, body.unit)
                 check_template(session, tree, body.template_id, body.unit)
             return Created(activity, is_new)
 
@@ -121,7 +123,10 @@ class ActivityRoutes(Service):
         """Change a planned activity."""
         with self.database.transaction() as session:
             activity = self._lock_activity(session, activity_id)
-            use_cases.change_activity(session, self.units.tree(session), activity, body)
+            tree = self.units.tree(session)
+            use_cases.change_activity(session, tree, activity, body)
+            if body.entry_id is not UNSET:
+                check_entry(session, tree, body.entry_id, activity.unit)
         return activity
 
     @route("GET", "/activities/<uuid:activity_id>/attendance", "campaign:read")

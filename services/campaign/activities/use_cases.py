@@ -19,7 +19,6 @@ from services.campaign.activities.schemas import ActivityChange, ActivityRequest
 from services.campaign.activities.signups import update_signups
 from services.campaign.areas.models import Area
 from services.campaign.campaigns.use_cases import check_campaign
-from services.campaign.wheel.models import WheelEntry
 
 MAX_DAYS = timedelta(days=14)
 REQUEST_FIELDS = (
@@ -137,11 +136,6 @@ def _check_activity(session: Session, tree: Tree, activity: Activity) -> None:
     _check_place_and_link(activity)
     if activity.kind == "conference" and activity.unit != ROOT:
         raise invalid("unit", "Only the whole party has a conference.")
-    entry = session.get(WheelEntry, activity.entry_id) if activity.entry_id else None
-    if activity.entry_id is not None and (entry is None or not entry.reaches(tree, activity.unit)):
-        raise invalid(
-            "entry_id", "The unit's wheels have no such entry. `GET /wheels` lists the wheels."
-        )
     tree.check_active_on(activity.unit, activity.held_on)
     if activity.areas:
         _check_areas(session, tree, activity)

@@ -8,12 +8,11 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, invalid
-from services.campaign.areas.household_schemas import MAX_HOUSEHOLDS
+from services.campaign.areas.household_schemas import MAX_LISTED_HOUSEHOLDS
 from services.campaign.areas.households import AreaSummary, add_households
-from services.campaign.areas.models import Area, Household
+from services.campaign.areas.models import Area, Household, Visit
 from services.campaign.areas.queries import current_assignment
 from services.campaign.areas.schemas import Entrance
-from services.campaign.visits.models import Visit
 
 DOORS_IN_USE = (
     "Somebody has the area or has visited its doors, so its `entrances` can only get other labels. "
@@ -39,15 +38,17 @@ def to_stored(entrances: Sequence[Entrance]) -> list[dict[str, Any]]:
     ]
 
 
-def count_households(entrances: Sequence[Entrance], households: int | None) -> int:
+def households_of_entrances(entrances: Sequence[Entrance], households: int | None) -> int:
     """Return the number of households in an area.
 
     Without `households`, each door counts as one household. Raises Invalid if there are more doors
     than households, or too many doors.
     """
     doors = sum(sum(entrance.floor_doors) for entrance in entrances)
-    if doors > MAX_HOUSEHOLDS:
-        message = f"Have {doors:,} doors. Create several areas of at most {MAX_HOUSEHOLDS:,}."
+    if doors > MAX_LISTED_HOUSEHOLDS:
+        message = (
+            f"Have {doors:,} doors. Create several areas of at most {MAX_LISTED_HOUSEHOLDS:,}."
+        )
         raise invalid("entrances", message)
     if households is not None and households < doors:
         message = f"The entrances have {doors} doors. Leave the number out, or send at least that."
@@ -74,7 +75,7 @@ def change_entrances(
     """
     stored = [Entrance(**entrance) for entrance in area.entrances]
     if door_references(entrances) != door_references(stored):
-        area.households = count_households(entrances, households)
+        area.households = households_of_entrances(entrances, households)
         _remove_doors(session, area)
         add_doors(session, area, entrances)
     area.entrances = to_stored(entrances)

@@ -11,13 +11,13 @@ from infra.validation.fields import (
 )
 from services.campaign.areas.models import OUTCOMES
 
-MAX_HOUSEHOLDS = 1000
+MAX_LISTED_HOUSEHOLDS = 1000
 MAX_REFERENCE_LENGTH = 64
 
 
 @dataclass(frozen=True, kw_only=True)
 class DoorsQuery:
-    limit: Annotated[int, QueryCount(1, MAX_HOUSEHOLDS)] = 100
+    limit: Annotated[int, QueryCount(1, MAX_LISTED_HOUSEHOLDS)] = 100
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -112,3 +112,21 @@ class Household(Base):
     round: Mapped[int]
     outcome: Mapped[str | None] = mapped_column(String(20))
     visited_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+class Visit(Replayable):
+    """A volunteer's visit to a household.
+
+    `round` is copied from the area assignment that was active at the time.
+    """
+
+    __tablename__ = "visit"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    household_id: Mapped[UUID] = mapped_column(ForeignKey(Household.id))
+    assignment_id: Mapped[UUID] = mapped_column(ForeignKey(AreaAssignment.id))
+    round: Mapped[int]
+    visited_at: Mapped[datetime] = mapped_column(Instant)
+    outcome: Mapped[str] = mapped_column(String(20))
+    logged_at: Mapped[datetime] = mapped_column(Instant)
+    voided_at: Mapped[datetime | None] = mapped_column(Instant)

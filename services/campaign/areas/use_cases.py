@@ -15,7 +15,7 @@ from infra.validation.schema import provided_fields
 from services.campaign.areas.entrances import (
     add_doors,
     change_entrances,
-    count_households,
+    households_of_entrances,
     to_stored,
 )
 from services.campaign.areas.models import REQUEST_FIELDS, Area, AreaAssignment, Household
@@ -26,7 +26,7 @@ from services.campaign.campaigns.use_cases import check_campaign
 
 
 def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Area, bool]:
-    households = count_households(request.entrances, request.households)
+    households = households_of_entrances(request.entrances, request.households)
     _check_mode(request.mode, request.entrances)
     polygon = read_polygon(request.polygon.coordinates) if request.polygon else None
     area = Area(

@@ -46,14 +46,16 @@ def _wheel_entries(session: Session, tree: Tree, unit: str, since: date) -> Iter
     )
     entries = [entry for entry in session.scalars(query) if entry.applies_to(tree, unit)]
     if len(entries) > MAX_ENTRIES:
-        yield _omission(f"omitted-{unit}@wheel.samtal", "årshjulet", entries[MAX_ENTRIES].from_on)
+        yield _omission_notice(
+            f"omitted-{unit}@wheel.samtal", "årshjulet", entries[MAX_ENTRIES].from_on
+        )
     entries = entries[:MAX_ENTRIES]
     adaptations = adaptations_for_unit(session, tree, entries, unit)
     for entry in reversed(entries):
         yield _wheel_entry(entry, adaptations[entry.id], unit)
 
 
-def _omission(uid: str, what: str, day: date) -> Occasion:
+def _omission_notice(uid: str, what: str, day: date) -> Occasion:
     """Build a calendar entry telling the reader that older entries were left out."""
     title = f"Kalendern är full: {what} före denna dag visas inte"
     return Occasion(f"{day}-{uid}", title, day, day + timedelta(days=1), 0, False, None)
@@ -87,7 +89,7 @@ def _activities(
     )
     activities = session.scalars(query).all()
     if len(activities) > MAX_ENTRIES:
-        yield _omission(f"omitted-{unit}@activity.samtal", "mötena", activities[-1].held_on)
+        yield _omission_notice(f"omitted-{unit}@activity.samtal", "mötena", activities[-1].held_on)
     for activity in reversed(activities[:MAX_ENTRIES]):
         starts, ends = period(activity.starts_at, activity.ends_at)
         yield Occasion(

@@ -12,12 +12,12 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment
+from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Visit
 from services.campaign.conversation_counts.topic_months import is_topic_visible
 from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.door_results import schemas
 from services.campaign.visits.assignment_history import CLOCK_TOLERANCE
-from services.campaign.visits.models import Tally, Visit
+from services.campaign.visits.models import Tally
 
 ONE_DAY = timedelta(days=1)
 CONVERSATIONS = "conversations"

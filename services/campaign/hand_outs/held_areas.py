@@ -8,7 +8,7 @@ from infra.database.queries import is_within
 from infra.organisation.topics import ALIASES
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
-from services.campaign.areas.household_schemas import MAX_HOUSEHOLDS, DoorResponse
+from services.campaign.areas.household_schemas import MAX_LISTED_HOUSEHOLDS, DoorResponse
 from services.campaign.areas.households import AreaSummary, list_next_doors
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.queries import campaigns_of, is_active
@@ -59,7 +59,9 @@ def list_held_areas(
                 entrances=entrances,
                 # In `visits` mode the phone reports each door, so it needs the full list.
                 doors=_next_doors(
-                    session, area, MAX_DOORS if assignment.mode == "tally" else MAX_HOUSEHOLDS
+                    session,
+                    area,
+                    MAX_DOORS if assignment.mode == "tally" else MAX_LISTED_HOUSEHOLDS,
                 ),
                 campaign=campaign and from_attributes(HeldCampaign, campaign),
                 topics=(campaign and campaign.topics) or party_topics,

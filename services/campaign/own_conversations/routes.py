@@ -9,6 +9,7 @@ from services.campaign.own_conversations import schemas, use_cases
 from services.campaign.topics.models import Topic
 from services.campaign.topics.schemas import TopicResponse
 from services.campaign.topics.use_cases import list_topics
+from services.campaign.visits.void import void_conversation_at_door
 
 
 class OwnConversationRoutes(Service):
@@ -35,7 +36,10 @@ class OwnConversationRoutes(Service):
         """Void one of the caller's reports as a mistake."""
         with self.database.transaction() as session:
             member = signed_in_member(session, self.caller)
-            return use_cases.void_conversation(session, member, conversation_id)
+            report = use_cases.get_voidable_report(session, member, conversation_id)
+            if report.voided_at is None:
+                report = void_conversation_at_door(session, report.id, "mistake")
+            return use_cases.describe_report(report)
 
     @route("GET", "/me/conversation-topics", "me", response=TopicResponse)
     def list_own_conversation_topics(self, query: Paging) -> Page[Topic]:

@@ -20,8 +20,7 @@ from services.campaign.own_conversations.schemas import (
     OwnConversation,
     OwnConversationRequest,
 )
-from services.campaign.visits.void import void_conversation_at_door
-from services.campaign.volunteers.limits import lock_phone
+from services.campaign.volunteers.permissions import lock_phone
 
 OPEN_DAYS = 14
 MAX_REPORTS_PER_DAY = 200
@@ -40,7 +39,7 @@ def log_conversation(
         session, tree, [report], check_limits=lambda each: _check_limits(session, each)
     )
     stored, is_new = outcome.result()
-    return _describe(stored), is_new
+    return describe_report(stored), is_new
 
 
 def _check_limits(session: Session, report: ConversationRequest) -> None:
@@ -63,17 +62,16 @@ def _check_limits(session: Session, report: ConversationRequest) -> None:
         )
 
 
-def void_conversation(
+def get_voidable_report(
     session: Session, member: SignedInMember, conversation_id: UUID
-) -> OwnConversation:
+) -> Conversation:
+    """Return a report of the member that is recent enough to void, or is voided already."""
     conversation = session.get(Conversation, conversation_id)
     if conversation is None or conversation.logged_by != str(member.id):
         raise NotFound("You have no such report. Choose one from your list.")
-    if conversation.voided_at is None:
-        if not _is_recent(conversation.held_on):
-            raise Conflict(f"The report is older than {OPEN_DAYS} days. Ask an officer to void it.")
-        conversation = void_conversation_at_door(session, conversation_id, "mistake")
-    return _describe(conversation)
+    if conversation.voided_at is None and not _is_recent(conversation.held_on):
+        raise Conflict(f"The report is older than {OPEN_DAYS} days. Ask an officer to void it.")
+    return conversation
 
 
 def list_conversations(
@@ -81,10 +79,10 @@ def list_conversations(
 ) -> Page[OwnConversation]:
     statement = select(Conversation).filter_by(logged_by=str(member.id), voided_at=None)
     reports = page(session, statement, NEWEST_FIRST, query)
-    return Page([_describe(each) for each in reports.items], reports.next)
+    return Page([describe_report(each) for each in reports.items], reports.next)
 
 
-def _describe(conversation: Conversation) -> OwnConversation:
+def describe_report(conversation: Conversation) -> OwnConversation:
     can_void = conversation.voided_at is None and _is_recent(conversation.held_on)
     return from_attributes(OwnConversation, conversation, can_void=can_void)
 

@@ -14,7 +14,7 @@ from services.campaign.policy_inputs import schemas, use_cases
 from services.campaign.policy_inputs.models import PolicyInput
 from services.campaign.policy_inputs.schemas import PolicyInputResponse
 from services.campaign.policy_inputs.use_cases import describe_input
-from services.campaign.volunteers.limits import lock_phone
+from services.campaign.volunteers.permissions import lock_phone
 
 
 class PolicyInputRoutes(Service):

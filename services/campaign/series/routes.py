@@ -2,6 +2,7 @@ from uuid import UUID
 
 from infra.http import Created, route
 from infra.service import Service
+from infra.validation.schema import UNSET
 from services.campaign.activities.models import Activity
 from services.campaign.activities.schemas import (
     ActivityCancelRequest,
@@ -11,6 +12,7 @@ from services.campaign.activities.schemas import (
 from services.campaign.series import use_cases
 from services.campaign.series.schemas import SeriesRequest
 from services.campaign.templates.queries import check_template
+from services.campaign.wheel.queries import check_entry
 
 
 class SeriesRoutes(Service):
@@ -23,6 +25,7 @@ class SeriesRoutes(Service):
         with self.transaction_in(body.unit) as (session, tree):
             activity, is_new = use_cases.plan_series(session, tree, body)
             if is_new:
+                check_entry(session, tree, body.entry_id, body.unit)
                 check_template(session, tree, body.template_id, body.unit)
             return Created(activity, is_new)
 
@@ -40,7 +43,10 @@ class SeriesRoutes(Service):
         """
         with self.database.transaction() as session:
             activity = self.get_reachable(session, Activity, activity_id)
-            use_cases.change_series(session, self.units.tree(session), activity, body)
+            tree = self.units.tree(session)
+            use_cases.change_series(session, tree, activity, body)
+            if body.entry_id is not UNSET:
+                check_entry(session, tree, body.entry_id, activity.unit)
         return activity
 
     @route(

@@ -14,7 +14,7 @@ from services.campaign.activities.kinds import check_kind
 from services.campaign.templates.models import MAX_VERSIONS, Template, TemplateVersion
 from services.campaign.templates.schemas import TemplateRequest, VersionRequest
 
-content = attrgetter("template_id", "title", "material", "links")
+_content = attrgetter("template_id", "title", "material", "links")
 
 
 def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tuple[Template, bool]:
@@ -32,7 +32,7 @@ def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tupl
     def is_replay(stored: Template) -> bool:
         stored_version = session.get_one(TemplateVersion, stored.id)
         same_template = (stored.unit, stored.kind) == (request.unit, request.kind)
-        return same_template and content(stored_version) == content(first_version)
+        return same_template and _content(stored_version) == _content(first_version)
 
     stored, is_new = create_one(session, template, check=check, is_replay=is_replay)
     if is_new and not insert_ignore(session, TemplateVersion, [first_version]):
@@ -54,7 +54,10 @@ def add_version(
             )
 
     stored, is_new = create_one(
-        session, version, check=check, is_replay=lambda stored: content(stored) == content(version)
+        session,
+        version,
+        check=check,
+        is_replay=lambda stored: _content(stored) == _content(version),
     )
     if is_new:
         template.version += 1

@@ -4,11 +4,11 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.queries import rows_by_id
-from services.campaign.areas.models import AreaAssignment
+from services.campaign.areas.models import AreaAssignment, Visit
 from services.campaign.areas.queries import campaigns_of
 from services.campaign.conversations.use_cases import allowed_topics
 from services.campaign.topics.use_cases import known_topics
-from services.campaign.visits.models import Tally, Visit
+from services.campaign.visits.models import Tally
 from services.campaign.visits.schemas import TallyRequest, VisitRequest
 
 

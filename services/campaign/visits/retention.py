@@ -8,9 +8,8 @@ from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
 from services.campaign.areas.households import area_summaries
-from services.campaign.areas.models import AreaAssignment, Household
+from services.campaign.areas.models import AreaAssignment, Household, Visit
 from services.campaign.areas.progress import AreaRound
-from services.campaign.visits.models import Visit
 
 RETENTION = timedelta(days=30)
 """How long per-household outcomes are kept after a round's last assignment ends."""

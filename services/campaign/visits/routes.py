@@ -14,11 +14,11 @@ from infra.organisation.tree import Tree
 from infra.service import Service
 from infra.validation.schema import from_attributes
 from services.campaign.areas.households import AreaSummary, area_summaries, get_area_summary
-from services.campaign.areas.models import AreaAssignment, Household
+from services.campaign.areas.models import AreaAssignment, Household, Visit
 from services.campaign.conversations.schemas import ReportsResponse, VoidRequest, name_dropped
 from services.campaign.visits import schemas, use_cases, void
 from services.campaign.visits.dropped_topics import find_dropped_topics
-from services.campaign.visits.models import Tally, Visit
+from services.campaign.visits.models import Tally
 from services.campaign.visits.tallies import log_tally
 from services.campaign.volunteers.limits import DailyLimits
 from services.campaign.volunteers.permissions import check_day, check_own, is_volunteer

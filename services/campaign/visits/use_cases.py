@@ -16,7 +16,7 @@ from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from services.campaign.areas.households import AreaSummary, household_id
-from services.campaign.areas.models import OUTCOMES, AreaAssignment
+from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.areas.queries import campaigns_of
 from services.campaign.conversations.use_cases import log_conversations
@@ -28,7 +28,6 @@ from services.campaign.visits.assignment_history import (
     door_report,
 )
 from services.campaign.visits.events import VisitsLogged
-from services.campaign.visits.models import Visit
 from services.campaign.visits.retention import closed_rounds
 from services.campaign.visits.schemas import VisitRequest
 from services.campaign.visits.visit_rules import Doors

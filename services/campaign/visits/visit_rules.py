@@ -18,9 +18,8 @@ from services.campaign.areas.households import (
     household_id,
     new_household,
 )
-from services.campaign.areas.models import Household
+from services.campaign.areas.models import Household, Visit
 from services.campaign.areas.progress import RoundProgress
-from services.campaign.visits.models import Visit
 from services.campaign.visits.schemas import VisitRequest
 
 FINAL_OUTCOMES = ("declined", "conversation")

@@ -15,12 +15,12 @@ from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.areas.households import AreaSummary, area_summaries
-from services.campaign.areas.models import OUTCOMES, AreaAssignment
+from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.void import void_conversation, void_door_reports
 from services.campaign.visits.events import VisitsVoided
-from services.campaign.visits.models import Tally, Visit
+from services.campaign.visits.models import Tally
 from services.campaign.visits.schemas import DeviceVoidRequest
 from services.campaign.visits.visit_rules import Doors
 

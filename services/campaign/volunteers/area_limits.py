@@ -12,8 +12,7 @@ from services.campaign.areas.models import AreaAssignment
 from services.campaign.areas.progress import AreaRound
 from services.campaign.areas.queries import is_active
 from services.campaign.hand_outs.schemas import HandOutRequest
-from services.campaign.volunteers.limits import lock_phone
-from services.campaign.volunteers.permissions import phone_session
+from services.campaign.volunteers.permissions import lock_phone, phone_session
 
 MAX_AREAS_HELD = 2
 MAX_AREAS_PER_DAY = 10

@@ -6,24 +6,22 @@ Volunteer links are shared openly, so their users are not fully trusted.
 from collections import Counter
 from collections.abc import Iterable
 from datetime import UTC, date, datetime, time, timedelta
-from hashlib import sha256
 from uuid import UUID
 
 from sqlalchemy import case, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock
 from infra.database.idempotent_create import HasId
 from infra.errors import invalid
 from infra.security.caller import Caller
-from services.campaign.areas.models import OUTCOMES, AreaAssignment
+from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.visits.assignment_history import CLOCK_TOLERANCE
-from services.campaign.visits.models import Tally, Visit
+from services.campaign.visits.models import Tally
 from services.campaign.visits.schemas import TallyRequest, VisitRequest
-from services.campaign.volunteers.permissions import check_day, phone_session
+from services.campaign.volunteers.permissions import check_day, lock_phone, phone_session
 
 MAX_CONVERSATIONS_PER_DAY = 300
 """The daily limit on conversations reported from one phone.
@@ -36,11 +34,6 @@ MAX_REPORTS_PER_DAY = 1000
 
 Voided reports also count, so that a phone cannot add and void reports endlessly.
 """
-
-
-def lock_phone(session: Session, subject: str) -> None:
-    """Serialise one phone's requests until the commit. Take this lock before any other."""
-    advisory_lock(session, int.from_bytes(sha256(subject.encode()).digest()[:8], signed=True))
 
 
 class DailyLimits:

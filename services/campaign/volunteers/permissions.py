@@ -1,8 +1,12 @@
 """Restricts volunteer tokens to the volunteer's own areas and reports."""
 
 from datetime import date
+from hashlib import sha256
+
+from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database import advisory_lock
 from infra.errors import Forbidden, invalid
 from infra.security.caller import Caller, LinkSession
 
@@ -42,3 +46,8 @@ def check_own(caller: Caller, reference: str | None) -> None:
 
 def is_volunteer(caller: Caller) -> bool:
     return "campaign:write" not in caller.scopes
+
+
+def lock_phone(session: Session, subject: str) -> None:
+    """Serialise one phone's requests until the commit. Take this lock before any other."""
+    advisory_lock(session, int.from_bytes(sha256(subject.encode()).digest()[:8], signed=True))

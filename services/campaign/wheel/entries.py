@@ -36,7 +36,7 @@ def add_entry(
 
     def check() -> None:
         _check_template(session, tree, wheel, entry)
-        _check_entry(session, tree, wheel, entry)
+        _check_new_entry(session, tree, wheel, entry)
 
     return create_one(
         session,
@@ -67,7 +67,7 @@ def _check_version(session: Session, template: Template, version: int | None, fi
     return version
 
 
-def _check_entry(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry) -> None:
+def _check_new_entry(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry) -> None:
     if entry.phase is not None and entry.phase not in {phase["name"] for phase in wheel.phases}:
         raise invalid("phase", "The wheel has no such phase. Use the name of one of its phases.")
     wheel.check_days(entry.from_on, entry.to_on)

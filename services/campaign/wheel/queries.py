@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import is_related
-from infra.errors import NotFound
+from infra.errors import NotFound, invalid
 from infra.organisation.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.wheel.models import Wheel, WheelEntry
@@ -44,3 +44,14 @@ def entries_of_wheel(session: Session, wheel_id: UUID) -> Sequence[WheelEntry]:
 def active_entries(session: Session, wheel_id: UUID) -> list[WheelEntry]:
     entries = entries_of_wheel(session, wheel_id)
     return [entry for entry in entries if entry.withdrawn_at is None]
+
+
+def check_entry(session: Session, tree: Tree, entry_id: UUID | None, unit: str) -> None:
+    """Raise Invalid unless an activity of the unit can belong to the entry. None passes."""
+    if entry_id is None:
+        return
+    entry = session.get(WheelEntry, entry_id)
+    if entry is None or not entry.reaches(tree, unit):
+        raise invalid(
+            "entry_id", "The unit's wheels have no such entry. `GET /wheels` lists the wheels."
+        )

@@ -108,7 +108,6 @@ def test_event_is_published_when_mode_or_openness_is_changed(session: Session) -
         ({"link": LINK}, "link"),
         ({"open": False}, "closed_reason"),
         ({"closed_reason": "Fullt."}, "closed_reason"),
-        ({"entry_id": ANNA}, "entry_id"),
         ({"areas": [ANNA]}, "areas"),
         ({"campaign_id": ANNA}, "campaign_id"),
     ],

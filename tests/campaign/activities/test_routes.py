@@ -239,3 +239,20 @@ def test_adding_activity_kind_requires_party_wide_token(campaign: Running) -> No
     assert post(campaign, "/activity-kinds", {**kind, "label": "Läsecirkel"})[0] == 409
     assert kind in get(campaign, "/activity-kinds", token=token)[1]["items"]
     assert create_planned_activity(campaign, kind="book_circle")
+
+
+@pytest.mark.parametrize(
+    ("ending", "repeat"), [("", {}), ("/series", {"every": "week", "count": 2})]
+)
+def test_unknown_entry_is_refused_in_plan_and_change(
+    campaign: Running, ending: str, repeat: Row
+) -> None:
+    request = body(entry_id=NOBODYS, **repeat)
+    path = create_planned_activity(campaign)
+
+    planned = campaign.call("POST", "campaign", f"/activities{ending}", request)
+    changed = campaign.call("PATCH", "campaign", path + ending, {"entry_id": NOBODYS})
+
+    assert list(planned.json()["errors"]) == list(changed.json()["errors"]) == ["entry_id"]
+    assert get(campaign, f"/activities/{request['id']}")[0] == 404
+    assert get(campaign, path)[1]["entry_id"] is None

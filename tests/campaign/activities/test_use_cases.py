@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
@@ -96,7 +96,6 @@ def test_replayed_request_returns_stored_activity_even_after_rescheduling(
         ({"unit": "9999"}, "unit"),
         ({"unit": "0181"}, "unit"),
         ({"unit": "ssu"}, "unit"),
-        ({"entry_id": UUID(int=7)}, "entry_id"),
         ({"kind": "conference"}, "unit"),
         ({"ends_at": at("2026-06-02T16:00:00+00:00")}, "ends_at"),
         ({"ends_at": at("2026-06-02T15:59:59+00:00")}, "ends_at"),

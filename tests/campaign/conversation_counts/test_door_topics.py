@@ -13,13 +13,13 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation import units
 from infra.validation.schema import from_attributes
+from services.campaign.areas.models import Visit
 from services.campaign.conversation_counts.schemas import TopicMonthsQuery
 from services.campaign.conversation_counts.topic_months import list_topic_months
 from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.void import correct_conversation
 from services.campaign.visits import void
-from services.campaign.visits.models import Visit
 from services.campaign.visits.schemas import DeviceVoidRequest, VisitRequest
 from tests.campaign.factories.visits import (
     DAY,

@@ -13,11 +13,10 @@ from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.organisation import units
 from services.campaign.areas.households import area_summaries, get_area_summary, list_next_doors
-from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Household
+from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Household, Visit
 from services.campaign.areas.progress import rounds_of_area
 from services.campaign.areas.schemas import AreaRequest, GeoPolygon
 from services.campaign.areas.use_cases import create_area
-from services.campaign.visits.models import Visit
 from services.campaign.visits.schemas import VisitRequest
 from services.campaign.visits.use_cases import log_visits
 from tests.campaign.factories.outbox import published_events

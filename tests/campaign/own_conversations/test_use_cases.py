@@ -11,6 +11,7 @@ from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation import units
 from infra.validation.query_strings import Paging
 from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.void import void_conversation
 from services.campaign.members.signed_in import SignedInMember
 from services.campaign.own_conversations import use_cases
 from services.campaign.own_conversations.schemas import OwnConversation, OwnConversationRequest
@@ -34,7 +35,7 @@ def test_report_belongs_to_member_and_their_unit(session: Session) -> None:
     assert use_cases.list_conversations(session, ANNA, Paging()).items == [own]
     assert not use_cases.list_conversations(session, BO, Paging()).items
     with pytest.raises(NotFound):
-        use_cases.void_conversation(session, BO, own.id)
+        use_cases.get_voidable_report(session, BO, own.id)
 
 
 def test_daily_limit_ignores_replays_mistakes_and_other_members(session: Session) -> None:
@@ -45,14 +46,14 @@ def test_daily_limit_ignores_replays_mistakes_and_other_members(session: Session
         report(session)
     assert list(refusal.value.errors) == ["count"]
 
-    use_cases.void_conversation(session, ANNA, full.id)
+    void_conversation(session, use_cases.get_voidable_report(session, ANNA, full.id).id, "mistake")
     again = report(session)
     assert use_cases.list_conversations(session, ANNA, Paging()).items == [again]
 
 
 def test_voided_reports_are_limited(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(use_cases, "MAX_REPORTS_PER_DAY", 1)
-    use_cases.void_conversation(session, ANNA, report(session).id)
+    void_conversation(session, report(session).id, "mistake")
     with pytest.raises(Invalid):
         report(session)
 
@@ -65,4 +66,4 @@ def test_day_closes_after_two_weeks(session: Session, monkeypatch: pytest.Monkey
         report(session, held_on=oldest.held_on)
     assert list(refusal.value.errors) == ["held_on"]
     with pytest.raises(Conflict):
-        use_cases.void_conversation(session, ANNA, oldest.id)
+        use_cases.get_voidable_report(session, ANNA, oldest.id)

@@ -10,11 +10,10 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.organisation import units
 from services.campaign.areas.assignments import assign_area
-from services.campaign.areas.models import Area, AreaAssignment
+from services.campaign.areas.models import Area, AreaAssignment, Visit
 from services.campaign.areas.schemas import AreaAssignmentRequest
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.void import void_conversation
-from services.campaign.visits.models import Visit
 from services.campaign.visits.retention import delete_outcomes
 from tests.campaign.factories.visits import (
     DAY,

@@ -11,9 +11,9 @@ from sqlalchemy import func, select
 
 from infra import clock
 from infra.database import Database
+from services.campaign.areas.models import Visit
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.void import void_conversation
-from services.campaign.visits.models import Visit
 from tests.campaign.factories.visits import (
     DAY,
     HOUR,

@@ -11,13 +11,14 @@ from sqlalchemy import select
 from infra import clock
 from infra.database import Database
 from infra.organisation import units
+from services.campaign.areas.models import Visit
 from services.campaign.campaigns.models import Campaign
 from services.campaign.conversation_counts.campaign_progress import campaign_progress
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest
 from services.campaign.conversations.use_cases import log_conversation
 from services.campaign.conversations.void import correct_conversation
-from services.campaign.visits.models import Tally, Visit
+from services.campaign.visits.models import Tally
 from services.campaign.visits.schemas import DeviceVoidRequest
 from services.campaign.visits.void import (
     list_areas_of_device,

@@ -10,7 +10,7 @@ from infra import clock
 from infra.organisation.tree import ROOT
 from samtal.client import Client, Json
 
-STARTER = Path(__file__).parents[1] / "services/campaign/wheel/data/wheel.toml"
+STARTER = Path(__file__).parents[1] / "services/campaign/yearly_plan/data/wheel.toml"
 NAMESPACE = UUID("6f1d3c0a-2f43-4d0e-9a57-6b1f5f3f0f3e")
 
 Template = dict[str, Any]

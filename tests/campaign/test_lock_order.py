@@ -11,15 +11,15 @@ import pytest
 from sqlalchemy import Select, event
 from sqlalchemy.orm import ORMExecuteState, Session
 
-from services.campaign.activities import schemas
-from services.campaign.activities.signup_schemas import SignupCancelRequest, SignupRequest
+from services.campaign import known_members
 from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange
-from services.campaign.conferences.schemas import ConferenceRequest
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest, VoidRequest
-from services.campaign.members import former_members
-from services.campaign.series.schemas import SeriesRequest
+from services.campaign.meetings import schemas
+from services.campaign.meetings.series import SeriesRequest
+from services.campaign.meetings.signups import SignupCancelRequest, SignupRequest
 from services.campaign.service import CampaignService
+from services.campaign.yearly_plan.conferences import ConferenceRequest
 from tests.campaign.factories.activities import NOW, activity_request
 from tests.campaign.factories.organisation import ANNA
 from tests.campaign.factories.visits import (
@@ -43,7 +43,7 @@ def locks(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
             table = state.statement.get_final_froms()[0]
             locks.append(f"sorted {table}" if "ORDER BY" in sql else str(table))
 
-    monkeypatch.setattr(former_members, "advisory_lock", lambda *_, **__: locks.append("merges"))
+    monkeypatch.setattr(known_members, "advisory_lock", lambda *_, **__: locks.append("merges"))
     event.listen(Session, "do_orm_execute", record)
     yield locks
     event.remove(Session, "do_orm_execute", record)

@@ -34,7 +34,7 @@ PLUMBING = {
     "segment_count",
     "segment_published",
     "counting",
-    # A job that runs every minute updates the weekly and yearly volunteer counts.
+    # A job updates the yearly volunteer counts.
     "year_count",
     # A background job uses these tables to mark commitments as fulfilled, after a short delay.
     "fact_change",

@@ -37,8 +37,8 @@ from infra.security.encryption import Cipher
 from samtal.run import service_class
 from services.access.members import changes as access_changes
 from services.access.members import privacy as access
-from services.campaign.member_events.use_cases import erase_members
-from services.campaign.privacy import export as campaign
+from services.campaign.members import privacy as campaign
+from services.campaign.members.changes import erase_members
 from services.mail.members import privacy as mail
 from services.mail.members.changes import erase_people
 from services.membership.joining.prospects.models import Prospect

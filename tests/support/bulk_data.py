@@ -103,8 +103,6 @@ def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
     server.execute(
         f"UPDATE feed_head SET head = {years.count}",
         f"UPDATE published SET position = {years.count}",
-        # Mark the weekly volunteer counts as up to date. Otherwise a background job would scan all
-        # reports during the tests.
         "VACUUM ANALYZE conversation",
         "ANALYZE feed",
         database=name,

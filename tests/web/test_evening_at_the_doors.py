@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from infra import clock
 from infra.config import SERVICES
-from tests.campaign.election_districts.test_import import circle, square
+from tests.campaign.areas.test_election_districts import circle, square
 from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
 from tests.support import fork_server, process

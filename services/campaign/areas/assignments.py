@@ -25,8 +25,8 @@ from services.campaign.areas.models import (
 from services.campaign.areas.progress import AreaRound
 from services.campaign.areas.queries import assigned_conflict
 from services.campaign.areas.schemas import AreaAssignmentRequest, ReleaseRequest
-from services.campaign.campaigns.models import Campaign
-from services.campaign.members.former_members import has_left
+from services.campaign.campaigns.campaigns import Campaign
+from services.campaign.known_members import has_left
 
 
 def assign_area(

@@ -1,22 +1,37 @@
-"""Counts the visited doors per area and round."""
+"""An area's status, and its visited doors by round.
+
+Officers' lists and the hand-out to volunteers use the same status, so they always agree.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable
+from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, case, func, select
+from sqlalchemy import ColumnElement, ForeignKey, case, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, increment_all
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from services.campaign.areas import household_schemas as schemas
-from services.campaign.areas.models import STATUSES, Area
-from services.campaign.areas.statuses import area_status
+from services.campaign.areas import schemas
+from services.campaign.areas.models import STATUSES, Area, AreaAssignment
 
+IN_CURRENT_ROUND = (AreaAssignment.area_id == Area.id) & (AreaAssignment.round == Area.round)
 COUNTS = ("doors", "reached", "conversations")
+
+
+def area_status(since: datetime) -> ColumnElement[str]:
+    """Return the SQL expression for an area's status: `assigned`, `done` or `free`.
+
+    An area is `assigned` if it has an assignment after the given time.
+    """
+    end = func.coalesce(AreaAssignment.ended_at, AreaAssignment.until)
+    is_assigned = exists().where(AreaAssignment.area_id == Area.id, end > since).correlate(Area)
+    is_done = exists().where(IN_CURRENT_ROUND, AreaAssignment.release_reason == "done")
+    return case((is_assigned, "assigned"), (is_done.correlate(Area), "done"), else_="free")
 
 
 class AreaRound(Base):

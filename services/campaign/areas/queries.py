@@ -13,10 +13,9 @@ from infra.organisation.tree import Tree
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Area, AreaAssignment
-from services.campaign.areas.progress import DOORS_LEFT, IS_CURRENT_ROUND, AreaRound
+from services.campaign.areas.progress import DOORS_LEFT, IS_CURRENT_ROUND, AreaRound, area_status
 from services.campaign.areas.schemas import AreaAssignmentResponse, AreaResponse, AreasQuery
-from services.campaign.areas.statuses import area_status
-from services.campaign.campaigns.models import Campaign
+from services.campaign.campaigns.campaigns import Campaign
 
 
 def list_areas(session: Session, tree: Tree, query: AreasQuery) -> Page[AreaResponse]:

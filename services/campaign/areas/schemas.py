@@ -1,3 +1,5 @@
+"""The requests and responses of areas, their doors and their assignments."""
+
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated, Any
@@ -10,21 +12,79 @@ from infra.ids import new_id
 from infra.validation.fields import (
     Count,
     NewId,
+    QueryCount,
     UnitCode,
     Word,
 )
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.campaign.areas.events import END_REASONS, MODES
-from services.campaign.areas.household_schemas import RoundResponse
-from services.campaign.areas.models import MAX_ROUNDS, RELEASE_REASONS, STATUSES
+from services.campaign.areas.models import MAX_ROUNDS, OUTCOMES, RELEASE_REASONS, STATUSES
 from services.campaign.areas.polygons import MAX_POINTS
 from services.campaign.fields import ImpersonalText
 
+MAX_LISTED_HOUSEHOLDS = 1000
+MAX_REFERENCE_LENGTH = 64
 MAX_HOUSEHOLDS = 100_000
 MAX_ENTRANCES = 100
 MAX_FLOORS = 50
 MAX_DOORS_PER_FLOOR = 50
+
+
+@dataclass(frozen=True, kw_only=True)
+class DoorsQuery:
+    limit: Annotated[int, QueryCount(1, MAX_LISTED_HOUSEHOLDS)] = 100
+
+
+@dataclass(frozen=True, kw_only=True)
+class DoorResponse:
+    """A household and its latest visit. `round` is 0 if it has never been visited."""
+
+    household: str
+    round: int
+    outcome: Annotated[str | None, Word(*OUTCOMES)]
+    visited_at: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class DoorsResponse:
+    """The next households to visit. `truncated` is true if more than `limit` remain."""
+
+    area_id: UUID
+    round: Annotated[int, Count(1)]
+    doors: list[DoorResponse]
+    truncated: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class RoundResponse:
+    """The progress of one door-knocking round.
+
+    `share` is the fraction of households visited, from 0 to 1.
+    """
+
+    round: Annotated[int, Count(1)]
+    doors: int
+    reached: int
+    conversations: int
+    share: float
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitProgressResponse:
+    """`free`, `assigned` and `done` count the areas by status.
+
+    `doors_left` is the sum over each area's current round.
+    """
+
+    unit: UnitCode
+    areas: int
+    free: int
+    assigned: int
+    done: int
+    households: int
+    doors_left: int
+    rounds: list[RoundResponse]
 
 
 class Rings(fields.Field[list[list[Any]]]):

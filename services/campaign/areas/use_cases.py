@@ -12,17 +12,17 @@ from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
 from infra.validation.schema import provided_fields
-from services.campaign.areas.entrances import (
+from services.campaign.areas.households import (
     add_doors,
     change_entrances,
+    entrances_as_json,
     households_of_entrances,
-    to_stored,
 )
 from services.campaign.areas.models import REQUEST_FIELDS, Area, AreaAssignment, Household
 from services.campaign.areas.polygons import find_overlap, read_polygon
 from services.campaign.areas.queries import assigned_conflict, current_assignment
 from services.campaign.areas.schemas import AreaChange, AreaRequest, GeoPolygon
-from services.campaign.campaigns.use_cases import check_campaign
+from services.campaign.campaigns.campaigns import check_campaign
 
 
 def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Area, bool]:
@@ -35,7 +35,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
         name=request.name,
         **_map_columns(request.polygon, polygon),
         households=households,
-        entrances=to_stored(request.entrances),
+        entrances=entrances_as_json(request.entrances),
         exclusive=request.exclusive,
         campaign_id=request.campaign_id,
         mode=request.mode,

@@ -1,1 +1,1 @@
-"""Campaigns and their goals."""
+"""Campaigns with their goals, the party's topics, and guides to roles and methods."""

@@ -1,1 +1,1 @@
-"""Consultations: questions put to the members, and their answers."""
+"""Questions put to the members, with their answers and results."""

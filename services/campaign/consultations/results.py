@@ -1,6 +1,10 @@
+"""Lists consultations and shows their results, to officers and to the members who are asked."""
+
 from collections import Counter, defaultdict
 from collections.abc import Sequence
+from datetime import timedelta
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
@@ -11,8 +15,17 @@ from infra.database.queries import agrees, is_related
 from infra.organisation.tree import ROOT, Node, Tree
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.models import Answer, AskedUnit, Consultation, Results
-from services.campaign.consultations.schemas import ConsultationsQuery, ResultsResponse, UnitResult
+from services.campaign.consultations.schemas import (
+    ConsultationsQuery,
+    OwnQuestionResponse,
+    QuestionResponse,
+    ResultsResponse,
+    UnitResult,
+)
 from services.campaign.consultations.suppression import units_to_show
+from services.campaign.consultations.use_cases import has_answered
+
+VISIBLE_AFTER_CLOSE = timedelta(days=30)
 
 
 def list_consultations(
@@ -123,3 +136,41 @@ def results_table(results: ResultsResponse) -> list[Sequence[Any]]:
     units = (results, *results.children)
     rows = ((each.unit, each.name, each.answers, *each.counts) for each in units)
     return [("unit", "name", "answers", *results.options), *rows]
+
+
+def list_own_questions(
+    session: Session, tree: Tree, member_id: UUID, unit: str
+) -> list[OwnQuestionResponse]:
+    """Return the open and recently closed consultations that ask a unit, last to close first."""
+    now = clock.now()
+    is_asked = exists().where(
+        AskedUnit.consultation_id == Consultation.id, AskedUnit.unit.in_(tree.path(unit))
+    )
+    query = select(Consultation).where(
+        is_asked,
+        Consultation.withdrawal_reason.is_(None),
+        Consultation.opens_at <= now,
+        Consultation.closes_at > now - VISIBLE_AFTER_CLOSE,
+    )
+    return [
+        OwnQuestionResponse(id=each.id, **vars(show_question(session, tree, each, member_id)))
+        for each in session.scalars(query.order_by(Consultation.closes_at.desc(), Consultation.id))
+    ]
+
+
+def show_question(
+    session: Session, tree: Tree, consultation: Consultation, member_id: UUID
+) -> QuestionResponse:
+    """Return the question, whether the member has answered, and any published results."""
+    answers = counts = None
+    if consultation.results is not None:
+        results = show_results(session, tree, consultation, consultation.unit)
+        answers, counts = results.answers, results.counts
+    return from_attributes(
+        QuestionResponse,
+        consultation,
+        unit_name=tree.check_known(consultation.unit).name,
+        has_answered=has_answered(session, consultation.id, member_id),
+        answers=answers,
+        counts=counts,
+    )

@@ -20,8 +20,13 @@ from services.campaign.consultations.events import (
 )
 from services.campaign.consultations.models import MAX_DURATION, Answer, AskedUnit, Consultation
 from services.campaign.consultations.schemas import ConsultationAnswerRequest, ConsultationRequest
-from services.campaign.members.former_members import has_left, lock_merges, with_merged_ids
-from services.campaign.members.known_members import resolve_known_members, units_of_members
+from services.campaign.known_members import (
+    has_left,
+    lock_merges,
+    resolve_known_members,
+    units_of_members,
+    with_merged_ids,
+)
 
 consultation_values = attrgetter("unit", "question", "options", "units", "opens_at")
 answer_values = attrgetter("consultation_id", "option")

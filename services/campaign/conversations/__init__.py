@@ -1,1 +1,1 @@
-"""Volunteers' reports of conversations with voters."""
+"""Reports of conversations with voters, their counts, and workplaces."""

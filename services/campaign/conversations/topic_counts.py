@@ -1,12 +1,48 @@
+"""Conversation counts by topic and month, as of the last midnight in Stockholm."""
+
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime, time
+from typing import Annotated, Any
 from uuid import UUID
 
+from sqlalchemy import ColumnElement, and_, exists, func, or_, select, true
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import increment_all
+from infra.database.paging import Page, page_of_rows
+from infra.database.queries import is_within
 from infra.organisation.topics import ALIASES
+from infra.organisation.tree import Tree
+from infra.validation.fields import Day
+from infra.validation.query_strings import DaysQuery, UnitPageQuery
 from services.campaign.conversations.models import Conversation, TopicCount
+from services.campaign.fields import FIRST_DAY
+
+
+def _eleven_months_ago() -> date:
+    return clock.add_months(clock.today().replace(day=1), -11)
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicMonthsQuery(DaysQuery, UnitPageQuery):
+    """Selects the months between `from` and `to`, inclusive.
+
+    The default is the last twelve months.
+    """
+
+    first_day: Annotated[date, Day(FIRST_DAY, data_key="from")] = field(
+        default_factory=_eleven_months_ago
+    )
+    last_day: Annotated[date, Day(FIRST_DAY, data_key="to")] = field(default_factory=clock.today)
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicMonthResponse:
+    month: date
+    topic: str
+    conversations: int
 
 
 def count_topics(
@@ -31,3 +67,41 @@ def count_topics(
                 )
             counts[key].conversations += report.count
     increment_all(session, TopicCount, list(counts.values()), "conversations")
+
+
+def list_topic_months(
+    session: Session, tree: Tree, query: TopicMonthsQuery, *, is_demo: bool = False
+) -> Page[Any]:
+    """Return conversation counts by topic and month for a unit and the units below it.
+
+    Rows are sorted by topic. Reports logged or voided today do not affect the counts until
+    tomorrow, except in the demo, whose households are invented.
+    """
+    first_month, last_month = query.first_day.replace(day=1), query.last_day.replace(day=1)
+    total = func.sum(TopicCount.conversations).label("conversations")
+    statement = (
+        select(TopicCount.month, TopicCount.topic, total)
+        .where(
+            TopicCount.month.between(first_month, last_month),
+            is_within(TopicCount.unit, tree, query.unit),
+            true() if is_demo else is_topic_visible(),
+        )
+        .group_by(TopicCount.month, TopicCount.topic)
+    )
+    key = (TopicCount.topic, TopicCount.month)
+    return page_of_rows(session, statement, key, query, ascending=True)
+
+
+def is_topic_visible() -> ColumnElement[bool]:
+    """Build a filter for the rows of `TopicCount` that counted at the last midnight.
+
+    Topics are counted per group of reports (see `TopicCount`). A voided report still counts until
+    its whole group is voided. Otherwise the drop in the counts would reveal one household's topics.
+    """
+    today = clock.today()
+    midnight = datetime.combine(today, time(), clock.STOCKHOLM).astimezone(UTC)
+    had_valid_report = exists().where(
+        Conversation.topic_group == TopicCount.topic_group,
+        or_(Conversation.voided_at.is_(None), Conversation.voided_at >= midnight),
+    )
+    return and_(TopicCount.logged_on < today, had_valid_report)

@@ -1,3 +1,5 @@
+"""Logs, voids and corrects reports, and updates them when a member is erased or merged."""
+
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence, Set
@@ -5,27 +7,28 @@ from dataclasses import replace
 from functools import partial
 from uuid import UUID, uuid5
 
-from sqlalchemy import select
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import increment_all, insert_ignore
-from infra.database.idempotent_create import Outcome, create_all
-from infra.database.queries import rows_by_id
-from infra.errors import invalid
+from infra.database.idempotent_create import ID_IN_USE, Outcome, create_all
+from infra.database.queries import get_row, rows_by_id
+from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_future
 from infra.validation.schema import from_attributes
+from services.campaign.areas.households import area_summaries
 from services.campaign.areas.progress import RoundProgress, add_progress
-from services.campaign.campaigns.models import Campaign
-from services.campaign.conversations.events import ConversationLogged
+from services.campaign.campaigns.campaigns import Campaign
+from services.campaign.campaigns.topics import known_topics
+from services.campaign.conversations.events import ConversationLogged, ConversationVoided
 from services.campaign.conversations.models import UNNAMED, Conversation, Participation
 from services.campaign.conversations.schemas import ConversationRequest, DoorConversations
 from services.campaign.conversations.topic_counts import count_topics
-from services.campaign.members.former_members import lock_merges, resolve_member_ids
-from services.campaign.topics.use_cases import known_topics
-from services.campaign.workplaces.models import Workplace
+from services.campaign.conversations.workplaces import Workplace
+from services.campaign.known_members import lock_merges, resolve_member_ids
 
 MEMBER_ID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
@@ -201,3 +204,92 @@ def add_participation(session: Session, sums: Mapping[tuple[UUID, str, str], int
         for (key, unit, volunteer), count in sums.items()
     ]
     increment_all(session, Participation, rows, "conversations")
+
+
+def void_conversation(
+    session: Session, conversation_id: UUID, reason: str | None
+) -> tuple[Conversation, bool]:
+    """Void a report. Return the report and whether this call voided it."""
+    conversation = _lock_conversation(session, conversation_id)
+    return conversation, _void_locked(session, conversation, reason)
+
+
+def void_door_reports(session: Session, report_ids: Collection[UUID], reason: str | None) -> None:
+    """Void the conversations that were created from the given visits and tallies.
+
+    The caller must hold the row locks of the affected areas.
+    """
+    query = select(Conversation).where(
+        Conversation.door_report_id.in_(report_ids), Conversation.voided_at.is_(None)
+    )
+    for conversation in session.scalars(query.order_by(Conversation.id).with_for_update()):
+        _void_locked(session, conversation, reason)
+
+
+def _lock_conversation(session: Session, conversation_id: UUID) -> Conversation:
+    conversation = get_row(session, Conversation, conversation_id)
+    if conversation.area_id is not None:
+        # Lock the area first, as visits do, to avoid a deadlock.
+        area_summaries(session, [conversation.area_id], lock=True)
+    return get_row(session, Conversation, conversation_id, lock=True)
+
+
+def _void_locked(session: Session, conversation: Conversation, reason: str | None) -> bool:
+    was_valid = conversation.void(reason)
+    if was_valid:
+        add_to_totals(session, [conversation], -1)
+        event = from_attributes(ConversationVoided, conversation, conversation_id=conversation.id)
+        outbox.append(session, event)
+    return was_valid
+
+
+def correct_conversation(
+    session: Session, tree: Tree, conversation_id: UUID, report: ConversationRequest
+) -> tuple[Conversation, bool]:
+    """Void a report as a mistake and log its replacement."""
+    lock_merges(session)
+    mistake = _lock_conversation(session, conversation_id)
+    stored = session.get(Conversation, report.id)
+    if stored is not None:
+        if stored.corrects != conversation_id:
+            raise Conflict(ID_IN_USE)
+        return log_conversation(session, tree, report, conversation_id)
+    if mistake.voided_at is not None:
+        raise Conflict("The conversation was voided or corrected before. Log a new one.")
+    if mistake.area_id is not None and report.topics:
+        message = "Topics in an area are tied to no report, so none can change. Leave them out."
+        raise invalid("topics", message)
+    _void_locked(session, mistake, "mistake")
+    if mistake.area_id is not None and report.arena == "door":
+        report = from_attributes(DoorConversations, mistake, **vars(report))
+    correction, is_new = log_conversation(session, tree, report, conversation_id)
+    if not is_new:
+        raise Conflict(ID_IN_USE)
+    return correction, True
+
+
+def erase_volunteers(session: Session, member_ids: Collection[UUID]) -> None:
+    """Remove these members' ids from their reports, but keep the reports."""
+    _replace_references(session, member_ids, None)
+
+
+def reassign_conversations(session: Session, member_id: UUID, into_id: UUID) -> None:
+    _replace_references(session, [member_id], str(into_id))
+
+
+def _replace_references(
+    session: Session, member_ids: Collection[UUID], reference: str | None
+) -> None:
+    # A member's own phone sends the member id as `logged_by`.
+    references = [str(member_id) for member_id in member_ids]
+    change = update(Conversation).values(logged_by=reference, logger_changed=True)
+    session.execute(change.where(Conversation.logged_by.in_(references)))
+    deleted = (
+        delete(Participation)
+        .where(Participation.volunteer.in_(references))
+        .returning(Participation.campaign_id, Participation.unit, Participation.conversations)
+    )
+    sums: Counter[tuple[UUID, str, str]] = Counter()
+    for campaign_id, unit, count in session.execute(deleted):
+        sums[campaign_id, unit, reference or UNNAMED] += count
+    add_participation(session, sums)

@@ -1,1 +1,1 @@
-"""Looks up a member's unit, and whether the member left, was erased or was merged."""
+"""What follows when a member leaves, is erased or is merged, and a person's export."""

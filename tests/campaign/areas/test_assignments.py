@@ -11,7 +11,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid
 from services.campaign.areas.assignments import erase_assignees, reassign_areas
 from services.campaign.areas.models import Area, AreaAssignment
-from services.campaign.visits.assignment_history import assignment_at, assignments_of_areas
+from services.campaign.door_knocking.assignment_history import assignment_at, assignments_of_areas
 from tests.campaign.factories.areas import (
     DAY,
     HOUR,

@@ -15,7 +15,7 @@ from services.campaign.areas.households import get_area_summary, list_next_doors
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import AreaChange, AreaRequest, Entrance
 from services.campaign.areas.use_cases import change_area
-from services.campaign.hand_outs.held_areas import list_held_areas
+from services.campaign.door_knocking.hand_outs import list_held_areas
 from tests.campaign.factories.areas import (
     HOUR,
     NOW,

@@ -84,7 +84,7 @@ def test_assignments_expire_in_batches_earliest_first(any_database: Database) ->
 def test_job_expires_all_due_assignments_in_batches(
     service: CampaignService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.campaign.areas.jobs.BATCH_SIZE", 2)
+    monkeypatch.setattr("services.campaign.areas.entrypoints.EXPIRY_BATCH_SIZE", 2)
     for column in range(5):
         assign_new_area(service.database, column, 3)
     freeze_clock(monkeypatch, NOW + 3 * DAY)

@@ -2,8 +2,8 @@
 
 from infra.database import Database
 from infra.organisation import units
-from services.campaign.areas.household_schemas import RoundResponse, UnitProgressResponse
 from services.campaign.areas.progress import rounds_of_area, unit_progress
+from services.campaign.areas.schemas import RoundResponse, UnitProgressResponse
 from tests.campaign.factories.visits import (
     DAY,
     START,

@@ -14,17 +14,23 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
-from services.campaign.campaigns.goals import set_campaign_goal
-from services.campaign.campaigns.models import Campaign
-from services.campaign.campaigns.schemas import CampaignsQuery
-from services.campaign.campaigns.use_cases import list_campaigns
-from services.campaign.conversation_counts.campaign_progress import campaign_progress
-from services.campaign.conversation_counts.inactive_branches import list_inactive_branches
-from services.campaign.conversation_counts.schemas import CampaignProgressResponse
-from services.campaign.conversation_counts.workplaces_reached import workplaces_reached
-from services.campaign.conversations.use_cases import log_conversation, log_conversations
-from services.campaign.conversations.void import void_conversation
-from services.campaign.workplaces.use_cases import list_workplaces
+from services.campaign.campaigns.campaigns import (
+    Campaign,
+    CampaignsQuery,
+    list_campaigns,
+    set_campaign_goal,
+)
+from services.campaign.conversations.campaign_progress import (
+    CampaignProgressResponse,
+    campaign_progress,
+    list_inactive_branches,
+)
+from services.campaign.conversations.use_cases import (
+    log_conversation,
+    log_conversations,
+    void_conversation,
+)
+from services.campaign.conversations.workplaces import list_workplaces, workplaces_reached
 from tests.campaign.factories.campaigns import (
     START,
     TODAY,

@@ -13,11 +13,11 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict
 from infra.organisation import units
-from services.campaign.activities.use_cases import plan_activity
 from services.campaign.consultations.models import Answer
 from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.consultations.use_cases import answer_consultation
-from services.campaign.member_events.use_cases import merge_members
+from services.campaign.meetings.use_cases import plan_activity
+from services.campaign.members.changes import merge_members
 from tests.campaign.factories.activities import activity_request
 from tests.campaign.factories.consultations import (
     HOUR,

@@ -15,7 +15,7 @@ from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import list_consultations, results_table, show_results
 from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.consultations.schemas import ConsultationsQuery
-from services.campaign.member_events.use_cases import erase_members
+from services.campaign.members.changes import erase_members
 from tests.campaign.factories.consultations import (
     HOUR,
     NOW,

@@ -22,8 +22,8 @@ from services.campaign.consultations.use_cases import (
     has_answered,
     withdraw_consultation,
 )
-from services.campaign.member_events.use_cases import erase_members, merge_members
-from services.campaign.members.former_members import store_erased, store_merge, void_merge
+from services.campaign.known_members import store_erased, store_merge, void_merge
+from services.campaign.members.changes import erase_members, merge_members
 from tests.campaign.factories.consultations import (
     HOUR,
     NOW,

@@ -24,8 +24,12 @@ from infra.errors import Conflict
 from infra.organisation import units
 from services.campaign.conversations.models import VOID_REASONS, Conversation
 from services.campaign.conversations.schemas import ConversationRequest
-from services.campaign.conversations.use_cases import log_conversation, log_conversations
-from services.campaign.conversations.void import correct_conversation, void_conversation
+from services.campaign.conversations.use_cases import (
+    correct_conversation,
+    log_conversation,
+    log_conversations,
+    void_conversation,
+)
 from tests.campaign.factories.conversations import conversation_request
 from tests.campaign.factories.outbox import published_events
 from tests.support.example_counts import examples

@@ -13,14 +13,15 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation import units
 from infra.organisation.tree import Tree
-from services.campaign.conversations.former_volunteers import (
-    erase_volunteers,
-    reassign_conversations,
-)
 from services.campaign.conversations.models import Conversation
-from services.campaign.conversations.use_cases import log_conversation
-from services.campaign.conversations.void import correct_conversation, void_conversation
-from services.campaign.members.former_members import store_erased
+from services.campaign.conversations.use_cases import (
+    correct_conversation,
+    erase_volunteers,
+    log_conversation,
+    reassign_conversations,
+    void_conversation,
+)
+from services.campaign.known_members import store_erased
 from tests.campaign.factories.conversations import conversation_request, make_conversation
 from tests.campaign.factories.outbox import (
     published_events,

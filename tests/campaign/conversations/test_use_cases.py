@@ -13,15 +13,17 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation import units
 from infra.organisation.tree import Tree
-from services.campaign.conversations.former_volunteers import (
-    erase_volunteers,
-    reassign_conversations,
-)
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import dropped_topics
-from services.campaign.conversations.use_cases import log_conversation, log_conversations
-from services.campaign.conversations.void import correct_conversation, void_conversation
-from services.campaign.member_events.use_cases import erase_members, merge_members
+from services.campaign.conversations.use_cases import (
+    correct_conversation,
+    erase_volunteers,
+    log_conversation,
+    log_conversations,
+    reassign_conversations,
+    void_conversation,
+)
+from services.campaign.members.changes import erase_members, merge_members
 from tests.campaign.factories.conversations import DAY, conversation_request, make_conversation
 from tests.campaign.factories.outbox import (
     published_events,

@@ -13,7 +13,6 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.organisation import units
-from services.campaign.activities.models import Activity
 from services.campaign.areas.assignments import assign_area, release_area
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.queries import current_assignment
@@ -24,11 +23,12 @@ from services.campaign.areas.schemas import (
     ReleaseRequest,
 )
 from services.campaign.areas.use_cases import create_area
-from services.campaign.hand_outs.next_free_area import (
+from services.campaign.door_knocking.hand_outs import (
+    HandOutRequest,
     hand_out_area_of_activity,
     hand_out_area_of_unit,
 )
-from services.campaign.hand_outs.schemas import HandOutRequest
+from services.campaign.meetings.models import Activity
 
 Row = dict[str, Any]
 

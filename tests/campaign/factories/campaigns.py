@@ -8,13 +8,10 @@ from uuid import UUID, uuid4
 from sqlalchemy.orm import Session
 
 from infra.organisation import units
-from services.campaign.campaigns.models import Campaign
-from services.campaign.campaigns.schemas import CampaignRequest
-from services.campaign.campaigns.use_cases import create_campaign
+from services.campaign.campaigns.campaigns import Campaign, CampaignRequest, create_campaign
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversation
-from services.campaign.workplaces.schemas import WorkplaceRequest
-from services.campaign.workplaces.use_cases import add_workplace
+from services.campaign.conversations.workplaces import WorkplaceRequest, add_workplace
 from tests.campaign.factories.conversations import conversation_request
 
 Row = dict[str, Any]

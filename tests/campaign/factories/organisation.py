@@ -11,7 +11,7 @@ from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.organisation import units
 from infra.organisation.units import UnitData
-from services.campaign.members.known_members import MemberUnit
+from services.campaign.known_members import MemberUnit
 
 ANNA = UUID("11111111-1111-4111-8111-111111111111")
 BO = UUID("22222222-2222-4222-8222-222222222222")

@@ -17,8 +17,8 @@ from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, House
 from services.campaign.areas.progress import rounds_of_area
 from services.campaign.areas.schemas import AreaRequest, GeoPolygon
 from services.campaign.areas.use_cases import create_area
-from services.campaign.visits.schemas import VisitRequest
-from services.campaign.visits.use_cases import log_visits
+from services.campaign.door_knocking.schemas import VisitRequest
+from services.campaign.door_knocking.visits import log_visits
 from tests.campaign.factories.outbox import published_events
 
 Row = dict[str, Any]

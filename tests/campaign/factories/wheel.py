@@ -9,14 +9,10 @@ from sqlalchemy.orm import Session
 
 from infra.organisation import units
 from infra.organisation.tree import Tree
-from services.campaign.activities.models import Activity
-from services.campaign.activities.use_cases import plan_activity
-from services.campaign.templates.models import Template
-from services.campaign.templates.schemas import LinkToMaterial, TemplateRequest, VersionRequest
-from services.campaign.templates.use_cases import add_template
-from services.campaign.wheel.entries import add_entry, change_entry
-from services.campaign.wheel.models import Wheel, WheelEntry
-from services.campaign.wheel.schemas import (
+from services.campaign.meetings.models import Activity
+from services.campaign.meetings.use_cases import plan_activity
+from services.campaign.yearly_plan.models import Wheel, WheelEntry
+from services.campaign.yearly_plan.schemas import (
     AdaptationRequest,
     EntryChange,
     EntryRequest,
@@ -24,7 +20,19 @@ from services.campaign.wheel.schemas import (
     WheelPhase,
     WheelRequest,
 )
-from services.campaign.wheel.use_cases import plan_wheel, publish_wheel
+from services.campaign.yearly_plan.templates import (
+    LinkToMaterial,
+    Template,
+    TemplateRequest,
+    VersionRequest,
+    add_template,
+)
+from services.campaign.yearly_plan.use_cases import (
+    add_entry,
+    change_entry,
+    plan_wheel,
+    publish_wheel,
+)
 from tests.campaign.factories.activities import activity_request
 
 PHASES = [

@@ -16,7 +16,7 @@ from infra.ids import new_id
 from infra.organisation.tree import Node, Tree
 from infra.security.caller import Caller
 from infra.service import Service
-from services.campaign.workplaces.models import Workplace
+from services.campaign.conversations.workplaces import Workplace
 from tests.support.databases import new_database
 
 MILL = new_id()

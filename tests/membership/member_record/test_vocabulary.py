@@ -11,7 +11,7 @@ from infra.errors import Conflict, Invalid
 from infra.organisation.topics import ALIASES
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
-from services.campaign.topics.use_cases import add_topics, list_topics
+from services.campaign.campaigns.topics import add_topics, list_topics
 from services.membership.member_record.member import MemberPatch
 from services.membership.member_record.vault import Vault
 from services.membership.member_record.vocabulary import (

@@ -45,7 +45,7 @@ TOPICS = (
     "rättspolitik", "skatt", "skatter", "skola", "socialpolitik", "stadsutveckling", "studier",
     "tandvård", "trafik", "trygghet", "unga", "utbildning", "välfärd", "vård", "äldre",
 )  # fmt: skip
-GUIDES = Path(__file__).parents[2] / "guides" / "data" / "guides.toml"
+GUIDES = Path(__file__).parents[2] / "campaigns" / "data" / "guides.toml"
 
 
 def upgrade() -> None:

@@ -1,1 +1,0 @@
-"""Activities of the units, with their kinds, sign-ups and attendance."""

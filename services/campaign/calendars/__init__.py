@@ -1,1 +1,0 @@
-"""Calendar feeds of units, which calendar apps can subscribe to."""

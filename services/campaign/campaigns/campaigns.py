@@ -1,0 +1,231 @@
+"""Campaigns and their goals."""
+
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import JSON, ForeignKey, LargeBinary, String, delete, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant, upsert_all
+from infra.database.idempotent_create import Replayable, create_one, digest
+from infra.database.paging import Page, page
+from infra.database.queries import is_related, matches
+from infra.errors import Conflict, invalid
+from infra.ids import new_id
+from infra.organisation.tree import Tree
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.fields import Count, Day, NewId, UnitCode, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, provided_fields
+from services.campaign.campaigns.topics import check_topics
+from services.campaign.fields import FIRST_DAY, ImpersonalText, Topics
+
+METHODS = ("social_media", "listen", "petition", "mobilise", "door_knocking")
+REQUEST_FIELDS = ("unit", "method", "starts_on", "name", "ends_on", "topics", "text")
+MAX_TARGET = 1_000_000_000
+MAX_TEXT_LENGTH = 2000
+OwnTopics = Topics
+"""The topics allowed in the campaign's conversations. An empty list allows all topics."""
+
+
+class Campaign(Replayable):
+    """A campaign in which a unit and its descendants talk to voters.
+
+    `ends_on` is the planned last day, and `ended_on` is the actual one. If `topics` is set, the
+    campaign's conversations are limited to those topics. `text` is shown to door-knocking
+    volunteers. `digest` is a hash of the create request, used to detect replays.
+    """
+
+    __tablename__ = "campaign"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    name: Mapped[str] = mapped_column(String(200))
+    method: Mapped[str] = mapped_column(String(20))
+    starts_on: Mapped[date]
+    ends_on: Mapped[date | None]
+    topics: Mapped[list[str]] = mapped_column(JSON)
+    ended_on: Mapped[date | None]
+    text: Mapped[str | None] = mapped_column(String(MAX_TEXT_LENGTH))
+    digest: Mapped[bytes] = mapped_column(LargeBinary)
+
+    @property
+    def last_day(self) -> date | None:
+        return self.ended_on or self.ends_on
+
+    def is_open(self, day: date) -> bool:
+        return self.starts_on <= day and (self.last_day is None or day <= self.last_day)
+
+    def is_over(self, today: date) -> bool:
+        return self.last_day is not None and self.last_day < today
+
+    def includes(self, tree: Tree, unit: str) -> bool:
+        return tree.within(unit, self.unit)
+
+    def end(self, last_day: date) -> None:
+        """End the campaign on `last_day`.
+
+        Conversations already reported for later days still count towards the campaign.
+        """
+        if self.ended_on == last_day:
+            return
+        if self.ended_on is not None:
+            raise Conflict("The campaign was ended before, on another day. The first day stays.")
+        check_not_future("ended_on", last_day)
+        if not self.is_open(last_day):
+            raise invalid(
+                "ended_on", "The campaign was not open on that day. Use a day on which it was."
+            )
+        self.ended_on = last_day
+
+
+class CampaignGoal(Base):
+    """A campaign's target number of conversations for a unit and its descendants."""
+
+    __tablename__ = "campaign_goal"
+
+    campaign_id: Mapped[UUID] = mapped_column(ForeignKey("campaign.id"), primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    target: Mapped[int]
+    set_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@dataclass(frozen=True, kw_only=True)
+class CampaignRequest:
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    name: Annotated[str, ImpersonalText()]
+    method: Annotated[str, Word(*METHODS)]
+    starts_on: Annotated[date, Day(FIRST_DAY)]
+    ends_on: Annotated[date | None, Day(FIRST_DAY)] = None
+    topics: OwnTopics = field(default_factory=list)
+    text: Annotated[str | None, ImpersonalText(high=MAX_TEXT_LENGTH)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class CampaignChange:
+    name: Annotated[str, ImpersonalText()] = UNSET
+    ends_on: Annotated[date | None, Day(FIRST_DAY)] = UNSET
+    topics: OwnTopics = UNSET
+    text: Annotated[str | None, ImpersonalText(high=MAX_TEXT_LENGTH)] = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class CampaignResponse(CampaignRequest):
+    ended_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class CampaignsQuery(UnitPageQuery):
+    method: Annotated[str | None, Word(*METHODS)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class CampaignEndRequest:
+    ended_on: Annotated[date, Day(FIRST_DAY)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class CampaignGoalRequest:
+    """A `target` of null removes the goal."""
+
+    target: Annotated[int | None, Count(1, MAX_TARGET)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class CampaignGoalResponse(CampaignGoalRequest):
+    campaign_id: UUID
+    unit: UnitCode
+
+
+def create_campaign(
+    session: Session, tree: Tree, request: CampaignRequest
+) -> tuple[Campaign, bool]:
+    check_topics(session, request.topics)
+    request_digest = digest(request, REQUEST_FIELDS)
+    campaign = Campaign(**vars(request), digest=request_digest)
+    return create_one(
+        session,
+        campaign,
+        check=lambda: _check_period(tree, request.unit, request.starts_on, request.ends_on),
+        is_replay=lambda stored: stored.digest == campaign.digest,
+    )
+
+
+def change_campaign(
+    session: Session, tree: Tree, campaign: Campaign, request: CampaignChange
+) -> None:
+    changes = provided_fields(request)
+    if all(getattr(campaign, name) == value for name, value in changes.items()):
+        return
+    if campaign.ended_on is not None:
+        raise Conflict("The campaign has ended. Create a new one.")
+    check_topics(session, changes.get("topics", campaign.topics))
+    ends_on = changes.get("ends_on", campaign.ends_on)
+    _check_period(tree, campaign.unit, campaign.starts_on, ends_on)
+    for name, value in changes.items():
+        setattr(campaign, name, value)
+
+
+def _check_period(tree: Tree, unit: str, starts_on: date, ends_on: date | None) -> None:
+    tree.check_active_on(unit, starts_on)
+    check_not_before("ends_on", ends_on, starts_on, "the campaign starts")
+
+
+def check_unit_in_campaign(tree: Tree, campaign: Campaign, unit: str) -> None:
+    """Raise Invalid unless the unit or one of its descendants takes part in the campaign."""
+    tree.check_known(unit)
+    if not (campaign.includes(tree, unit) or tree.within(campaign.unit, unit)):
+        raise invalid(
+            "unit", "The campaign does not include the unit. Use a unit that takes part in it."
+        )
+
+
+def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -> None:
+    """Raise Invalid unless the campaign exists, includes the unit and has not ended."""
+    campaign = session.get(Campaign, campaign_id)
+    if campaign is None:
+        raise invalid("campaign_id", "There is no such campaign.")
+    if not campaign.includes(tree, unit):
+        raise invalid(
+            "campaign_id",
+            "The campaign does not include the unit. Use a unit that takes part in it.",
+        )
+    if campaign.is_over(clock.today()):
+        message = f"The campaign ended on {campaign.last_day}. Name another, or none."
+        raise invalid("campaign_id", message)
+
+
+def list_campaigns(session: Session, tree: Tree, query: CampaignsQuery) -> Page[Campaign]:
+    """The campaigns of a unit and the units above and below it, latest start first."""
+    statement = select(Campaign).where(
+        is_related(Campaign.unit, tree, query.unit), *matches(Campaign, query, "method")
+    )
+    return page(session, statement, (Campaign.starts_on, Campaign.id), query)
+
+
+def set_campaign_goal(
+    session: Session, tree: Tree, campaign: Campaign, unit: str, target: int | None
+) -> CampaignGoalResponse:
+    tree.check_active_on(unit, clock.today())
+    if not campaign.includes(tree, unit):
+        raise invalid(
+            "unit", "The campaign does not include the unit. Use a unit that takes part in it."
+        )
+    row = {"campaign_id": campaign.id, "unit": unit, "target": target, "set_at": clock.now()}
+    if target is None:
+        session.execute(delete(CampaignGoal).filter_by(campaign_id=campaign.id, unit=unit))
+    else:
+        upsert_all(session, CampaignGoal, [row], "target", "set_at")
+    return CampaignGoalResponse(campaign_id=campaign.id, unit=unit, target=target)
+
+
+def targets_by_unit(session: Session, campaign_id: UUID, units: Collection[str]) -> dict[str, int]:
+    query = select(CampaignGoal.unit, CampaignGoal.target).where(
+        CampaignGoal.campaign_id == campaign_id, CampaignGoal.unit.in_(units)
+    )
+    return dict(session.execute(query).all())

@@ -1,0 +1,128 @@
+"""The party's list of conversation topics."""
+
+from collections.abc import Collection, Iterable, Sequence, Set
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Annotated
+from weakref import WeakKeyDictionary
+
+from marshmallow.validate import Length
+from sqlalchemy import String, false, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant, insert_ignore
+from infra.database.paging import Page, page
+from infra.errors import Invalid, NotFound
+from infra.events import outbox
+from infra.organisation.topics import ALIASES
+from infra.validation.fields import Text
+from infra.validation.query_strings import Paging
+from services.campaign.events import CampaignFact
+from services.campaign.fields import MAX_TOPIC_LENGTH, TopicWord
+
+MAX_WORDS = 100
+SMALL = "[a-zß-öø-ÿ]"
+SMALL_WORDS = rf"^{SMALL}+(?:[ -]{SMALL}+)*\Z"
+_cached_topics: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
+
+
+class Topic(Base):
+    """A topic of one or more words. A `retired` one is not offered, but is still accepted."""
+
+    __tablename__ = "topic"
+
+    word: Mapped[str] = mapped_column(String(50), primary_key=True)
+    added_at: Mapped[datetime] = mapped_column(Instant)
+    retired: Mapped[bool] = mapped_column(server_default=false())
+
+    @property
+    def alias_of(self) -> str | None:
+        return ALIASES.get(self.word)
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicsRequest:
+    words: Annotated[
+        list[Annotated[str, TopicWord(SMALL_WORDS, "Write a word or a few, in small letters.")]],
+        Length(1, MAX_WORDS),
+    ]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicResponse:
+    """A topic.
+
+    If `alias_of` is set, the topic is outdated and `alias_of` is its replacement. Clients should
+    hide outdated and retired topics.
+    """
+
+    word: str
+    alias_of: str | None
+    added_at: datetime
+    retired: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicChange:
+    retired: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicsResponse:
+    items: list[TopicResponse]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicAdded(CampaignFact, subject="topic/{word}"):
+    """A topic was added to the party's topic list."""
+
+    word: Annotated[str, Text(1, MAX_TOPIC_LENGTH, metadata={"examples": ["skola"]})]
+
+
+# Topics are never deleted, so cached topics never become invalid.
+
+
+def list_topics(session: Session, query: Paging) -> Page[Topic]:
+    return page(session, select(Topic), (Topic.word,), query, ascending=True)
+
+
+def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
+    """Add the topics that do not exist yet. Return the rows of all the given topics."""
+    now = clock.now()
+    rows = [{"word": word, "added_at": now} for word in set(words)]
+    new_words = insert_ignore(session, Topic, rows, "word")
+    outbox.append(session, *(TopicAdded(word=word) for word in sorted(new_words)))
+    return session.scalars(select(Topic).where(Topic.word.in_(words)).order_by(Topic.word)).all()
+
+
+def retire_topic(session: Session, word: str, *, retired: bool) -> Topic:
+    if not known_topics(session, [word]):
+        raise NotFound("The party's list has no such topic. `GET /topics` lists them.")
+    topic = session.get_one(Topic, word)
+    topic.retired = retired
+    return topic
+
+
+def known_topics(session: Session, words: Iterable[str]) -> Set[str]:
+    """Return the items of `words` that are on the party's topic list."""
+    topics = set(words)
+    cached = _cached_topics.setdefault(session.get_bind(), set())
+    if not topics <= cached:
+        cached.update(session.scalars(select(Topic.word)))
+    return topics & cached
+
+
+def check_topics(session: Session, words: Sequence[str]) -> None:
+    check_known_topics(known_topics(session, words), words)
+
+
+def check_known_topics(known: Set[str], words: Sequence[str]) -> None:
+    """Raise Invalid if any of the words is not a known topic.
+
+    The error identifies each unknown word by its position, as `topics.<index>`.
+    """
+    unknown = [index for index, word in enumerate(words) if word not in known]
+    if unknown:
+        message = "The party's list has no such topic. `GET /topics` lists them."
+        raise Invalid(message, {f"topics.{index}": [message] for index in unknown})

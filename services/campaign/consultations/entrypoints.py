@@ -1,0 +1,178 @@
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.correspondence.recipients import Question, QuestionRequest
+from infra.database.paging import Page
+from infra.database.queries import get_row
+from infra.errors import Forbidden
+from infra.formats import csv
+from infra.http import Created, Raw, exports, route
+from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
+from infra.service import Service
+from infra.service.job import job
+from infra.validation.query_strings import UnitQuery
+from infra.validation.schema import from_attributes
+from services.campaign.consultations import schemas, use_cases
+from services.campaign.consultations.models import Consultation
+from services.campaign.consultations.results import (
+    list_consultations,
+    list_own_questions,
+    results_table,
+    show_question,
+    show_results,
+)
+from services.campaign.consultations.schedule import close_early, open_or_close_one
+from services.campaign.known_members import signed_in_member
+
+
+class ConsultationEntrypoints(Service):
+    @route("POST", "/consultations", "campaign:write", response=schemas.ConsultationResponse)
+    def plan_consultation(self, body: schemas.ConsultationRequest) -> Created[Consultation]:
+        """Plan a consultation."""
+        return self.create(use_cases.plan_consultation, body)
+
+    @route("GET", "/consultations", "campaign:read", response=schemas.ConsultationResponse)
+    def list_consultations(self, query: schemas.ConsultationsQuery) -> Page[Consultation]:
+        """List the consultations addressed to a unit's members, latest opening time first."""
+        return self.list_page(list_consultations, query)
+
+    @route(
+        "GET",
+        "/consultations/<uuid:consultation_id>",
+        "campaign:read",
+        response=schemas.ConsultationResponse,
+    )
+    def get_consultation(self, consultation_id: UUID) -> Consultation:
+        """Show a consultation."""
+        with self.database.read_only() as session:
+            return self._get_consultation(session, consultation_id)
+
+    @route(
+        "POST",
+        "/consultations/<uuid:consultation_id>/withdraw",
+        "campaign:write",
+        response=schemas.ConsultationResponse,
+    )
+    def withdraw_consultation(
+        self, consultation_id: UUID, body: schemas.WithdrawConsultationRequest
+    ) -> Consultation:
+        """Withdraw a consultation before it closes. Its answers are deleted."""
+        with self.database.transaction() as session:
+            consultation = self.get_reachable(session, Consultation, consultation_id, lock=True)
+            use_cases.withdraw_consultation(session, consultation, body.reason)
+        return consultation
+
+    @route(
+        "POST",
+        "/consultations/<uuid:consultation_id>/close",
+        "campaign:write",
+        response=schemas.ConsultationResponse,
+    )
+    def close_consultation(
+        self, consultation_id: UUID, body: schemas.CloseConsultationRequest
+    ) -> Consultation:
+        """Close a consultation before its time, and publish its results."""
+        with self.database.transaction() as session:
+            consultation = self.get_reachable(session, Consultation, consultation_id, lock=True)
+            close_early(session, self.units.tree(session), consultation)
+        return consultation
+
+    @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
+    def get_consultation_question(self, consultation_id: UUID) -> schemas.QuestionResponse:
+        """Show a member the question and any published results.
+
+        Requires the token from the member's personal link.
+        """
+        member_id = self._member_with_link()
+        with self.database.read_only() as session:
+            consultation = self._get_consultation(session, consultation_id)
+            tree = self.units.tree(session)
+            current_id = use_cases.resolve_respondent(session, member_id)
+            return show_question(session, tree, consultation, current_id)
+
+    @route("POST", "/consultations/<uuid:consultation_id>/answers", "campaign:answer")
+    def answer_consultation(
+        self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest
+    ) -> Created[schemas.ConsultationAnswerResponse]:
+        """Answer an open consultation, using the token from the member's personal link.
+
+        Each member can answer only once.
+        """
+        return self._answer(consultation_id, body, self._member_with_link())
+
+    @route("GET", "/me/consultations", "me")
+    def list_own_consultations(self) -> Page[schemas.OwnQuestionResponse]:
+        """List the consultations that ask the caller: open, or closed in the last 30 days."""
+        with self.database.read_only() as session:
+            member = signed_in_member(session, self.caller)
+            tree = self.units.tree(session)
+            return Page(list_own_questions(session, tree, member.id, member.unit or ROOT), None)
+
+    @route("POST", "/me/consultation-answers", "me")
+    def answer_own_consultation(
+        self, body: schemas.OwnAnswerRequest
+    ) -> Created[schemas.ConsultationAnswerResponse]:
+        """Answer an open consultation. A member answers once, here or through their link."""
+        return self._answer(body.consultation_id, body, self.caller.require_person().member_id)
+
+    @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
+    def get_consultation_results(
+        self, consultation_id: UUID, query: UnitQuery
+    ) -> schemas.ResultsResponse:
+        """Show the results for a unit and its direct children.
+
+        Results are hidden for units with too few answers.
+        """
+        return self._results(consultation_id, query.unit)
+
+    @route("GET", "/consultations/<uuid:consultation_id>/results.csv", "campaign:read")
+    def export_consultation_results(self, consultation_id: UUID, query: UnitQuery) -> Raw:
+        """Export the results as CSV."""
+        results = self._results(consultation_id, query.unit)
+        return Raw(csv.lines(results_table(results)), csv.CONTENT_TYPE)
+
+    @route("GET", "/consultations/<uuid:consultation_id>/results.xlsx", "campaign:read")
+    def export_consultation_workbook(self, consultation_id: UUID, query: UnitQuery) -> Raw:
+        """Export the results as an Excel file."""
+        return exports.table_as_workbook(results_table(self._results(consultation_id, query.unit)))
+
+    @internal("campaign:mail")
+    def internal_get_question(self, body: QuestionRequest) -> Question:
+        """Describe a consultation for its invitation."""
+        with self.read_only_in(ROOT) as (session, _):
+            row = get_row(session, Consultation, body.id)
+        is_over = row.status in ("closed", "withdrawn")
+        return from_attributes(Question, row, title=row.question, is_over=is_over)
+
+    @job(5)
+    def open_and_close(self) -> bool:
+        with self.database.transaction() as session:
+            return open_or_close_one(session, self.units.tree(session))
+
+    def _answer(
+        self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest, member_id: UUID
+    ) -> Created[schemas.ConsultationAnswerResponse]:
+        with self.database.transaction() as session:
+            answer, is_new = use_cases.answer_consultation(
+                session, self.units.tree(session), consultation_id, body, member_id
+            )
+        reply = from_attributes(schemas.ConsultationAnswerResponse, answer, id=body.id)
+        return Created(reply, is_new)
+
+    def _results(self, consultation_id: UUID, unit: str) -> schemas.ResultsResponse:
+        with self.read_only_in(unit) as (session, tree):
+            consultation = self._get_consultation(session, consultation_id)
+            return show_results(session, tree, consultation, unit)
+
+    def _member_with_link(self) -> UUID:
+        if self.caller.resource is None:
+            raise Forbidden("Members answer for themselves. Use the token of the member's link.")
+        return UUID(self.caller.subject)
+
+    def _get_consultation(self, session: Session, consultation_id: UUID) -> Consultation:
+        consultation = get_row(session, Consultation, consultation_id)
+        if not consultation.concerns(self.units.tree(session), self.caller.unit):
+            raise Forbidden("The consultation does not include the token's unit or any below it.")
+        return consultation

@@ -1,1 +1,0 @@
-"""Counts of conversations by campaign, topic and workplace."""

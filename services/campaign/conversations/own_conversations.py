@@ -1,0 +1,122 @@
+"""The conversations that members report on their own pages."""
+
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.paging import Page, page
+from infra.errors import Conflict, NotFound, invalid
+from infra.ids import new_id
+from infra.organisation.tree import Tree
+from infra.validation.fields import Count, Day, NewId
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
+from services.campaign.conversations.events import Arena
+from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.permissions import lock_phone
+from services.campaign.conversations.queries import NEWEST_FIRST
+from services.campaign.conversations.schemas import ConversationRequest
+from services.campaign.conversations.use_cases import log_conversations
+from services.campaign.fields import FIRST_DAY, Topics
+from services.campaign.known_members import SignedInMember
+
+MAX_PER_DAY = 100
+OPEN_DAYS = 14
+MAX_REPORTS_PER_DAY = 200
+"""Voided reports count too, so that a member cannot add and void reports endlessly."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnConversationRequest:
+    """Conversations of the last 14 days. `topics` appear only in counts, from the next day."""
+
+    id: NewId = field(default_factory=new_id)
+    arena: Arena
+    held_on: Annotated[date, Day(FIRST_DAY)]
+    count: Annotated[int, Count(1, MAX_PER_DAY)] = 1
+    topics: Topics = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnConversation:
+    """A member's report. After 14 days, only an officer can void it."""
+
+    id: UUID
+    arena: Arena
+    held_on: date
+    count: Annotated[int, Count(1)]
+    can_void: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnVoidRequest:
+    pass
+
+
+def log_conversation(
+    session: Session, tree: Tree, member: SignedInMember, request: OwnConversationRequest
+) -> tuple[OwnConversation, bool]:
+    """Log a report in the member's unit, within the limits of a member."""
+    report = ConversationRequest(
+        **vars(request), unit=member.require_unit(), logged_by=str(member.id)
+    )
+    lock_phone(session, str(member.id))
+    [outcome] = log_conversations(
+        session, tree, [report], check_limits=lambda each: _check_limits(session, each)
+    )
+    stored, is_new = outcome.result()
+    return describe_report(stored), is_new
+
+
+def _check_limits(session: Session, report: ConversationRequest) -> None:
+    if not _is_recent(report.held_on):
+        raise invalid("held_on", f"Use one of the last {OPEN_DAYS} days, or ask an officer.")
+    is_counted = Conversation.void_reason.is_distinct_from("mistake")
+    query = select(func.coalesce(func.sum(Conversation.count).filter(is_counted), 0), func.count())
+    conversations, reports = session.execute(
+        query.where(
+            Conversation.logged_by == report.logged_by,
+            Conversation.held_on == report.held_on,
+            Conversation.id != report.id,
+        )
+    ).one()
+    if conversations + report.count > MAX_PER_DAY or reports >= MAX_REPORTS_PER_DAY:
+        raise invalid(
+            "count",
+            f"A member can report {MAX_PER_DAY} conversations a day. "
+            "Ask an officer to report the rest.",
+        )
+
+
+def get_voidable_report(
+    session: Session, member: SignedInMember, conversation_id: UUID
+) -> Conversation:
+    """Return a report of the member that is recent enough to void, or is voided already."""
+    conversation = session.get(Conversation, conversation_id)
+    if conversation is None or conversation.logged_by != str(member.id):
+        raise NotFound("You have no such report. Choose one from your list.")
+    if conversation.voided_at is None and not _is_recent(conversation.held_on):
+        raise Conflict(f"The report is older than {OPEN_DAYS} days. Ask an officer to void it.")
+    return conversation
+
+
+def list_conversations(
+    session: Session, member: SignedInMember, query: Paging
+) -> Page[OwnConversation]:
+    statement = select(Conversation).filter_by(logged_by=str(member.id), voided_at=None)
+    reports = page(session, statement, NEWEST_FIRST, query)
+    return Page([describe_report(each) for each in reports.items], reports.next)
+
+
+def describe_report(conversation: Conversation) -> OwnConversation:
+    can_void = conversation.voided_at is None and _is_recent(conversation.held_on)
+    return from_attributes(OwnConversation, conversation, can_void=can_void)
+
+
+def _is_recent(day: date) -> bool:
+    return day >= clock.today() - timedelta(days=OPEN_DAYS)

@@ -1,0 +1,182 @@
+"""The party's workplaces. Reports and activities refer to a workplace by its name."""
+
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, String, UniqueConstraint, and_, exists, func, select, update
+from sqlalchemy.exc import IntegrityError
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database.idempotent_create import Replayable, create_one, matches_request
+from infra.database.paging import Page, page
+from infra.database.queries import is_related, is_within
+from infra.errors import Conflict
+from infra.ids import new_id
+from infra.organisation.tree import Tree
+from infra.validation.fields import Count, NewId, QueryCount, UnitCode, Word
+from infra.validation.query_strings import UnitPageQuery, UnitQuery
+from infra.validation.schema import from_attributes
+from services.campaign.conversations.models import Conversation
+from services.campaign.fields import FIRST_DAY, ImpersonalText
+from services.campaign.meetings.models import STATUSES, Activity
+
+LAST_YEAR = 2100
+
+
+class Workplace(Replayable):
+    """A workplace on the party's list. Names are unique."""
+
+    __tablename__ = "workplace"
+    __table_args__ = (UniqueConstraint("name"),)
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    name: Mapped[str] = mapped_column(String(200))
+
+
+@dataclass(frozen=True, kw_only=True)
+class WorkplaceRequest:
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    name: Annotated[str, ImpersonalText()]
+
+
+@dataclass(frozen=True, kw_only=True)
+class WorkplaceChange:
+    name: Annotated[str, ImpersonalText()]
+
+
+@dataclass(frozen=True, kw_only=True)
+class WorkplaceActivity:
+    id: UUID
+    title: str
+    starts_at: datetime
+    status: Annotated[str, Word(*STATUSES)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class WorkplaceResponse(WorkplaceRequest):
+    """`activities` are those that have the workplace's name as their place, latest first."""
+
+    activities: list[WorkplaceActivity]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReachedQuery(UnitQuery):
+    year: Annotated[int | None, QueryCount(FIRST_DAY.year, LAST_YEAR)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReachedWorkplace:
+    name: str
+    conversations: int
+    last_held_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReachedResponse:
+    unit: UnitCode
+    year: Annotated[int, Count(FIRST_DAY.year, LAST_YEAR)]
+    workplaces: int
+    conversations: int
+    by_workplace: list[ReachedWorkplace]
+
+
+def add_workplace(
+    session: Session, tree: Tree, request: WorkplaceRequest
+) -> tuple[Workplace, bool]:
+    def check() -> None:
+        tree.check_active_on(request.unit, clock.today())
+        check_name_is_free(session, request.name)
+
+    return create_one(
+        session,
+        Workplace(**vars(request)),
+        check=check,
+        is_replay=lambda stored: matches_request(stored, request),
+    )
+
+
+def check_name_is_free(session: Session, name: str) -> None:
+    if unit := session.scalar(select(Workplace.unit).where(Workplace.name == name)):
+        raise Conflict(
+            f"The unit {unit} has a workplace of that name. If it is the same one, name it in "
+            "your reports. Otherwise add the town to the name."
+        )
+
+
+def list_workplaces(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Workplace]:
+    """Return the workplaces of a unit and the units above and below it, sorted by name."""
+    statement = select(Workplace).where(is_related(Workplace.unit, tree, query.unit))
+    return page(session, statement, (Workplace.name,), query, ascending=True)
+
+
+def describe_workplace(
+    session: Session, tree: Tree, workplace: Workplace, unit: str
+) -> WorkplaceResponse:
+    """Return the workplace with the activities that `unit` and the units below it have there."""
+    query = (
+        select(Activity)
+        .where(_is_held_at(tree, workplace), is_within(Activity.unit, tree, unit))
+        .where(Activity.status != "cancelled")
+        .order_by(Activity.starts_at.desc(), Activity.id)
+    )
+    activities = [from_attributes(WorkplaceActivity, each) for each in session.scalars(query)]
+    return from_attributes(WorkplaceResponse, workplace, activities=activities)
+
+
+def rename_workplace(session: Session, tree: Tree, workplace: Workplace, name: str) -> None:
+    """Rename a workplace, also in its reports and activities. The caller must hold its row lock."""
+    if name == workplace.name:
+        return
+    check_name_is_free(session, name)
+    session.execute(update(Conversation).filter_by(workplace=workplace.name).values(workplace=name))
+    activities = update(Activity).where(_is_held_at(tree, workplace))
+    session.execute(activities.values(place=name, version=Activity.version + 1))
+    workplace.name = name
+    try:
+        session.flush()
+    except IntegrityError as error:
+        raise Conflict("Another workplace has just got that name. Add the town to it.") from error
+
+
+def delete_workplace(session: Session, workplace: Workplace) -> None:
+    """The caller must hold the workplace's row lock."""
+    has_reports = exists().where(
+        Conversation.workplace == workplace.name, Conversation.voided_at.is_(None)
+    )
+    if session.scalar(select(has_reports)):
+        raise Conflict("The workplace has reports of conversations. Void them first, or keep it.")
+    session.delete(workplace)
+
+
+def _is_held_at(tree: Tree, workplace: Workplace) -> ColumnElement[bool]:
+    # Another town can have a place of the same name.
+    return and_(Activity.place == workplace.name, is_within(Activity.unit, tree, workplace.unit))
+
+
+def workplaces_reached(session: Session, tree: Tree, unit: str, year: int) -> ReachedResponse:
+    """Count the workplaces where a unit and its sub-units had conversations in a year."""
+    sums = (func.sum(Conversation.count), func.max(Conversation.held_on))
+    query = select(Conversation.workplace, *sums).where(
+        # Filter on the unit even for the whole party, so that the query uses the index.
+        Conversation.unit.in_(tree.subtree(unit)),
+        Conversation.held_on.between(date(year, 1, 1), date(year, 12, 31)),
+        Conversation.workplace.is_not(None),
+        Conversation.voided_at.is_(None),
+    )
+    rows = session.execute(query.group_by(Conversation.workplace).order_by(Conversation.workplace))
+    reached = [
+        ReachedWorkplace(name=str(name), conversations=count, last_held_on=day)
+        for name, count, day in rows
+    ]
+    return ReachedResponse(
+        unit=unit,
+        year=year,
+        workplaces=len(reached),
+        conversations=sum(each.conversations for each in reached),
+        by_workplace=reached,
+    )

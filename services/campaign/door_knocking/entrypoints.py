@@ -1,0 +1,225 @@
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Annotated, Any
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.idempotent_create import Outcome
+from infra.database.paging import Page
+from infra.errors import invalid
+from infra.http import Created, batch, route
+from infra.http.batch import PART_ITEMS, Batch, BatchItems, LoadedItems
+from infra.organisation.tree import Tree
+from infra.service import Service
+from infra.service.job import job
+from infra.validation.schema import from_attributes
+from services.campaign.areas.households import AreaSummary, area_summaries, get_area_summary
+from services.campaign.areas.models import AreaAssignment, Household, Visit
+from services.campaign.areas.schemas import AreaAssignmentResponse
+from services.campaign.conversations.permissions import (
+    check_day,
+    check_own,
+    check_reference,
+    is_volunteer,
+)
+from services.campaign.conversations.schemas import ReportsResponse, VoidRequest, name_dropped
+from services.campaign.door_knocking import hand_outs, schemas, visits, void
+from services.campaign.door_knocking.dropped_topics import find_dropped_topics
+from services.campaign.door_knocking.hand_outs import (
+    hand_out_area_of_activity,
+    hand_out_area_of_unit,
+    list_held_areas,
+    take_back_areas,
+)
+from services.campaign.door_knocking.limits import DailyLimits, check_hand_out
+from services.campaign.door_knocking.results import (
+    DoorResultsQuery,
+    DoorResultsResponse,
+    door_results,
+)
+from services.campaign.door_knocking.retention import delete_outcomes
+from services.campaign.door_knocking.tallies import Tally, log_tally
+from services.campaign.known_members import lock_merges
+from services.campaign.meetings.models import Activity
+
+RETENTION_BATCH_SIZE = 10
+"""The number of door-knocking rounds whose visits are deleted in one transaction.
+
+The batch is small because the transaction blocks new visits in the affected areas.
+"""
+
+
+@dataclass(frozen=True, kw_only=True)
+class VisitsBatch(Batch):
+    """Up to 1,000 visits. Each item is validated separately."""
+
+    items: Annotated[list[Any], BatchItems(schemas.VisitRequest)]
+
+
+class DoorKnockingEntrypoints(Service):
+    @route("GET", "/areas/held", "campaign:report")
+    def list_held_areas(self, query: hand_outs.HeldAreasQuery) -> Page[hand_outs.HeldAreaResponse]:
+        """List a volunteer's current areas, with the data that the phone app needs."""
+        check_reference(self.caller, "assignee", query.assignee)
+        assignee = query.assignee or self.caller.subject
+        with self.read_only_in(self.caller.unit) as (session, tree):
+            return Page(list_held_areas(session, tree, self.caller.unit, assignee), None)
+
+    @route("POST", "/areas/hand-out", "campaign:report", response=AreaAssignmentResponse)
+    def hand_out_area(self, body: hand_outs.HandOutRequest) -> Created[AreaAssignment]:
+        """Assign the next free area of a unit or of a door-knocking activity."""
+        check_reference(self.caller, "assignee", body.assignee)
+        with self.database.transaction() as session:
+            check_hand_out(session, self.caller, body)
+            lock_merges(session)
+            if body.unit is not None:
+                tree = self.authorise_unit(session, body.unit)
+                return Created(*hand_out_area_of_unit(session, tree, body.unit, body))
+            activity = session.get(Activity, body.activity_id)
+            if activity is None:
+                raise invalid("activity_id", "There is no such activity.")
+            tree = self.authorise_unit(session, activity.unit)
+            return Created(*hand_out_area_of_activity(session, tree, activity, body))
+
+    @route("POST", "/areas/take-back", "campaign:write")
+    def take_back_areas(self, body: hand_outs.TakeBackRequest) -> hand_outs.TakeBackResponse:
+        """Release all areas assigned to one volunteer."""
+        with self.transaction_in(body.unit) as (session, tree):
+            return take_back_areas(session, tree, body)
+
+    @route("POST", "/visits", "campaign:report")
+    def log_visit(self, body: schemas.VisitRequest) -> Created[schemas.LoggedVisitResponse]:
+        """Log a visit to a household.
+
+        If the outcome is `conversation`, a conversation report is logged too.
+        """
+        with self.database.transaction() as session:
+            tree = self.units.tree(session)
+            limits = DailyLimits(session, self.caller, Visit, [body])
+            areas = area_summaries(session, [body.area_id], lock=True)
+            self._check_visit_area(tree, areas, body)
+            [outcome] = visits.log_visits(
+                session, tree, areas, [body], self._reporter, limits.add_visit
+            )
+            visit, new = outcome.result()
+            dropped = find_dropped_topics(session, [(body, visit)])
+        response = from_attributes(
+            schemas.LoggedVisitResponse,
+            visit,
+            area_id=body.area_id,
+            household=body.household,
+            dropped_topics=dropped.get(visit.id, []),
+        )
+        return Created(response, new)
+
+    @route("POST", "/visits/batch", "campaign:report")
+    def log_visits(self, body: VisitsBatch) -> ReportsResponse:
+        """Log up to 1,000 visits and return a result for each."""
+        dropped: dict[UUID, list[str]] = {}
+
+        def store(part: LoadedItems[schemas.VisitRequest]) -> list[Outcome[Visit]]:
+            with self.database.transaction() as session:
+                tree = self.units.tree(session)
+                limits = DailyLimits(session, self.caller, Visit, part.good)
+                area_ids = {visit.area_id for visit in part.good}
+                areas = area_summaries(session, area_ids, lock=True)
+                part.check(lambda visit: self._check_visit_area(tree, areas, visit))
+                outcomes = visits.log_visits(
+                    session, tree, areas, part.good, self._reporter, limits.add_visit
+                )
+                stored = zip(part.good, (each.thing for each in outcomes), strict=True)
+                dropped.update(find_dropped_topics(session, stored))
+            return outcomes
+
+        return name_dropped(batch.store_items(schemas.VisitRequest, body.items, store), dropped)
+
+    @route("POST", "/areas/<uuid:area_id>/tallies", "campaign:report")
+    def log_tally(
+        self, area_id: UUID, body: schemas.TallyRequest
+    ) -> Created[schemas.LoggedTallyResponse]:
+        """Log a tally: the number of doors with each outcome, for one area and day."""
+        with self.database.transaction() as session:
+            DailyLimits(session, self.caller, Tally, [body]).add_tally(body)
+            area = get_area_summary(session, area_id, lock=True)
+            tree = self.authorise_unit(session, area.unit)
+            tally, new = log_tally(session, tree, area, body)
+            self._check_own(session, tally)
+            dropped = find_dropped_topics(session, [(body, tally)])
+        response = from_attributes(
+            schemas.LoggedTallyResponse, tally, dropped_topics=dropped.get(tally.id, [])
+        )
+        return Created(response, new)
+
+    @route("POST", "/visits/<uuid:visit_id>/void", "campaign:report")
+    def void_visit(self, visit_id: UUID, body: VoidRequest) -> schemas.VisitResponse:
+        """Void a visit and its conversation. The household can then be visited again."""
+        with self.database.transaction() as session:
+            visit, area = void.lock_report(session, Visit, visit_id)
+            self.authorise_unit(session, area.unit)
+            self._check_own(session, visit)
+            check_day(self.caller, "id", clock.day_of(min(visit.visited_at, visit.logged_at)))
+            void.void_visits(session, {area.id: area}, [visit], body.reason)
+            household = session.get_one(Household, visit.household_id).reference
+        return from_attributes(schemas.VisitResponse, visit, area_id=area.id, household=household)
+
+    @route(
+        "POST", "/tallies/<uuid:tally_id>/void", "campaign:report", response=schemas.TallyResponse
+    )
+    def void_tally(self, tally_id: UUID, body: VoidRequest) -> Tally:
+        """Void a tally and its conversations."""
+        with self.database.transaction() as session:
+            tally, area = void.lock_report(session, Tally, tally_id)
+            self.authorise_unit(session, area.unit)
+            self._check_own(session, tally)
+            check_day(self.caller, "id", tally.on)
+            void.void_tally(session, area, tally, body.reason)
+        return tally
+
+    @route("POST", "/conversations/void", "campaign:write")
+    def void_device_reports(self, body: schemas.DeviceVoidRequest) -> schemas.DeviceVoidResponse:
+        """Void all visits, tallies and conversations that one device reported on one day."""
+        with self.read_only_in(body.unit) as (session, tree):
+            area_ids = void.list_areas_of_device(session, tree, body)
+        voided = Counter(visits=0, tallies=0, conversations=0)
+        for area_id in area_ids:
+            with self.database.transaction() as session:
+                voided.update(void.void_in_area(session, area_id, body))
+        count = PART_ITEMS
+        while count == PART_ITEMS:
+            with self.database.transaction() as session:
+                count = void.void_conversations(session, tree, body, PART_ITEMS)
+            voided["conversations"] += count
+        return schemas.DeviceVoidResponse(**voided)
+
+    @route("GET", "/door-results", "campaign:read")
+    def get_door_results(self, query: DoorResultsQuery) -> DoorResultsResponse:
+        """Show one day's doors, conversations and topics, for a unit and the units below it."""
+        with self.read_only_in(query.unit) as (session, tree):
+            return door_results(session, tree, query.unit, query.on)
+
+    @job(3600)
+    def delete_outcomes(self) -> bool:
+        with self.database.transaction() as session:
+            return delete_outcomes(session, clock.now(), RETENTION_BATCH_SIZE) > 0
+
+    def _check_own(self, session: Session, report: Visit | Tally) -> None:
+        check_own(self.caller, session.get_one(AreaAssignment, report.assignment_id).assignee)
+
+    @property
+    def _reporter(self) -> str | None:
+        """Return the caller's token subject if the caller is a volunteer, otherwise None."""
+        return self.caller.subject if is_volunteer(self.caller) else None
+
+    def _check_visit_area(
+        self, tree: Tree, areas: Mapping[UUID, AreaSummary], visit: schemas.VisitRequest
+    ) -> None:
+        """Check that the caller's token covers the unit of the visit's area.
+
+        Unknown areas are skipped here, because later validation rejects them.
+        """
+        area = areas.get(visit.area_id)
+        if area is not None:
+            self.caller.must_reach(tree, area.unit)

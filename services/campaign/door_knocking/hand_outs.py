@@ -1,0 +1,271 @@
+"""Hands out free areas to volunteers, lists a volunteer's areas and takes them back."""
+
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow import ValidationError
+from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.idempotent_create import ID_IN_USE, is_of_caller
+from infra.database.queries import is_within
+from infra.errors import Conflict, invalid
+from infra.organisation.topics import ALIASES
+from infra.organisation.tree import Tree
+from infra.validation.fields import (
+    Count,
+    UnitCode,
+    Word,
+)
+from infra.validation.schema import from_attributes
+from services.campaign.areas.assignments import (
+    assign_area,
+    check_assignment,
+    end_assignments,
+    is_replay,
+)
+from services.campaign.areas.events import MODES
+from services.campaign.areas.households import AreaSummary, list_next_doors
+from services.campaign.areas.models import Area, AreaAssignment
+from services.campaign.areas.progress import IN_CURRENT_ROUND, area_status
+from services.campaign.areas.queries import campaigns_of, current_assignment, is_active
+from services.campaign.areas.schemas import (
+    MAX_LISTED_HOUSEHOLDS,
+    AreaAssignmentRequest,
+    DoorResponse,
+    Entrances,
+)
+from services.campaign.areas.use_cases import lock_unit
+from services.campaign.campaigns.topics import Topic
+from services.campaign.fields import ImpersonalText
+from services.campaign.meetings.models import Activity
+
+MAX_DOORS = 200
+"""The maximum number of doors listed for an area in `tally` mode.
+
+No volunteer visits this many doors in one evening.
+"""
+
+
+@dataclass(frozen=True, kw_only=True)
+class HandOutRequest(AreaAssignmentRequest):
+    """A request for the next free area, either of a unit or of an activity."""
+
+    unit: UnitCode | None = None
+    activity_id: UUID | None = None
+
+    def __post_init__(self) -> None:
+        if (self.unit is None) == (self.activity_id is None):
+            raise ValidationError("Name a unit or an activity.", "unit")
+
+
+@dataclass(frozen=True, kw_only=True)
+class TakeBackRequest:
+    """A request to release a volunteer's areas in a unit and all units below it.
+
+    If `done_since` is set, areas that the volunteer marked as done after that time become available
+    again.
+    """
+
+    unit: UnitCode
+    assignee: Annotated[str, ImpersonalText(high=64)]
+    done_since: datetime | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TakeBackResponse:
+    """The result of taking back a volunteer's areas.
+
+    `released` counts the released areas. `reopened` counts the areas that are no longer marked as
+    done.
+    """
+
+    released: int
+    reopened: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class HeldCampaign:
+    """The campaign of an assigned area. `text` is shown to the door-knocking volunteers."""
+
+    id: UUID
+    name: str
+    text: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class HeldAreaResponse:
+    """An area that is currently assigned to a volunteer. The assignment expires at `until`.
+
+    `doors` lists the next doors to visit. `topics` lists the topics allowed in a conversation
+    report.
+    """
+
+    area_id: UUID
+    assignment_id: UUID
+    unit: UnitCode
+    name: str
+    mode: Annotated[str, Word(*MODES)]
+    until: datetime
+    round: Annotated[int, Count(1)]
+    households: Annotated[int, Count(1)]
+    entrances: Entrances = field(default_factory=list)
+    doors: list[DoorResponse]
+    campaign: HeldCampaign | None
+    topics: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class HeldAreasQuery:
+    """Selects the volunteer whose areas are listed. The default is the token's subject."""
+
+    assignee: Annotated[str | None, ImpersonalText(high=64)] = None
+
+
+def hand_out_area_of_unit(
+    session: Session, tree: Tree, unit: str, request: HandOutRequest
+) -> tuple[AreaAssignment, bool]:
+    lock_unit(session, unit)
+    stored = session.get(AreaAssignment, request.id)
+    if stored is not None:
+        _check_replay(stored, request)
+        return stored, False
+    check_assignment(tree, unit, request.assigned_at, request.until)
+    area = _lock_next_area(session, Area.unit == unit, request)
+    return assign_area(session, tree, area, request)
+
+
+def hand_out_area_of_activity(
+    session: Session, tree: Tree, activity: Activity, request: HandOutRequest
+) -> tuple[AreaAssignment, bool]:
+    lock_unit(session, activity.unit)
+    stored = session.get(AreaAssignment, request.id)
+    if stored is not None:
+        _check_replay(stored, request)
+        return stored, False
+    if not activity.areas:
+        raise invalid("activity_id", "The activity has no areas. Add some to it first.")
+    if activity.status == "cancelled":
+        raise Conflict("The activity was cancelled. Restore it first.")
+    check_assignment(tree, activity.unit, request.assigned_at, request.until)
+    is_of_activity = Area.id.in_([UUID(area_id) for area_id in activity.areas])
+    area = _lock_next_area(session, is_of_activity, request)
+    return assign_area(
+        session, tree, area, request, activity_id=activity.id, campaign_id=activity.campaign_id
+    )
+
+
+def _check_replay(stored: AreaAssignment, request: HandOutRequest) -> None:
+    same_place = stored.activity_id == request.activity_id and request.unit in (None, stored.unit)
+    if not (is_of_caller(stored) and same_place and is_replay(stored, request)):
+        raise Conflict(ID_IN_USE)
+
+
+def _lock_next_area(
+    session: Session, is_eligible: ColumnElement[bool], request: HandOutRequest
+) -> Area:
+    """Lock and return the next free area. Raises Conflict if there is none.
+
+    Areas in an earlier door-knocking round come first. Within a round, areas that have not been
+    assigned yet come first. Remaining ties go to the area that was created first.
+
+    A whole election district has no addresses and is not exclusive. It comes last in its round.
+    """
+    in_round = exists().where(IN_CURRENT_ROUND)
+    is_whole_district = ~Area.exclusive & (func.json_array_length(Area.entrances) == 0)
+    query = (
+        select(Area)
+        .where(is_eligible, area_status(request.assigned_at or clock.now()) == "free")
+        .order_by(Area.round, is_whole_district, in_round, Area.created_at, Area.id)
+        .limit(1)
+        .execution_options(populate_existing=True)
+    )
+    while (area := session.scalars(query.with_for_update()).one_or_none()) is not None:
+        # Another request may have taken the area while this one waited for the lock.
+        if current_assignment(session, area.id) is None:
+            return area
+    raise Conflict("No area is free. Every area is assigned or done.")
+
+
+def list_held_areas(
+    session: Session, tree: Tree, unit: str, assignee: str
+) -> list[HeldAreaResponse]:
+    """Return the areas currently assigned to a volunteer, most recently assigned first.
+
+    Only areas in `unit` and its descendants are included.
+    """
+    query = (
+        select(AreaAssignment, Area.name, Area.households, Area.entrances)
+        .join(Area, Area.id == AreaAssignment.area_id)
+        .where(
+            AreaAssignment.assignee == assignee,
+            is_active(clock.now()),
+            is_within(AreaAssignment.unit, tree, unit),
+        )
+        .order_by(AreaAssignment.assigned_at.desc(), AreaAssignment.id)
+    )
+    rows = session.execute(query).all()
+    campaigns = campaigns_of(session, [row.AreaAssignment for row in rows])
+    topics = (
+        select(Topic.word).where(Topic.word.not_in(ALIASES), ~Topic.retired).order_by(Topic.word)
+    )
+    party_topics = session.scalars(topics).all()
+    areas = []
+    for assignment, name, households, entrances in rows:
+        campaign = campaigns.get(assignment.campaign_id)
+        area = AreaSummary(assignment.area_id, assignment.unit, households, assignment.round)
+        areas.append(
+            from_attributes(
+                HeldAreaResponse,
+                assignment,
+                assignment_id=assignment.id,
+                name=name,
+                households=households,
+                entrances=entrances,
+                # In `visits` mode the phone reports each door, so it needs the full list.
+                doors=_next_doors(
+                    session,
+                    area,
+                    MAX_DOORS if assignment.mode == "tally" else MAX_LISTED_HOUSEHOLDS,
+                ),
+                campaign=campaign and from_attributes(HeldCampaign, campaign),
+                topics=(campaign and campaign.topics) or party_topics,
+            )
+        )
+    return areas
+
+
+def _next_doors(session: Session, area: AreaSummary, limit: int) -> list[DoorResponse]:
+    return [
+        from_attributes(DoorResponse, each, household=each.reference)
+        for each in list_next_doors(session, area, limit)
+    ]
+
+
+def take_back_areas(session: Session, tree: Tree, request: TakeBackRequest) -> TakeBackResponse:
+    now = clock.now()
+    if request.done_since is not None and request.done_since > now:
+        raise invalid("done_since", "The time is in the future. Use the time when access began.")
+    query = (
+        select(AreaAssignment)
+        .order_by(AreaAssignment.id)
+        .where(
+            AreaAssignment.assignee == request.assignee,
+            is_within(AreaAssignment.unit, tree, request.unit),
+        )
+    )
+    held = session.scalars(query.where(is_active(now)).with_for_update()).all()
+    end_assignments(session, held, "released", now)
+    if request.done_since is None:
+        return TakeBackResponse(released=len(held), reopened=0)
+    query = query.where(
+        AreaAssignment.release_reason == "done",
+        AreaAssignment.ended_at >= request.done_since.astimezone(UTC),
+    )
+    done = session.scalars(query.with_for_update()).all()
+    for assignment in done:
+        assignment.release_reason = "mistake"
+    return TakeBackResponse(released=len(held), reopened=len(done))

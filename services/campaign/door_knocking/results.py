@@ -1,0 +1,242 @@
+"""Sums up a day's visits, tallies and conversations at doors."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime, time, timedelta
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow import ValidationError
+from sqlalchemy import ColumnElement, and_, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.queries import is_within
+from infra.organisation.tree import Tree
+from infra.validation.fields import Day
+from infra.validation.query_strings import UnitQuery
+from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Visit
+from services.campaign.conversations.models import Conversation, TopicCount
+from services.campaign.conversations.topic_counts import is_topic_visible
+from services.campaign.door_knocking.assignment_history import CLOCK_TOLERANCE
+from services.campaign.door_knocking.tallies import Tally
+from services.campaign.fields import FIRST_DAY
+
+LAST_DAY = date(2100, 12, 31)
+ONE_DAY = timedelta(days=1)
+CONVERSATIONS = "conversations"
+
+
+@dataclass(frozen=True, kw_only=True)
+class DoorResultsQuery(UnitQuery):
+    """`on` defaults to the latest day with a hand-out or a conversation at a door."""
+
+    on: Annotated[date | None, Day(FIRST_DAY)] = None
+
+    def __post_init__(self) -> None:
+        if self.on is not None and self.on > LAST_DAY:
+            raise ValidationError(f"Use {LAST_DAY} or an earlier day.", "on")
+
+
+@dataclass(frozen=True, kw_only=True)
+class ResultArea:
+    id: UUID
+    name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReporterResult:
+    """What one phone or volunteer reported. `logged_by` is null for reports that name nobody.
+
+    `reported_on` has the days on which the reports arrived, as `POST /conversations/void` needs.
+    """
+
+    logged_by: str | None
+    areas: list[ResultArea]
+    doors: int
+    conversations: int
+    reported_on: list[date]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicResult:
+    topic: str
+    conversations: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class DoorResultsResponse:
+    """One day at the doors. `earlier` and `later` are the nearest other days with any.
+
+    The doors are counted in areas only. Those reported one by one are deleted 30 days after their
+    round, but their conversations stay. Topics appear on the day after their report.
+    """
+
+    on: date
+    earlier: date | None
+    later: date | None
+    doors: int
+    no_answer: int
+    declined: int
+    return_later: int
+    conversations: int
+    reporters: list[ReporterResult]
+    topics: list[TopicResult]
+
+
+@dataclass
+class _Reporter:
+    """`counts` has the doors by outcome, and the reported conversations."""
+
+    counts: Counter[str] = field(default_factory=Counter)
+    areas: dict[UUID, str] = field(default_factory=dict)
+    days: set[date] = field(default_factory=set)
+
+
+@dataclass(frozen=True)
+class _Reports:
+    """The sum of one sender's reports of one kind, in one area."""
+
+    logged_by: str | None
+    area_id: UUID | None
+    area_name: str
+    first_logged_at: datetime
+    last_logged_at: datetime
+    counts: dict[str, int]
+
+
+def door_results(session: Session, tree: Tree, unit: str, day: date | None) -> DoorResultsResponse:
+    today = clock.today()
+    day = day or _nearest_day(session, tree, unit, today + ONE_DAY, is_later=False) or today
+    reporters = _by_reporter(session, tree, unit, day)
+    totals = sum((each.counts for each in reporters.values()), Counter[str]())
+    results = [_describe(logged_by, each) for logged_by, each in reporters.items()]
+    return DoorResultsResponse(
+        on=day,
+        earlier=_nearest_day(session, tree, unit, day, is_later=False),
+        later=_nearest_day(session, tree, unit, day, is_later=True),
+        doors=sum(each.doors for each in results),
+        no_answer=totals["no_answer"],
+        declined=totals["declined"],
+        return_later=totals["return_later"],
+        conversations=totals[CONVERSATIONS],
+        reporters=sorted(results, key=lambda each: each.logged_by or ""),
+        topics=_topics(session, tree, unit, day),
+    )
+
+
+def _by_reporter(session: Session, tree: Tree, unit: str, day: date) -> dict[str | None, _Reporter]:
+    reporters: defaultdict[str | None, _Reporter] = defaultdict(_Reporter)
+    for read in (_visits, _tallies, _conversations):
+        for reports in read(session, tree, unit, day):
+            reporter = reporters[reports.logged_by]
+            reporter.counts.update(reports.counts)
+            reporter.days |= set(
+                map(clock.day_of, (reports.first_logged_at, reports.last_logged_at))
+            )
+            if reports.area_id is not None:
+                reporter.areas[reports.area_id] = reports.area_name
+    return reporters
+
+
+def _describe(logged_by: str | None, reporter: _Reporter) -> ReporterResult:
+    areas = [ResultArea(id=key, name=name) for key, name in reporter.areas.items()]
+    return ReporterResult(
+        logged_by=logged_by,
+        areas=sorted(areas, key=lambda area: (area.name, area.id)),
+        doors=sum(reporter.counts[outcome] for outcome in OUTCOMES),
+        conversations=reporter.counts[CONVERSATIONS],
+        reported_on=sorted(reporter.days),
+    )
+
+
+def _visits(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
+    start, end = _midnight(day), _midnight(day + ONE_DAY)
+    place = (AreaAssignment.assignee, Area.id, Area.name)
+    query = (
+        select(*place, func.min(Visit.logged_at), func.max(Visit.logged_at))
+        .add_columns(Visit.outcome, func.count())
+        .join_from(Visit, AreaAssignment, AreaAssignment.id == Visit.assignment_id)
+        .join(Area, Area.id == AreaAssignment.area_id)
+        .where(is_within(AreaAssignment.unit, tree, unit), Visit.voided_at.is_(None))
+        # The assignments are far fewer than the visits, and have an index to them.
+        .where(AreaAssignment.assigned_at < end + CLOCK_TOLERANCE)
+        .where(AreaAssignment.until > start - CLOCK_TOLERANCE)
+        .where(Visit.visited_at >= start, Visit.visited_at < end)
+        .group_by(*place, Visit.outcome)
+    )
+    for assignee, area_id, name, first, last, outcome, count in session.execute(query):
+        yield _Reports(assignee, area_id, name, first, last, {outcome: count})
+
+
+def _tallies(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
+    place = (AreaAssignment.assignee, Area.id, Area.name)
+    query = (
+        select(*place, func.min(Tally.logged_at), func.max(Tally.logged_at))
+        .add_columns(*(func.sum(getattr(Tally, outcome)) for outcome in OUTCOMES))
+        .join_from(Tally, AreaAssignment, AreaAssignment.id == Tally.assignment_id)
+        .join(Area, Area.id == AreaAssignment.area_id)
+        .where(is_within(AreaAssignment.unit, tree, unit))
+        .where(Tally.on == day, Tally.voided_at.is_(None))
+        .group_by(*place)
+    )
+    for assignee, area_id, name, first, last, *sums in session.execute(query):
+        yield _Reports(assignee, area_id, name, first, last, dict(zip(OUTCOMES, sums, strict=True)))
+
+
+def _conversations(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
+    place = (Conversation.logged_by, Area.id, Area.name)
+    query = (
+        select(*place, func.min(Conversation.logged_at), func.max(Conversation.logged_at))
+        .add_columns(func.sum(Conversation.count))
+        .outerjoin_from(Conversation, Area, Area.id == Conversation.area_id)
+        .where(_is_at_door(tree, unit), Conversation.held_on == day)
+        .where(Conversation.voided_at.is_(None))
+        .group_by(*place)
+    )
+    for logged_by, area_id, name, first, last, count in session.execute(query):
+        yield _Reports(logged_by, area_id, name, first, last, {CONVERSATIONS: count})
+
+
+def _topics(session: Session, tree: Tree, unit: str, day: date) -> list[TopicResult]:
+    groups = select(Conversation.topic_group).where(
+        _is_at_door(tree, unit), Conversation.held_on == day
+    )
+    total = func.sum(TopicCount.conversations)
+    query = (
+        select(TopicCount.topic, total)
+        .where(TopicCount.topic_group.in_(groups), is_topic_visible())
+        .group_by(TopicCount.topic)
+        .order_by(total.desc(), TopicCount.topic)
+    )
+    rows = session.execute(query)
+    return [TopicResult(topic=topic, conversations=count) for topic, count in rows]
+
+
+def _nearest_day(
+    session: Session, tree: Tree, unit: str, day: date, *, is_later: bool
+) -> date | None:
+    """Return the nearest day before or after `day` with a hand-out or a conversation at a door."""
+    held_on, assigned_at = Conversation.held_on, AreaAssignment.assigned_at
+    nearest = func.min if is_later else func.max
+    talked = select(nearest(held_on)).where(
+        _is_at_door(tree, unit),
+        Conversation.voided_at.is_(None),
+        held_on > day if is_later else held_on < day,
+    )
+    handed_out = select(nearest(assigned_at)).where(
+        is_within(AreaAssignment.unit, tree, unit),
+        assigned_at >= _midnight(day + ONE_DAY) if is_later else assigned_at < _midnight(day),
+    )
+    instant = session.scalar(handed_out)
+    days = [each for each in (session.scalar(talked), instant and clock.day_of(instant)) if each]
+    return (min if is_later else max)(days, default=None)
+
+
+def _is_at_door(tree: Tree, unit: str) -> ColumnElement[bool]:
+    return and_(Conversation.arena == "door", is_within(Conversation.unit, tree, unit))
+
+
+def _midnight(day: date) -> datetime:
+    return datetime.combine(day, time(), clock.STOCKHOLM).astimezone(UTC)

@@ -1,0 +1,140 @@
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow import ValidationError, validate
+
+from infra import clock
+from infra.ids import new_id
+from infra.validation.fields import Count, Day, Moment, NewId, UnitCode, Word
+from services.campaign.areas.models import OUTCOMES
+from services.campaign.areas.schemas import MAX_REFERENCE_LENGTH
+from services.campaign.conversations.schemas import VoidRequest
+from services.campaign.fields import (
+    FIRST_DAY,
+    FIRST_INSTANT,
+    ImpersonalText,
+    Topics,
+)
+
+# Timestamps close to `datetime.max` cannot be converted to UTC.
+LAST_INSTANT = datetime(9000, 1, 1, tzinfo=UTC)
+
+MAX_DOORS_PER_OUTCOME = 10_000
+
+
+ReportTopics = Topics
+"""The conversation topics of a visit or a tally.
+
+Topics are never stored with the report. They appear only in totals per area and day, from the
+next day onwards.
+"""
+
+
+@dataclass(frozen=True, kw_only=True)
+class VisitFields:
+    id: NewId = field(default_factory=new_id)
+    area_id: UUID
+    assignment_id: UUID | None = None
+    household: Annotated[str, ImpersonalText(high=MAX_REFERENCE_LENGTH)]
+    visited_at: Annotated[
+        datetime,
+        Moment(
+            validate=validate.Range(FIRST_INSTANT, LAST_INSTANT, error="Not between 2015 and now.")
+        ),
+    ]
+    outcome: Annotated[str, Word(*OUTCOMES)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class VisitRequest(VisitFields):
+    topics: ReportTopics = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class VisitResponse(VisitFields):
+    round: Annotated[int, Count(1)]
+    voided_at: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class LoggedVisitResponse(VisitResponse):
+    """The logged visit.
+
+    `dropped_topics` lists the topics that were ignored because they are not on the party's or the
+    campaign's topic list. If the visit had no conversation, all topics are dropped.
+    """
+
+    dropped_topics: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TallyFields:
+    id: NewId = field(default_factory=new_id)
+    assignment_id: UUID | None = None
+    on: Annotated[date, Day(FIRST_DAY)]
+    no_answer: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
+    declined: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
+    return_later: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
+    conversation: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TallyRequest(TallyFields):
+    """The number of doors with each outcome, for one area and day.
+
+    `assignment_id` defaults to the area's last assignment on that day.
+    """
+
+    topics: ReportTopics = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class TallyResponse(TallyFields):
+    area_id: UUID
+    assignment_id: UUID
+    round: Annotated[int, Count(1)]
+    voided_at: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class LoggedTallyResponse(TallyResponse):
+    """The logged report.
+
+    `dropped_topics` lists the topics that were ignored because they are not on the party's or the
+    campaign's topic list.
+    """
+
+    dropped_topics: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeviceVoidRequest(VoidRequest):
+    """A request to void one device's reports in a unit and the units below it.
+
+    `logged_by` identifies the device. A visit or tally belongs to the device if the `assignee` of
+    its area assignment equals `logged_by`.
+    """
+
+    unit: UnitCode
+    logged_by: Annotated[str, ImpersonalText(high=64)]
+    reported_on: Annotated[date, Day(FIRST_DAY)]
+
+    def __post_init__(self) -> None:
+        if self.reported_on > clock.today():
+            raise ValidationError(
+                "The day is in the future. Use today's date or an earlier one.", "reported_on"
+            )
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeviceVoidResponse:
+    """The number of voided reports of each kind.
+
+    `conversations` counts only the reports that did not come from a visit or a tally.
+    """
+
+    visits: int
+    tallies: int
+    conversations: int

@@ -1,0 +1,110 @@
+"""Logs tallies: the number of doors with each outcome, for one area and day."""
+
+from datetime import date, datetime
+from operator import attrgetter
+from uuid import UUID
+
+from sqlalchemy import ForeignKey
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Instant
+from infra.database.idempotent_create import Replayable, create_one
+from infra.errors import Invalid, invalid
+from infra.events import outbox
+from infra.organisation.tree import Tree
+from infra.validation.date_checks import check_not_future
+from infra.validation.schema import from_attributes
+from services.campaign.areas.households import AreaSummary
+from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment
+from services.campaign.areas.progress import RoundProgress, add_progress
+from services.campaign.areas.queries import campaigns_of
+from services.campaign.conversations.events import MAX_COUNT
+from services.campaign.conversations.use_cases import log_conversations
+from services.campaign.door_knocking.assignment_history import (
+    assignment_on,
+    assignments_of_areas,
+    check_campaign_day,
+    door_report,
+)
+from services.campaign.door_knocking.events import VisitsLogged
+from services.campaign.door_knocking.schemas import TallyRequest
+
+request_values = attrgetter("area_id", "on", *OUTCOMES)
+
+
+class Tally(Replayable):
+    """The number of doors with each outcome, for one area and day."""
+
+    __tablename__ = "tally"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    area_id: Mapped[UUID] = mapped_column(ForeignKey(Area.id))
+    assignment_id: Mapped[UUID] = mapped_column(ForeignKey(AreaAssignment.id))
+    round: Mapped[int]
+    on: Mapped[date]
+    no_answer: Mapped[int]
+    declined: Mapped[int]
+    return_later: Mapped[int]
+    conversation: Mapped[int]
+    logged_at: Mapped[datetime] = mapped_column(Instant)
+    voided_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+def log_tally(
+    session: Session, tree: Tree, area: AreaSummary, request: TallyRequest
+) -> tuple[Tally, bool]:
+    """Log a tally, report its conversations and update the round's progress.
+
+    The caller must have locked the area.
+    """
+    values = {name: value for name, value in vars(request).items() if name != "topics"}
+    tally = Tally(**values, area_id=area.id, logged_at=clock.now())
+    stored, is_new = create_one(
+        session,
+        tally,
+        check=lambda: _prepare(session, tree, area, tally),
+        is_replay=lambda stored: request_values(stored) == request_values(tally),
+    )
+    if is_new:
+        _report_conversations(session, tree, tally, request.topics)
+        reached = tally.declined + tally.return_later + tally.conversation
+        doors = tally.no_answer + reached
+        # Conversations are counted from their own reports, so 0 is added here.
+        add_progress(session, [RoundProgress(area.id, tally.round, doors, reached, 0)])
+        event = from_attributes(VisitsLogged, tally, unit=area.unit, visited_on=tally.on)
+        outbox.append(session, event)
+    return stored, is_new
+
+
+def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> None:
+    """Validate a new tally and link it to the area's assignment for the tally's date."""
+    check_not_future("on", tally.on)
+    tree.check_active_on(area.unit, tally.on, "on")
+    assignments = assignments_of_areas(session, [area.id]).get(area.id, [])
+    allowed = [each for each in assignments if tally.assignment_id in (None, each.id)]
+    assignment = assignment_on([each for each in allowed if each.mode == "tally"], tally.on)
+    if assignment is None:
+        field = "on" if tally.assignment_id is None else "assignment_id"
+        raise invalid(
+            field, "The area was not assigned for tallies on that day. Use a day of its assignment."
+        )
+    campaign = campaigns_of(session, [assignment]).get(assignment.campaign_id)
+    check_campaign_day(tree, assignment, campaign, "on", tally.on)
+    excessive = [name for name in OUTCOMES if getattr(tally, name) > area.households]
+    if excessive:
+        message = f"The area has {area.households} households. Send at most as many."
+        raise Invalid(message, {name: [message] for name in excessive})
+    tally.assignment_id = assignment.id
+    tally.round = assignment.round
+
+
+def _report_conversations(session: Session, tree: Tree, tally: Tally, topics: list[str]) -> None:
+    """Log the tally's conversations, split into reports of at most `MAX_COUNT` each."""
+    assignment = session.get_one(AreaAssignment, tally.assignment_id)
+    reports = []
+    for part, start in enumerate(range(0, tally.conversation, MAX_COUNT)):
+        count, name = min(MAX_COUNT, tally.conversation - start), f"conversation {part}"
+        reports.append(door_report(assignment, tally.id, tally.on, count, topics, name))
+    for outcome in log_conversations(session, tree, reports):
+        outcome.result()

@@ -1,0 +1,160 @@
+"""Voids visits and tallies, along with their conversations."""
+
+from collections import Counter, defaultdict
+from collections.abc import Mapping, Sequence
+from datetime import UTC, date, datetime, time, timedelta
+from typing import TypeVar
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.queries import get_row, is_within
+from infra.events import outbox
+from infra.organisation.tree import Tree
+from infra.validation.schema import from_attributes
+from services.campaign.areas.households import AreaSummary, area_summaries
+from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
+from services.campaign.areas.progress import RoundProgress, add_progress
+from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.use_cases import void_conversation, void_door_reports
+from services.campaign.door_knocking.events import VisitsVoided
+from services.campaign.door_knocking.schemas import DeviceVoidRequest
+from services.campaign.door_knocking.tallies import Tally
+from services.campaign.door_knocking.visits import Doors
+
+DoorReport = TypeVar("DoorReport", Visit, Tally)
+
+
+def lock_report(
+    session: Session, model: type[DoorReport], report_id: UUID
+) -> tuple[DoorReport, AreaSummary]:
+    """Lock and return a visit or tally, and its area."""
+    report = get_row(session, model, report_id)
+    assignment = session.get_one(AreaAssignment, report.assignment_id)
+    areas = area_summaries(session, [assignment.area_id], lock=True)
+    return get_row(session, model, report_id, lock=True), areas[assignment.area_id]
+
+
+def void_visits(
+    session: Session, areas: Mapping[UUID, AreaSummary], visits: Sequence[Visit], reason: str | None
+) -> None:
+    """Void visits and undo their effect on the households and the rounds' progress.
+
+    The caller must have locked the areas.
+    """
+    valid = [visit for visit in visits if visit.voided_at is None]
+    doors = Doors(session, areas, {visit.household_id for visit in valid})
+    progress = [doors.remove(visit) for visit in valid]
+    counts: defaultdict[tuple[UUID, date], Counter[str]] = defaultdict(Counter)
+    for visit, change in zip(valid, progress, strict=True):
+        visit.voided_at = clock.now()
+        day = clock.day_of(min(visit.visited_at, visit.logged_at))
+        counts[change.area_id, day][visit.outcome] += 1
+    doors.save()
+    add_progress(session, progress)
+    void_door_reports(session, [visit.id for visit in valid], reason)
+    events = [
+        VisitsVoided(
+            area_id=area_id,
+            unit=areas[area_id].unit,
+            visited_on=day,
+            **{name: of_day[name] for name in OUTCOMES},
+        )
+        for (area_id, day), of_day in counts.items()
+    ]
+    outbox.append(session, *events)
+
+
+def void_tally(session: Session, area: AreaSummary, tally: Tally, reason: str | None) -> None:
+    """Void a tally. The caller must have locked the area."""
+    if tally.voided_at is not None:
+        return
+    tally.voided_at = clock.now()
+    reached = tally.declined + tally.return_later + tally.conversation
+    add_progress(
+        session, [RoundProgress(area.id, tally.round, -tally.no_answer - reached, -reached, 0)]
+    )
+    void_door_reports(session, [tally.id], reason)
+    event = from_attributes(VisitsVoided, tally, unit=area.unit, visited_on=tally.on)
+    outbox.append(session, event)
+
+
+def void_conversation_at_door(
+    session: Session, conversation_id: UUID, reason: str | None
+) -> Conversation:
+    """Void a conversation report and, if it came from a visit, the visit too."""
+    conversation, was_valid = void_conversation(session, conversation_id, reason)
+    if was_valid and conversation.door_report_id is not None:
+        visit = session.get(Visit, conversation.door_report_id)
+        if visit is not None and conversation.area_id is not None:
+            areas = area_summaries(session, [conversation.area_id], lock=True)
+            void_visits(session, areas, [visit], reason)
+    return conversation
+
+
+def list_areas_of_device(session: Session, tree: Tree, request: DeviceVoidRequest) -> list[UUID]:
+    """Return the ids of all areas ever assigned to the device, within the unit's subtree."""
+    query = select(AreaAssignment.area_id).where(
+        AreaAssignment.assignee == request.logged_by,
+        is_within(AreaAssignment.unit, tree, request.unit),
+    )
+    return list(session.scalars(query.distinct()))
+
+
+def void_in_area(session: Session, area_id: UUID, request: DeviceVoidRequest) -> Counter[str]:
+    """Void a device's visits and tallies for one area and day.
+
+    Returns the number voided, under the keys `visits` and `tallies`.
+    """
+    areas = area_summaries(session, [area_id], lock=True)
+    visits = _reports_of_device(session, Visit, area_id, request)
+    tallies = _reports_of_device(session, Tally, area_id, request)
+    void_visits(session, areas, visits, request.reason)
+    for tally in tallies:
+        void_tally(session, areas[area_id], tally, request.reason)
+    return Counter(visits=len(visits), tallies=len(tallies))
+
+
+def _reports_of_device(
+    session: Session, model: type[DoorReport], area_id: UUID, request: DeviceVoidRequest
+) -> Sequence[DoorReport]:
+    query = (
+        select(model)
+        .join(AreaAssignment, AreaAssignment.id == model.assignment_id)
+        .where(
+            AreaAssignment.area_id == area_id,
+            AreaAssignment.assignee == request.logged_by,
+            model.logged_at.between(*_day(request.reported_on)),
+            model.voided_at.is_(None),
+        )
+    )
+    return session.scalars(query).all()
+
+
+def void_conversations(session: Session, tree: Tree, request: DeviceVoidRequest, limit: int) -> int:
+    """Void up to `limit` conversation reports that the device sent on the given day.
+
+    Returns the number of reports voided.
+    """
+    query = select(Conversation.id).where(
+        Conversation.logged_by == request.logged_by,
+        Conversation.logged_at.between(*_day(request.reported_on)),
+        Conversation.voided_at.is_(None),
+        is_within(Conversation.unit, tree, request.unit),
+    )
+    # Lock rows in a fixed order to avoid deadlocks.
+    ids = session.scalars(query.order_by(Conversation.area_id, Conversation.id).limit(limit)).all()
+    for conversation_id in ids:
+        void_conversation(session, conversation_id, request.reason)
+    return len(ids)
+
+
+def _day(day: date) -> tuple[datetime, datetime]:
+    """Return the first and last instant of a day in Stockholm time."""
+    start, end = (
+        datetime.combine(each, time(), clock.STOCKHOLM).astimezone(UTC)
+        for each in (day, day + timedelta(days=1))
+    )
+    return start, end - timedelta(microseconds=1)

@@ -1,1 +1,0 @@
-"""The results of one day at the doors."""

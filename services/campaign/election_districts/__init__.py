@@ -1,1 +1,0 @@
-"""Election districts from Valmyndigheten, imported as areas."""

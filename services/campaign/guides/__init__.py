@@ -1,1 +1,0 @@
-"""Guides that explain roles and campaign methods."""

@@ -1,0 +1,237 @@
+"""This service's copy of the members: their units, and who left, was erased or was merged.
+
+Membership's events can arrive in any order, and phones send former ids long afterwards.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from datetime import date
+from typing import NamedTuple, TypeVar
+from uuid import UUID
+
+from sqlalchemy import String, delete, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, advisory_lock, insert_ignore, upsert_all
+from infra.errors import Conflict, Forbidden, Invalid
+from infra.events.event import Event
+from infra.organisation.departures import (
+    Changes,
+    Departure,
+    JoinedData,
+    LeftData,
+    MemberData,
+    affects_departures,
+    departed,
+    store_departures,
+)
+from infra.organisation.merges import ChainEnd, follow_merges
+from infra.security.caller import Caller
+
+MERGES_LOCK_ID = 20190906
+Data = TypeVar("Data", bound=MemberData)
+
+
+class MemberUnit(Base):
+    """A member's unit according to one membership event. `since` is the start date.
+
+    A member can have several rows. When they are sorted by (`revision`, `since`, `event_id`), the
+    last row gives the current unit.
+    """
+
+    __tablename__ = "member_unit"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    event_id: Mapped[UUID] = mapped_column(primary_key=True)
+    since: Mapped[date]
+    revision: Mapped[int] = mapped_column(server_default="0")
+    unit: Mapped[str] = mapped_column(String(64))
+
+
+class FormerMember(Base):
+    """A member who was merged or erased, or a prospect who was erased.
+
+    `into_id` is the surviving member's id after a merge, and None after an erasure. If the merge is
+    voided, `into_id` is set to the member's own id.
+    """
+
+    __tablename__ = "former_member"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    into_id: Mapped[UUID | None]
+    revision: Mapped[int] = mapped_column(server_default="0")
+
+
+class MemberDeparture(Departure, Base):
+    __tablename__ = "member_departure"
+
+
+def store_joins_and_leaves(
+    session: Session, events: Sequence[Event[JoinedData | LeftData]]
+) -> Changes:
+    if any(map(affects_departures, events)):
+        advisory_lock(session, MERGES_LOCK_ID)
+    return store_departures(session, MemberDeparture, events)
+
+
+def has_left(session: Session, member_id: UUID) -> bool:
+    """Return whether the member has left the party or was erased.
+
+    For a merged member, the surviving member is checked.
+    """
+    current_id = resolve_member_ids(session, [member_id])[member_id]
+    return current_id is None or bool(departed(session, MemberDeparture, [current_id]))
+
+
+def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
+    """Mark these members as erased. Members merged into them count as erased too."""
+    advisory_lock(session, MERGES_LOCK_ID)
+    rows = [{"member_id": member_id, "into_id": None} for member_id in member_ids]
+    upsert_all(session, FormerMember, rows, "into_id")
+
+
+def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> UUID | None:
+    """Store a merge, and return the surviving member's current id.
+
+    Events can arrive out of order, so the surviving member may already be merged or erased. Returns
+    None if that member was erased.
+    """
+    advisory_lock(session, MERGES_LOCK_ID)
+    row = {"member_id": member_id, "into_id": into_id, "revision": revision}
+    upsert_all(session, FormerMember, [row], "into_id", "revision")
+    return resolve_member_ids(session, [into_id])[into_id]
+
+
+def is_erased(session: Session, member_id: UUID) -> bool:
+    """Return whether a member or prospect was erased.
+
+    Takes a lock that blocks erasures until this transaction ends.
+    """
+    advisory_lock(session, MERGES_LOCK_ID)
+    return resolve_member_ids(session, [member_id])[member_id] is None
+
+
+def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
+    """Return whether the merge with this revision was voided by a newer event.
+
+    Takes the merge lock, so the result stays valid until this transaction ends.
+    """
+    advisory_lock(session, MERGES_LOCK_ID)
+    member = session.get(FormerMember, member_id, populate_existing=True)
+    return member is not None and member.revision > revision
+
+
+def void_merge(session: Session, member_id: UUID, revision: int) -> None:
+    """Undo a merge, so that the member's id no longer resolves to the surviving member.
+
+    Records that were moved to the surviving member are not moved back. Answers to consultations
+    and proposals are secret, so they never moved.
+    """
+    advisory_lock(session, MERGES_LOCK_ID)
+    member = session.get(FormerMember, member_id, populate_existing=True)
+    if member is None or (member.into_id is not None and member.revision < revision):
+        row = {"member_id": member_id, "into_id": member_id, "revision": revision}
+        upsert_all(session, FormerMember, [row], "into_id", "revision")
+
+
+def lock_merges(session: Session) -> None:
+    """Take a shared lock that blocks member departures, merges and erasures until commit.
+
+    Call this before locking any rows.
+    """
+    advisory_lock(session, MERGES_LOCK_ID, shared=True)
+
+
+def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UUID | None]:
+    """Map each member id to its current id after merges, or to None if it was erased."""
+    ends = follow_merges(session, FormerMember, ids)
+    return {member_id: _current_id(end) for member_id, end in ends.items()}
+
+
+def with_merged_ids(session: Session, ids: Collection[UUID]) -> set[UUID]:
+    """Return these ids and those of all members who are merged into them, directly or not."""
+    found, new = set(ids), set(ids)
+    while new:
+        query = select(FormerMember.member_id).where(FormerMember.into_id.in_(new))
+        new = set(session.scalars(query)) - found
+        found |= new
+    return found
+
+
+def _current_id(end: ChainEnd) -> UUID | None:
+    if end.has_null_target:
+        return None
+    # If the merges form a cycle, the target of the last merge keeps its id and gets the records.
+    return end.cycle[0] if end.cycle else end.last_id
+
+
+def store_units(
+    session: Session, events: Sequence[Event[Data]], place_of: Callable[[Data], tuple[date, str]]
+) -> None:
+    """Store a row per event. `place_of` returns the event's start date and unit."""
+    rows = []
+    for event in events:
+        data = event.data
+        since, unit = place_of(data)
+        rows.append(
+            {
+                "member_id": data.member_id,
+                "event_id": event.id,
+                "since": since,
+                "revision": data.revision,
+                "unit": unit,
+            }
+        )
+    insert_ignore(session, MemberUnit, rows, "event_id")
+
+
+def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:
+    for model in (MemberUnit, MemberDeparture):
+        session.execute(delete(model).where(model.member_id.in_(member_ids)))
+
+
+def units_of_members(session: Session, member_ids: Iterable[UUID]) -> dict[UUID, str]:
+    """Return each member's latest unit. Unknown ids are left out."""
+    query = (
+        select(MemberUnit.member_id, MemberUnit.unit)
+        .where(MemberUnit.member_id.in_(member_ids))
+        .order_by(MemberUnit.revision, MemberUnit.since, MemberUnit.event_id)
+    )
+    return dict(session.execute(query).all())
+
+
+def resolve_known_members(
+    session: Session, ids_by_field: Mapping[str, UUID]
+) -> dict[UUID, UUID | None]:
+    """Resolve merged ids like `resolve_member_ids`, but reject unknown members.
+
+    Raises Invalid, naming each field that holds an unknown id.
+    """
+    current_ids = resolve_member_ids(session, set(ids_by_field.values()))
+    unchanged = {member_id for member_id, current in current_ids.items() if current == member_id}
+    unknown = unchanged - units_of_members(session, unchanged).keys()
+    if unknown:
+        message = "There is no such member. A new member is known here after a few seconds."
+        fields = [field for field, member_id in ids_by_field.items() if member_id in unknown]
+        raise Invalid("Some members are unknown.", {field: [message] for field in fields})
+    return current_ids
+
+
+class SignedInMember(NamedTuple):
+    """`unit` is None in the seconds before campaign learns of a new member."""
+
+    id: UUID
+    unit: str | None
+
+    def require_unit(self) -> str:
+        if self.unit is None:
+            raise Conflict("Your membership is not known here yet. Try again in a few seconds.")
+        return self.unit
+
+
+def signed_in_member(session: Session, caller: Caller) -> SignedInMember:
+    """Return the caller, after merges. Raises Forbidden unless the caller is a current member."""
+    member_id = caller.require_person().member_id
+    current_id = resolve_member_ids(session, [member_id])[member_id]
+    if current_id is None or has_left(session, current_id):
+        raise Forbidden("You have left the party. Join again to use these pages.")
+    return SignedInMember(current_id, units_of_members(session, [current_id]).get(current_id))

@@ -1,0 +1,1 @@
+"""Meetings and other activities, with their series, sign-ups and attendance."""

@@ -1,0 +1,170 @@
+from datetime import date, datetime
+from uuid import UUID
+
+from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text, false
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant
+from infra.database.idempotent_create import Replayable
+from infra.errors import Conflict, invalid
+from infra.validation.date_checks import check_not_future
+from services.campaign.meetings.events import (
+    MAX_KIND_LENGTH,
+    ActivityCancelled,
+    ActivityHeld,
+    ActivityPlanned,
+)
+
+LEADER_GROUPS = ("parliament", "municipal", "regional", "church", "branch")
+PARTNERS = ("lo", "other_union", "abf", "unga_ornar", "hyresgastforeningen")
+CANCEL_REASONS = ("too_few", "no_leader", "no_venue", "weather", "other", "mistake")
+EVENT_OF_STATUS = {"planned": ActivityPlanned, "held": ActivityHeld, "cancelled": ActivityCancelled}
+STATUSES = tuple(EVENT_OF_STATUS)
+
+
+class Activity(Replayable):
+    """An activity organised by a unit.
+
+    `held_on` is the start date in Stockholm, unless the attendance report gives another date.
+    `members` and `guests` are attendee counts. `signatures` is the number of petition signatures.
+
+    `entry_id` links the activity to an entry in the yearly plan, and `template_id` to its material.
+    The dates of a series have the id of the first one as their `series_id`. `series_every` is
+    the interval with which they were planned.
+
+    For door-knocking, `areas` lists the areas to assign to volunteers. `campaign_id` is the
+    campaign that the visits count towards.
+
+    The fields `grade`, `worked` and `improve` hold the unit's evaluation. `version` increases with
+    each change. `digest` is a hash of the create request, used to detect replays.
+    """
+
+    __tablename__ = "activity"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    kind: Mapped[str] = mapped_column(String(MAX_KIND_LENGTH))
+    title: Mapped[str] = mapped_column(String(200))
+    description: Mapped[str | None] = mapped_column(Text)
+    mode: Mapped[str] = mapped_column(String(20))
+    place: Mapped[str | None] = mapped_column(String(200))
+    link: Mapped[str | None] = mapped_column(String(500))
+    open: Mapped[bool]
+    closed_reason: Mapped[str | None] = mapped_column(String(200))
+    starts_at: Mapped[datetime] = mapped_column(Instant)
+    ends_at: Mapped[datetime] = mapped_column(Instant)
+    held_on: Mapped[date]
+    limit: Mapped[int | None]
+    entry_id: Mapped[UUID | None]
+    template_id: Mapped[UUID | None]
+    series_id: Mapped[UUID | None]
+    series_every: Mapped[str | None] = mapped_column(String(20))
+    leader_group: Mapped[str | None] = mapped_column(String(20))
+    partners: Mapped[list[str]] = mapped_column(JSON)
+    other_partners: Mapped[list[str]] = mapped_column(JSON)
+    areas: Mapped[list[str]] = mapped_column(JSON)
+    campaign_id: Mapped[UUID | None]
+    status: Mapped[str] = mapped_column(String(20))
+    cancel_reason: Mapped[str | None] = mapped_column(String(20))
+    members: Mapped[int]
+    guests: Mapped[int]
+    signatures: Mapped[int | None]
+    grade: Mapped[int | None]
+    worked: Mapped[str | None] = mapped_column(String(1000))
+    improve: Mapped[str | None] = mapped_column(String(1000))
+    version: Mapped[int]
+    digest: Mapped[bytes] = mapped_column(LargeBinary)
+
+    @property
+    def leader(self) -> dict[str, str] | None:
+        return None if self.leader_group is None else {"group": self.leader_group}
+
+    @property
+    def all_day(self) -> bool:
+        return clock.are_whole_days(self.starts_at, self.ends_at)
+
+    @property
+    def calendar_uid(self) -> str:
+        return f"{self.id}@activity.samtal"
+
+    def check_planned(self) -> None:
+        if self.status != "planned":
+            raise Conflict(
+                "The activity was held or cancelled. Only planned activities can be changed."
+            )
+
+    def hold(self, held_on: date | None) -> bool:
+        """Mark the activity as held. Return False if it was already marked.
+
+        `held_on` defaults to the planned day.
+        """
+        day = held_on or self.held_on
+        if self.status == "cancelled":
+            raise Conflict("The activity was cancelled. Restore it first.")
+        check_not_future("held_on", day)
+        if self.status == "held":
+            if day != self.held_on:
+                raise Conflict(f"The activity was held on {self.held_on}.")
+            return False
+        if not clock.day_of(self.starts_at) <= day <= clock.day_of(self.ends_at):
+            raise invalid("held_on", "The activity was not planned for that day.")
+        self.status, self.held_on = "held", day
+        return True
+
+    def evaluate(self, grade: int | None, worked: str | None, improve: str | None) -> None:
+        if self.status != "held":
+            raise Conflict("The activity was not held. Record its attendance first.")
+        self.grade, self.worked, self.improve = grade, worked, improve
+
+    def reopen(self) -> None:
+        """Make a held activity planned again, without its counts and evaluation."""
+        self.evaluate(None, None, None)
+        self.status, self.members, self.guests, self.signatures = "planned", 0, 0, None
+
+
+class ActivityKind(Base):
+    __tablename__ = "activity_kind"
+
+    word: Mapped[str] = mapped_column(String(MAX_KIND_LENGTH), primary_key=True)
+    label: Mapped[str] = mapped_column(String(100))
+
+
+class Signup(Replayable):
+    """A member's or prospect's sign-up for an activity.
+
+    `number` is the position in the sign-up order, starting at 1. Erasing a member clears
+    `member_id` but keeps the row.
+
+    `public` marks a sign-up made on the public page. These do not count towards the participant
+    limit, so anonymous visitors cannot fill an activity. Remote sign-ups for a hybrid activity do
+    not count either.
+
+    `cancelled_by_leave` marks a sign-up that was cancelled because the member left the party. The
+    sign-up is restored if that departure is voided.
+    """
+
+    __tablename__ = "signup"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    activity_id: Mapped[UUID] = mapped_column(ForeignKey("activity.id"))
+    number: Mapped[int]
+    member_id: Mapped[UUID | None]
+    prospect_id: Mapped[UUID | None]
+    remote: Mapped[bool]
+    status: Mapped[str] = mapped_column(String(20))
+    public: Mapped[bool] = mapped_column(server_default=false())
+    cancelled_by_leave: Mapped[bool] = mapped_column(server_default=false())
+
+    def needs_place(self, mode: str) -> bool:
+        """Return whether the sign-up takes a seat. Remote sign-ups to hybrid activities do not."""
+        return mode != "hybrid" or not self.remote
+
+
+class ConferenceYear(Base):
+    """Maps a calendar year to its conference. There is at most one per year."""
+
+    __tablename__ = "conference_year"
+
+    year: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    activity_id: Mapped[UUID]

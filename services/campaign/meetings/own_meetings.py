@@ -1,0 +1,186 @@
+"""The meetings near a member who has signed in, their sign-ups, and their calendar."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.paging import Page, page
+from infra.errors import Conflict, NotFound
+from infra.formats.ical import Occasion, period
+from infra.organisation.own_calendars import OwnCalendarKey
+from infra.organisation.tree import Tree
+from infra.validation.fields import Count, Text, Word
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
+from services.campaign.known_members import SignedInMember
+from services.campaign.meetings import signups
+from services.campaign.meetings.events import MODES
+from services.campaign.meetings.models import Activity, Signup
+from services.campaign.meetings.queries import get_activity
+from services.campaign.meetings.schemas import Organiser
+from services.campaign.meetings.signups import SIGNUP_STATUSES, SignupRequest, free_places
+
+NO_MEETING = "There is no such meeting for you. Choose one from your list."
+HISTORY_PERIOD = timedelta(days=365)
+
+
+class MemberCalendar(OwnCalendarKey):
+    __tablename__ = "member_calendar"
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnSignupRequest:
+    """`remote` is for hybrid activities only."""
+
+    activity_id: UUID
+    remote: bool | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnSignup:
+    id: UUID
+    remote: bool
+    status: Annotated[str, Word(*SIGNUP_STATUSES)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnMeeting:
+    """An upcoming activity, as a member sees it.
+
+    `organiser` is null for the member's own unit. `link` is given only to a member with a seat.
+    `free_seats` is null without a limit. `waiting_position` is the member's, counted from 1.
+    """
+
+    id: UUID
+    title: str
+    description: Annotated[str | None, Text(high=5000)]
+    mode: Annotated[str, Word(*MODES)]
+    place: str | None
+    link: Annotated[str | None, Text(high=500)]
+    starts_at: datetime
+    ends_at: datetime
+    all_day: bool
+    is_cancelled: bool
+    organiser: Organiser | None
+    free_seats: Annotated[int | None, Count(0)]
+    signup: OwnSignup | None
+    waiting_position: Annotated[int | None, Count(1)]
+
+
+def sign_up(
+    session: Session, tree: Tree, member: SignedInMember, request: OwnSignupRequest
+) -> Signup:
+    """Sign a member up for an open activity, or one of their units. A repeat changes nothing."""
+    units = tree.path(member.require_unit())
+    if session.get(Activity, request.activity_id) is None:
+        raise NotFound(NO_MEETING)
+    activity = get_activity(session, request.activity_id, lock=True)
+    if not activity.open and activity.unit not in units:
+        raise NotFound(NO_MEETING)
+    earlier = select(Signup).where(Signup.activity_id == activity.id, is_own(member.id))
+    if signup := session.scalars(earlier).first():
+        return signup
+    own_request = SignupRequest(member_id=member.id, remote=request.remote)
+    return signups.sign_up(session, activity, own_request)[0]
+
+
+def cancel_signup(session: Session, member: SignedInMember, signup_id: UUID) -> Signup:
+    own = select(Signup.activity_id).filter_by(id=signup_id, member_id=member.id)
+    activity_id = session.scalar(own)
+    if activity_id is None:
+        raise NotFound("You have no such sign-up. Choose one from your list.")
+    activity = get_activity(session, activity_id, lock=True)
+    if activity.ends_at <= clock.now():
+        raise Conflict("The meeting is over. Ask its organiser to correct the participants.")
+    return signups.cancel_signup(session, activity, signup_id)
+
+
+def is_own(member_id: UUID) -> ColumnElement[bool]:
+    return (Signup.member_id == member_id) & (Signup.status != "cancelled")
+
+
+def list_meetings(
+    session: Session, tree: Tree, member: SignedInMember, query: Paging
+) -> Page[OwnMeeting]:
+    """Return the upcoming activities of the member's units, and those they have signed up for.
+
+    The open activities of the branch's associations count too. A cancelled activity stays listed
+    for those who had signed up.
+    """
+    if member.unit is None:
+        return Page([], None)
+    is_in_branch = Activity.open & Activity.unit.in_(tree.branch_units(member.unit))
+    is_near = (Activity.unit.in_(tree.path(member.unit)) | is_in_branch) & (
+        Activity.status == "planned"
+    )
+    is_signed_up = Activity.id.in_(select(Signup.activity_id).where(is_own(member.id)))
+    statement = select(Activity).where(
+        is_near | is_signed_up, Activity.status != "held", Activity.ends_at > clock.now()
+    )
+    activities = page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
+    own = select(Signup).where(
+        is_own(member.id), Signup.activity_id.in_([each.id for each in activities.items])
+    )
+    signups = {signup.activity_id: signup for signup in session.scalars(own)}
+    items = [
+        _describe(session, tree, member.unit, activity, signups.get(activity.id))
+        for activity in activities.items
+    ]
+    return Page(items, activities.next)
+
+
+def _describe(
+    session: Session, tree: Tree, unit: str, activity: Activity, signup: Signup | None
+) -> OwnMeeting:
+    organiser = tree.get(activity.unit) if activity.unit != unit else None
+    has_seat = signup is not None and signup.status == "signed_up"
+    return from_attributes(
+        OwnMeeting,
+        activity,
+        link=activity.link if has_seat else None,
+        is_cancelled=activity.status == "cancelled",
+        organiser=organiser and from_attributes(Organiser, organiser),
+        free_seats=free_places(session, activity),
+        signup=signup and from_attributes(OwnSignup, signup),
+        waiting_position=_position(session, signup) if signup and not has_seat else None,
+    )
+
+
+def _position(session: Session, signup: Signup) -> int:
+    ahead = select(func.count()).where(
+        Signup.activity_id == signup.activity_id,
+        Signup.status == "waiting",
+        Signup.number < signup.number,
+    )
+    return (session.scalar(ahead) or 0) + 1
+
+
+def calendar_entries(session: Session, member_id: UUID) -> tuple[Occasion, ...]:
+    """Return the activities in which the member has a seat, oldest first."""
+    query = (
+        select(Activity)
+        .join(Signup, Signup.activity_id == Activity.id)
+        .where(Signup.member_id == member_id, Signup.status == "signed_up")
+        .where(Activity.starts_at >= clock.now() - HISTORY_PERIOD)
+        .order_by(Activity.starts_at, Activity.id)
+    )
+    return tuple(map(_calendar_entry, session.scalars(query)))
+
+
+def _calendar_entry(activity: Activity) -> Occasion:
+    starts, ends = period(activity.starts_at, activity.ends_at)
+    return Occasion(
+        uid=activity.calendar_uid,
+        title=activity.title,
+        starts=starts,
+        ends=ends,
+        sequence=activity.version,
+        cancelled=activity.status == "cancelled",
+        about="\n\n".join(filter(None, [activity.link, activity.description])) or None,
+        place=activity.place,
+    )

@@ -1,1 +1,0 @@
-"""Updates campaign data when a member joins, leaves, is erased or is merged."""

@@ -1,0 +1,140 @@
+"""Updates campaign data when a member leaves, is erased or is merged."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from infra.organisation.departures import JoinedData, LeftData, MemberData
+from infra.validation.fields import UnitCode
+from services.campaign.areas.assignments import erase_assignees, reassign_areas, release_areas_of
+from services.campaign.consultations.use_cases import drop_double_answers, erase_respondents
+from services.campaign.conversations.use_cases import (
+    erase_volunteers,
+    reassign_conversations,
+)
+from services.campaign.known_members import (
+    delete_known_members,
+    has_left,
+    is_merge_void,
+    lock_merges,
+    resolve_member_ids,
+    store_erased,
+    store_joins_and_leaves,
+    store_merge,
+    with_merged_ids,
+)
+from services.campaign.meetings.attendance import erase_attendance, reassign_attendance
+from services.campaign.meetings.own_meetings import MemberCalendar
+from services.campaign.members.signups import (
+    erase_signups,
+    make_cancellations_final,
+    reassign_signups,
+    release_signups,
+    restore_signups,
+    transfer_prospect_signups,
+)
+from services.campaign.proposals.policy_inputs import erase_proposers
+from services.campaign.yearly_plan.calendars import replace_creators
+
+
+@dataclass(frozen=True, kw_only=True)
+class ErasedData:
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class WithdrawnData:
+    prospect_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoinedProspectData(JoinedData):
+    prospect_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransferredData(MemberData):
+    to_unit: UnitCode
+    on: date
+
+
+def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
+    """Handle events about members joining and leaving the party.
+
+    When a member leaves, their areas are released and their sign-ups are cancelled. If the
+    departure is later voided, the sign-ups are restored but the areas are not. A member who leaves
+    and then joins again gets neither back.
+    """
+    changes = store_joins_and_leaves(session, events)
+    if changes.left:
+        _release(session, changes.left)
+    if changes.reinstated:
+        restore_signups(session, changes.reinstated)
+    if changes.rejoined:
+        make_cancellations_final(session, changes.rejoined)
+        MemberCalendar.delete_all(session, changes.rejoined)
+    for event in events:
+        if isinstance(event.data, JoinedProspectData) and event.data.prospect_id:
+            _follow_prospect(session, event.data.prospect_id, event.data.member_id)
+
+
+def _follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
+    """Move a prospect's sign-ups to the member that the prospect became.
+
+    The join event can arrive late. If the member has been erased since joining, the sign-ups are
+    anonymised instead. If the member has left, they are cancelled.
+    """
+    lock_merges(session)
+    current_id = resolve_member_ids(session, [member_id])[member_id]
+    if current_id is None:
+        erase_signups(session, {prospect_id})
+        return
+    transfer_prospect_signups(session, prospect_id, current_id)
+    if has_left(session, current_id):
+        release_signups(session, {current_id})
+
+
+def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
+    """Remove all references to these members or prospects, but keep the totals."""
+    store_erased(session, member_ids)
+    delete_known_members(session, member_ids)
+    erase_assignees(session, member_ids)
+    erase_attendance(session, member_ids)
+    with_duplicates = with_merged_ids(session, member_ids)
+    erase_respondents(session, with_duplicates)
+    erase_proposers(session, with_duplicates)
+    erase_volunteers(session, member_ids)
+    erase_signups(session, member_ids)
+    replace_creators(session, member_ids, None)
+    MemberCalendar.delete_all(session, member_ids)
+
+
+def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
+    """Move a merged member's records to the surviving member, `into_id`.
+
+    If the surviving member has been erased, the merged member is erased too.
+    """
+    if is_merge_void(session, member_id, revision):
+        return
+    current_id = store_merge(session, member_id, into_id, revision)
+    if current_id is None:
+        erase_members(session, {member_id})
+        return
+    reassign_areas(session, member_id, current_id)
+    reassign_attendance(session, member_id, current_id)
+    drop_double_answers(session, current_id)
+    reassign_conversations(session, member_id, current_id)
+    reassign_signups(session, member_id, current_id)
+    replace_creators(session, {member_id}, current_id)
+    MemberCalendar.delete_all(session, {member_id})
+    if has_left(session, current_id):
+        _release(session, {current_id})
+
+
+def _release(session: Session, member_ids: Collection[UUID]) -> None:
+    release_areas_of(session, member_ids)
+    release_signups(session, member_ids)

@@ -1,0 +1,66 @@
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from infra.organisation.departures import LeftData, MemberData
+from infra.organisation.merges import MergeData
+from infra.privacy.schemas import History, PersonExport, PersonRequest
+from infra.privacy.sections import read_sections
+from infra.rpc.internal import internal
+from infra.service import Service, subscribe
+from services.campaign.known_members import store_units, void_merge
+from services.campaign.members.changes import (
+    ErasedData,
+    JoinedProspectData,
+    TransferredData,
+    WithdrawnData,
+    erase_members,
+    follow_memberships,
+    merge_members,
+)
+from services.campaign.members.privacy import SECTIONS, history_of
+
+
+class MemberEntrypoints(Service):
+    @internal("person:export")
+    def internal_export_person(self, body: PersonRequest) -> PersonExport:
+        """Get everything that this service stores about a person."""
+        with self.database.read_only() as session:
+            return PersonExport(sections=read_sections(session, SECTIONS, body))
+
+    @internal("person:export")
+    def internal_get_history(self, body: PersonRequest) -> History:
+        """Get this service's part of a person's history."""
+        with self.database.read_only() as session:
+            return History(entries=history_of(session, body.ids))
+
+    @subscribe("membership.member_joined.v1")
+    def store_joins(self, session: Session, events: list[Event[JoinedProspectData]]) -> None:
+        follow_memberships(session, events)
+        store_units(session, events, lambda data: (data.joined_on, data.unit))
+
+    @subscribe("membership.member_left.v1")
+    def store_leaves(self, session: Session, events: list[Event[LeftData]]) -> None:
+        follow_memberships(session, events)
+
+    @subscribe("membership.member_transferred.v1")
+    def store_transfers(self, session: Session, events: list[Event[TransferredData]]) -> None:
+        store_units(session, events, lambda data: (data.on, data.to_unit))
+
+    @subscribe("membership.member_erased.v1")
+    def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:
+        erase_members(session, {event.data.member_id for event in events})
+
+    @subscribe("membership.prospect_erased.v1")
+    @subscribe("membership.prospect_withdrawn.v1")
+    def forget_prospects(self, session: Session, events: list[Event[WithdrawnData]]) -> None:
+        erase_members(session, {event.data.prospect_id for event in events})
+
+    @subscribe("membership.member_merged.v1")
+    def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
+        for event in events:
+            merge_members(session, event.data.member_id, event.data.into_id, event.data.revision)
+
+    @subscribe("membership.merge_voided.v1")
+    def void_merges(self, session: Session, events: list[Event[MemberData]]) -> None:
+        for event in events:
+            void_merge(session, event.data.member_id, event.data.revision)

@@ -1,0 +1,110 @@
+"""A person's export and history, as far as campaign knows them."""
+
+from collections.abc import Collection
+from uuid import UUID
+
+from sqlalchemy import select, union
+from sqlalchemy.orm import Session
+
+from infra.privacy.schemas import HistoryEntry
+from infra.privacy.sections import Section
+from services.campaign.areas.models import Area, AreaAssignment
+from services.campaign.campaigns.campaigns import Campaign
+from services.campaign.consultations.models import Answer, Consultation
+from services.campaign.conversations.models import Conversation, Participation
+from services.campaign.known_members import MemberDeparture, MemberUnit
+from services.campaign.meetings.attendance import Attendance, ProspectAttendance
+from services.campaign.meetings.models import Activity, Signup
+from services.campaign.meetings.own_meetings import MemberCalendar
+from services.campaign.proposals.policy_inputs import PolicyInput
+from services.campaign.yearly_plan.calendars import CalendarKey
+
+_ACTIVITIES = select(Activity.held_on, Activity.title, Activity.unit)
+
+SECTIONS = {
+    "signups": Section(
+        _ACTIVITIES.add_columns(Signup.status, Signup.remote).join(
+            Signup, Signup.activity_id == Activity.id
+        ),
+        Signup.member_id,
+        Signup.prospect_id,
+    ),
+    "attendance": Section(
+        _ACTIVITIES.join(Attendance, Attendance.activity_id == Activity.id), Attendance.member_id
+    ),
+    "guest_attendance": Section(
+        _ACTIVITIES.join(ProspectAttendance, ProspectAttendance.activity_id == Activity.id),
+        ProspectAttendance.prospect_id,
+    ),
+    # Without topics and areas, which are about the voters.
+    "conversations": Section(
+        select(
+            Conversation.held_on,
+            Conversation.unit,
+            Conversation.arena,
+            Conversation.workplace,
+            Conversation.count,
+            Conversation.voided_at,
+        ),
+        Conversation.logged_by,
+    ),
+    "campaigns": Section(
+        select(Campaign.name, Participation.unit, Participation.conversations).join_from(
+            Participation, Campaign, Campaign.id == Participation.campaign_id
+        ),
+        Participation.volunteer,
+    ),
+    "areas": Section(
+        select(AreaAssignment.assigned_at, AreaAssignment.ended_at, Area.name, Area.unit).join_from(
+            AreaAssignment, Area, Area.id == AreaAssignment.area_id
+        ),
+        AreaAssignment.assignee,
+    ),
+    "consultation_answers": Section(
+        select(
+            Answer.answered_at,
+            Consultation.question,
+            Consultation.options,
+            Answer.option,
+            Answer.unit,
+        ).join_from(Answer, Consultation),
+        Answer.member_id,
+        is_secret=True,
+    ),
+    # Officers read the texts, but never who proposed them.
+    "proposals": Section(
+        select(PolicyInput.received_at, PolicyInput.topic, PolicyInput.text, PolicyInput.unit),
+        PolicyInput.member_id,
+        is_secret=True,
+    ),
+    "calendars": Section(
+        select(CalendarKey.made_at, CalendarKey.revoked_at, CalendarKey.unit), CalendarKey.creator
+    ),
+    "own_calendar": Section(select(MemberCalendar.made_at), MemberCalendar.member_id),
+    "units": Section(select(MemberUnit.since, MemberUnit.unit), MemberUnit.member_id),
+    "departures": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
+}
+
+
+def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
+    """Return the activities that the person came to or signed up for. Open ones have no unit."""
+    came = union(
+        select(Attendance.activity_id).where(Attendance.member_id.in_(ids)),
+        select(ProspectAttendance.activity_id).where(ProspectAttendance.prospect_id.in_(ids)),
+    )
+    signed_up = select(Signup.activity_id).where(
+        Signup.member_id.in_(ids) | Signup.prospect_id.in_(ids), Signup.status != "cancelled"
+    )
+    kinds = dict.fromkeys(session.scalars(signed_up), "signed_up")
+    kinds |= dict.fromkeys(session.scalars(came), "attended")
+    query = select(Activity).where(Activity.id.in_(kinds), Activity.status != "cancelled")
+    return [
+        HistoryEntry(
+            on=each.held_on,
+            kind=kinds[each.id],
+            title=each.title,
+            about_id=each.id,
+            unit=None if each.open else each.unit,
+        )
+        for each in session.scalars(query.order_by(Activity.starts_at, Activity.id))
+    ]

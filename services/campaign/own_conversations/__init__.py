@@ -1,1 +1,0 @@
-"""The conversations that members report on their own pages."""

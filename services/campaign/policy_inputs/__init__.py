@@ -1,1 +1,0 @@
-"""Policy proposals and opinions that units submit to the party."""

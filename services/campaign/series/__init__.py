@@ -1,1 +1,0 @@
-"""Activities that repeat. Each date is an activity of its own."""

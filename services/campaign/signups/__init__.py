@@ -1,1 +1,0 @@
-"""The routes of sign-ups. Their rules are in `activities`, which frees and fills the seats."""

@@ -1,1 +1,0 @@
-"""Activity templates and their reviews."""

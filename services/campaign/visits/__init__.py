@@ -1,1 +1,0 @@
-"""Household visits, reported individually or as daily tallies."""

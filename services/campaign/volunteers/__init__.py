@@ -1,1 +1,0 @@
-"""Volunteer permissions and limits, and weekly and yearly volunteer counts."""

@@ -1,1 +1,0 @@
-"""Yearly plans of activities ("wheels") that units follow over an electoral term."""

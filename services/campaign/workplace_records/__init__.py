@@ -1,1 +1,0 @@
-"""A workplace together with the reports and activities that name it."""

@@ -1,1 +1,0 @@
-"""Workplaces where conversations are held."""

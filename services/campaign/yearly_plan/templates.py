@@ -1,0 +1,405 @@
+"""Templates of activities, with their versions and reviews."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import asdict, dataclass, field
+from datetime import date, datetime
+from operator import attrgetter
+from typing import Annotated, Any, TypedDict
+from uuid import UUID
+
+from marshmallow.validate import Length
+from sqlalchemy import JSON, ForeignKey, Row, Select, String, Text, func, select
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant, insert_ignore, upsert_all
+from infra.database.idempotent_create import ID_IN_USE, Replayable, create_one
+from infra.database.paging import Page, page, page_of_rows
+from infra.database.queries import agrees, get_row, is_related, matches
+from infra.errors import Conflict, Forbidden, NotFound, invalid
+from infra.ids import new_id
+from infra.organisation.tree import ROOT, Tree
+from infra.validation.date_checks import check_not_future
+from infra.validation.fields import (
+    Count,
+    Day,
+    NewId,
+    QueryCount,
+    QueryFlag,
+    UnitCode,
+)
+from infra.validation.query_strings import Paging, UnitPageQuery
+from infra.validation.schema import from_attributes
+from services.campaign.fields import FIRST_DAY, ImpersonalText
+from services.campaign.meetings.events import MAX_KIND_LENGTH
+from services.campaign.meetings.kinds import check_kind
+from services.campaign.meetings.schemas import KindWord, Link
+
+MAX_VERSIONS = 200
+MAX_MATERIAL_LENGTH = 20_000
+MAX_LINKS = 20
+_content = attrgetter("template_id", "title", "material", "links")
+
+
+class Template(Replayable):
+    """An activity template.
+
+    The content is stored in `TemplateVersion`, and `version` is the latest version number.
+
+    A shared template is visible to all units. Otherwise it is visible only to the owning unit and
+    that unit's ancestors and descendants.
+    """
+
+    __tablename__ = "template"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    kind: Mapped[str | None] = mapped_column(String(MAX_KIND_LENGTH))
+    version: Mapped[int]
+    created_at: Mapped[datetime] = mapped_column(Instant)
+    shared_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    def is_visible_to(self, tree: Tree, unit: str) -> bool:
+        is_shared = self.shared_at is not None
+        return is_shared or tree.within(unit, self.unit) or tree.within(self.unit, unit)
+
+    def must_be_visible_to(self, tree: Tree, unit: str) -> None:
+        if unit != ROOT and not self.is_visible_to(tree, unit):
+            raise Forbidden("The template is not shared with the unit. Ask its owner to share it.")
+
+    def check_version(self, version: int | None) -> int:
+        """Return the requested version number, which defaults to the latest.
+
+        Raises Invalid if the template has no such version yet.
+        """
+        if version is not None and version > self.version:
+            raise invalid("version", f"The latest version of the template is {self.version}.")
+        return version or self.version
+
+
+class TemplateVersion(Replayable):
+    """An immutable version of a template. The first version has the template's id."""
+
+    __tablename__ = "template_version"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    template_id: Mapped[UUID] = mapped_column(ForeignKey("template.id"))
+    version: Mapped[int]
+    title: Mapped[str] = mapped_column(String(200))
+    material: Mapped[str | None] = mapped_column(Text)
+    links: Mapped[list[dict[str, str]]] = mapped_column(JSON)
+    has_material: Mapped[bool]
+    created_at: Mapped[datetime] = mapped_column(Instant)
+
+
+class TemplateReview(Base):
+    """A unit's latest review of one template version, with a grade from 1 to 5."""
+
+    __tablename__ = "template_review"
+
+    template_id: Mapped[UUID] = mapped_column(ForeignKey("template.id"), primary_key=True)
+    version: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    grade: Mapped[int]
+    text: Mapped[str | None] = mapped_column(String(2000))
+    tried_on: Mapped[date]
+    reviewed_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@dataclass(frozen=True, kw_only=True)
+class LinkToMaterial:
+    title: Annotated[str, ImpersonalText()]
+    url: Link
+
+
+@dataclass(frozen=True, kw_only=True)
+class VersionRequest:
+    id: NewId = field(default_factory=new_id)
+    title: Annotated[str, ImpersonalText()]
+    material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH)] = None
+    links: Annotated[list[LinkToMaterial], Length(max=MAX_LINKS)] = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class VersionResponse(VersionRequest):
+    template_id: UUID
+    version: int
+    created_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplateRequest(VersionRequest):
+    unit: UnitCode
+    kind: KindWord | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplateResponse(TemplateRequest):
+    """A template. `grade` is the average of all reviews, across all versions."""
+
+    version: int
+    created_at: datetime
+    shared_at: datetime | None
+    grade: float | None
+    reviews: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplateEdition:
+    version: int
+    title: str
+    created_at: datetime
+    grade: float | None
+    reviews: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplateWhole(TemplateResponse):
+    latest: int
+    versions: list[TemplateEdition]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplateListed:
+    id: UUID
+    unit: UnitCode
+    kind: str | None
+    title: str
+    has_material: bool
+    version: int
+    created_at: datetime
+    shared_at: datetime | None
+    grade: float | None
+    reviews: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplatesQuery(UnitPageQuery):
+    kind: KindWord | None = None
+    shared: QueryFlag | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplateQuery:
+    version: Annotated[int | None, QueryCount(1, MAX_VERSIONS)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShareRequest:
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReviewRequest:
+    unit: UnitCode
+    version: Annotated[int | None, Count(1, MAX_VERSIONS)] = None
+    grade: Annotated[int, Count(1, 5)]
+    text: Annotated[str | None, ImpersonalText(high=2000)] = None
+    tried_on: Annotated[date, Day(FIRST_DAY)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReviewResponse(ReviewRequest):
+    template_id: UUID
+    reviewed_at: datetime
+
+
+def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tuple[Template, bool]:
+    """Create a template with its first version."""
+    first_version = _new_version(request.id, 1, request)
+    template = Template(
+        id=request.id, unit=request.unit, kind=request.kind, version=1, created_at=clock.now()
+    )
+
+    def check() -> None:
+        tree.check_active_on(request.unit, clock.today())
+        if request.kind is not None:
+            check_kind(session, request.kind)
+
+    def is_replay(stored: Template) -> bool:
+        stored_version = session.get_one(TemplateVersion, stored.id)
+        same_template = (stored.unit, stored.kind) == (request.unit, request.kind)
+        return same_template and _content(stored_version) == _content(first_version)
+
+    stored, is_new = create_one(session, template, check=check, is_replay=is_replay)
+    if is_new and not insert_ignore(session, TemplateVersion, [first_version]):
+        # The id belongs to a version of another template.
+        raise Conflict(ID_IN_USE)
+    return stored, is_new
+
+
+def add_version(
+    session: Session, template_id: UUID, request: VersionRequest
+) -> tuple[TemplateVersion, bool]:
+    template = get_row(session, Template, template_id, lock=True)
+    version = _new_version(template_id, template.version + 1, request)
+
+    def check() -> None:
+        if template.version >= MAX_VERSIONS:
+            raise Conflict(
+                f"A template has at most {MAX_VERSIONS} versions. Create a new template."
+            )
+
+    stored, is_new = create_one(
+        session,
+        version,
+        check=check,
+        is_replay=lambda stored: _content(stored) == _content(version),
+    )
+    if is_new:
+        template.version += 1
+    return stored, is_new
+
+
+def _new_version(template_id: UUID, version: int, request: VersionRequest) -> TemplateVersion:
+    return TemplateVersion(
+        id=request.id,
+        template_id=template_id,
+        version=version,
+        title=request.title,
+        material=request.material,
+        links=[asdict(link) for link in request.links],
+        has_material=bool((request.material or "").strip() or request.links),
+        created_at=clock.now(),
+    )
+
+
+def share_template(session: Session, template_id: UUID) -> Template:
+    """Let every unit see and use a template."""
+    template = get_row(session, Template, template_id, lock=True)
+    template.shared_at = template.shared_at or clock.now()
+    return template
+
+
+def unshare_template(session: Session, template_id: UUID) -> Template:
+    """Stop sharing a template. Yearly plans that already use it are not affected."""
+    template = get_row(session, Template, template_id, lock=True)
+    template.shared_at = None
+    return template
+
+
+def get_version(session: Session, template_id: UUID, version: int) -> TemplateVersion:
+    query = select(TemplateVersion).where(
+        TemplateVersion.template_id == template_id, TemplateVersion.version == version
+    )
+    template_version = session.scalars(query).one_or_none()
+    if template_version is None:
+        raise NotFound("There is no such version of the template.")
+    return template_version
+
+
+def check_template(session: Session, tree: Tree, template_id: UUID | None, unit: str) -> None:
+    """Raise Invalid unless the unit can use the template. None passes."""
+    if template_id is None:
+        return
+    template = session.get(Template, template_id)
+    if template is None or not template.is_visible_to(tree, unit):
+        raise invalid("template_id", "The unit has no such template. `GET /templates` lists them.")
+
+
+def list_versions(session: Session, template_id: UUID) -> list[Any]:
+    """Return `version`, `title` and `created_at` for each version, newest first."""
+    columns = (TemplateVersion.version, TemplateVersion.title, TemplateVersion.created_at)
+    query = select(*columns).where(TemplateVersion.template_id == template_id)
+    return list(session.execute(query.order_by(TemplateVersion.version.desc())))
+
+
+def list_templates(session: Session, tree: Tree, query: TemplatesQuery) -> Page[Any]:
+    """Return the templates visible to a unit, newest first, each with its latest title."""
+    is_latest = (TemplateVersion.template_id == Template.id) & (
+        TemplateVersion.version == Template.version
+    )
+    columns = (*Template.__table__.columns, TemplateVersion.title, TemplateVersion.has_material)
+    is_shared = Template.shared_at.is_not(None)
+    is_visible = is_shared | is_related(Template.unit, tree, query.unit)
+    statement = select(*columns).join(TemplateVersion, is_latest)
+    statement = statement.where(
+        is_visible, agrees(is_shared, query.shared), *matches(Template, query, "kind")
+    )
+    return page_of_rows(session, statement, (Template.created_at, Template.id), query)
+
+
+def review_template(
+    session: Session, tree: Tree, template: Template, request: ReviewRequest
+) -> TemplateReview:
+    """Store a unit's review of a template version, replacing any earlier review."""
+    check_not_future("tried_on", request.tried_on)
+    tree.check_active_on(request.unit, request.tried_on)
+    template.must_be_visible_to(tree, request.unit)
+    row = {
+        **vars(request),
+        "version": template.check_version(request.version),
+        "template_id": template.id,
+        "reviewed_at": clock.now(),
+    }
+    upsert_all(session, TemplateReview, [row], "grade", "text", "tried_on", "reviewed_at")
+    return TemplateReview(**row)
+
+
+def list_reviews(session: Session, template_id: UUID, query: Paging) -> Page[TemplateReview]:
+    """Return a template's reviews, latest version first."""
+    statement: Select[TemplateReview] = select(TemplateReview)
+    statement = statement.where(TemplateReview.template_id == template_id)
+    key = (TemplateReview.version, TemplateReview.reviewed_at, TemplateReview.unit)
+    return page(session, statement, key, query)
+
+
+class Grade(TypedDict):
+    """The average grade and the number of reviews."""
+
+    grade: float | None
+    reviews: int
+
+
+NO_GRADE = Grade(grade=None, reviews=0)
+
+
+def grades_of_templates(session: Session, template_ids: Collection[UUID]) -> dict[UUID, Grade]:
+    """Return each template's average grade across all versions.
+
+    Templates without reviews are left out.
+    """
+    return _grades_by(session, TemplateReview.template_id, template_ids)
+
+
+def _grades_by(
+    session: Session, column: InstrumentedAttribute[Any], template_ids: Collection[UUID]
+) -> dict[Any, Grade]:
+    query = select(column, func.sum(TemplateReview.grade), func.count()).group_by(column)
+    rows = session.execute(query.where(TemplateReview.template_id.in_(template_ids)))
+    return {key: Grade(grade=round(sum_ / n, 2), reviews=n) for key, sum_, n in rows}
+
+
+def with_grades(session: Session, rows: Sequence[Row[Any]]) -> list[TemplateListed]:
+    grades = grades_of_templates(session, [row.id for row in rows])
+    return [from_attributes(TemplateListed, row, **grades.get(row.id, NO_GRADE)) for row in rows]
+
+
+def describe_template(
+    session: Session, template: Template, version: int | None = None
+) -> TemplateResponse:
+    """Build the response for one version of a template, by default the latest."""
+    texts = get_version(session, template.id, version or template.version)
+    grade = grades_of_templates(session, [template.id]).get(template.id, NO_GRADE)
+    return from_attributes(
+        TemplateResponse,
+        template,
+        title=texts.title,
+        material=texts.material,
+        links=texts.links,
+        version=texts.version,
+        **grade,
+    )
+
+
+def describe_with_versions(
+    session: Session, template: Template, version: int | None
+) -> TemplateWhole:
+    """Like `describe_template`, but also list all versions with their grades."""
+    grades = _grades_by(session, TemplateReview.version, [template.id])
+    versions = [
+        from_attributes(TemplateEdition, row, **grades.get(row.version, NO_GRADE))
+        for row in list_versions(session, template.id)
+    ]
+    response = describe_template(session, template, version)
+    return from_attributes(TemplateWhole, response, latest=template.version, versions=versions)

@@ -1,0 +1,262 @@
+"""Plans, publishes and copies yearly plans (wheels), and adds and changes their entries."""
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+from operator import attrgetter
+from uuid import UUID
+
+from sqlalchemy import exists, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import insert_ignore
+from infra.database.idempotent_create import create_one, digest, digest_of
+from infra.database.queries import get_row
+from infra.errors import Conflict, invalid
+from infra.ids import new_id
+from infra.organisation.tree import Tree
+from infra.validation.schema import provided_fields
+from services.campaign.meetings.models import Activity
+from services.campaign.yearly_plan.models import Wheel, WheelEntry
+from services.campaign.yearly_plan.queries import active_entries, get_entry
+from services.campaign.yearly_plan.schemas import (
+    EntryChange,
+    EntryRequest,
+    NextWheelRequest,
+    WheelPhase,
+    WheelRequest,
+)
+from services.campaign.yearly_plan.templates import Template, TemplateVersion, get_version
+
+WHEEL_LEVELS = ("party", "district")
+MAX_TERM_YEARS = 4
+MAX_YEARS_AHEAD = 10
+REQUEST_FIELDS = ("unit", "title", "starts_on", "ends_on", "phases", "conference_id", "previous_id")
+MAX_ENTRIES = 500
+entry_values = attrgetter("template_id", "title", "phase", "from_on", "to_on", "units", "unit_kind")
+
+
+def plan_wheel(session: Session, tree: Tree, request: WheelRequest) -> tuple[Wheel, bool]:
+    phases = _phases_as_json(request.phases)
+    wheel = Wheel(**{**vars(request), "phases": phases}, created_at=clock.now())
+    wheel.digest = digest(wheel, REQUEST_FIELDS)
+    return create_wheel(session, tree, wheel)
+
+
+def create_wheel(session: Session, tree: Tree, wheel: Wheel) -> tuple[Wheel, bool]:
+    return create_one(
+        session,
+        wheel,
+        check=lambda: _check_wheel(session, tree, wheel),
+        is_replay=lambda stored: stored.digest == wheel.digest,
+    )
+
+
+def _phases_as_json(phases: Sequence[WheelPhase]) -> list[dict[str, str]]:
+    return [
+        {"name": phase.name, "from_on": str(phase.from_on), "to_on": str(phase.to_on)}
+        for phase in phases
+    ]
+
+
+def _check_wheel(session: Session, tree: Tree, wheel: Wheel) -> None:
+    if tree.check_known(wheel.unit).kind not in WHEEL_LEVELS:
+        raise invalid("unit", "Only the party and its districts have wheels.")
+    today = clock.today()
+    tree.check_active_on(wheel.unit, today)
+    if wheel.starts_on > clock.add_months(today, 12 * MAX_YEARS_AHEAD):
+        raise invalid(
+            "starts_on", f"The day is more than {MAX_YEARS_AHEAD} years ahead. Use an earlier one."
+        )
+    latest_end = clock.add_months(wheel.starts_on, 12 * MAX_TERM_YEARS)
+    if not wheel.starts_on <= wheel.ends_on < latest_end:
+        raise invalid("ends_on", f"A term ends within {MAX_TERM_YEARS} years of its start.")
+    _check_phases(wheel)
+    if wheel.conference_id is not None:
+        kind = select(Activity.kind).where(Activity.id == wheel.conference_id)
+        if session.scalar(kind) != "conference":
+            raise invalid("conference_id", "There is no such conference.")
+
+
+def _check_phases(wheel: Wheel) -> None:
+    names: set[str] = set()
+    first_free_day = wheel.starts_on
+    for index, phase in enumerate(wheel.phases):
+        from_on, to_on = date.fromisoformat(phase["from_on"]), date.fromisoformat(phase["to_on"])
+        wheel.check_days(from_on, to_on, f"phases.{index}.")
+        if from_on < first_free_day:
+            raise invalid(
+                f"phases.{index}.from",
+                "The phase begins before the last one ends. Use a later day.",
+            )
+        if phase["name"] in names:
+            raise invalid(f"phases.{index}.name", "Another phase has this name. Choose another.")
+        names.add(phase["name"])
+        first_free_day = to_on + timedelta(days=1)
+
+
+def publish_wheel(session: Session, wheel_id: UUID) -> Wheel:
+    """Make a yearly plan visible to the units that it covers."""
+    wheel = get_row(session, Wheel, wheel_id, lock=True)
+    if wheel.published_at is not None:
+        return wheel
+    if not active_entries(session, wheel_id):
+        raise Conflict("The wheel has no entries. Add one first.")
+    lacks_material = exists().where(
+        WheelEntry.wheel_id == wheel_id,
+        WheelEntry.withdrawn_at.is_(None),
+        TemplateVersion.template_id == WheelEntry.template_id,
+        TemplateVersion.version == WheelEntry.version,
+        ~TemplateVersion.has_material,
+    )
+    if session.scalar(select(lacks_material)):
+        raise Conflict("The wheel has an entry without material. Withdraw it first.")
+    wheel.published_at = clock.now()
+    return wheel
+
+
+def add_entry(
+    session: Session, tree: Tree, wheel_id: UUID, request: EntryRequest
+) -> tuple[WheelEntry, bool]:
+    """Add an entry to a yearly plan, which can be a draft or published.
+
+    The entry uses the latest template version unless the request specifies one.
+    """
+    wheel = get_row(session, Wheel, wheel_id, lock=True)
+    entry = WheelEntry(**vars(request), wheel_id=wheel_id, created_at=clock.now())
+
+    def check() -> None:
+        _check_template(session, tree, wheel, entry)
+        _check_new_entry(session, tree, wheel, entry)
+
+    return create_one(
+        session,
+        entry,
+        check=check,
+        is_replay=lambda stored: (
+            stored.wheel_id == wheel_id
+            and entry_values(stored) == entry_values(request)
+            and request.version in (None, stored.version)
+        ),
+    )
+
+
+def _check_template(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry) -> None:
+    """Validate the template and set the template version on the entry."""
+    template = session.get(Template, entry.template_id)
+    if template is None or not template.is_visible_to(tree, wheel.unit):
+        raise invalid(
+            "template_id", "The wheel's unit sees no such template. `GET /templates` lists them."
+        )
+    entry.version = _check_version(session, template, entry.version, "template_id")
+
+
+def _check_version(session: Session, template: Template, version: int | None, field: str) -> int:
+    version = template.check_version(version)
+    if not get_version(session, template.id, version).has_material:
+        raise invalid(field, "The template has no material. Add some to it first.")
+    return version
+
+
+def _check_new_entry(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry) -> None:
+    if entry.phase is not None and entry.phase not in {phase["name"] for phase in wheel.phases}:
+        raise invalid("phase", "The wheel has no such phase. Use the name of one of its phases.")
+    wheel.check_days(entry.from_on, entry.to_on)
+    for index, unit in enumerate(entry.units):
+        tree.check_active_on(unit, clock.today(), f"units.{index}")
+        if not tree.within(unit, wheel.unit):
+            raise invalid(
+                f"units.{index}",
+                "The wheel does not include the unit. Use its own unit, or one below it.",
+            )
+    count = session.scalar(select(func.count()).where(WheelEntry.wheel_id == wheel.id)) or 0
+    if count >= MAX_ENTRIES:
+        raise Conflict(f"A wheel has at most {MAX_ENTRIES} entries.")
+
+
+def change_entry(
+    session: Session, wheel: Wheel, entry_id: UUID, request: EntryChange
+) -> WheelEntry:
+    """Change, withdraw or restore an entry. The caller must have locked the wheel."""
+    entry = get_entry(session, wheel.id, entry_id, lock=True)
+    changes = dict(provided_fields(request))
+    wheel.check_days(changes.get("from_on", entry.from_on), changes.get("to_on", entry.to_on))
+    if "version" in changes:
+        template = session.get_one(Template, entry.template_id)
+        _check_version(session, template, request.version, "version")
+    if "withdrawn" in changes:
+        is_withdrawn = changes.pop("withdrawn")
+        changes["withdrawn_at"] = (entry.withdrawn_at or clock.now()) if is_withdrawn else None
+    for name, value in changes.items():
+        setattr(entry, name, value)
+    return entry
+
+
+def copy_wheel(
+    session: Session, tree: Tree, wheel_id: UUID, request: NextWheelRequest
+) -> tuple[Wheel, bool]:
+    """Copy a yearly plan and its entries, moving all dates forward by `request.years`.
+
+    The copied entries use the latest template versions.
+    """
+    wheel = get_row(session, Wheel, wheel_id, lock=True)
+    # Do not hash the original wheel's fields. They can change between a request and its retry.
+    source = {
+        "previous_id": wheel.id,
+        "title": request.title,
+        "years": request.years,
+        "conference_id": request.conference_id,
+    }
+    copy = Wheel(
+        id=request.id,
+        unit=wheel.unit,
+        title=request.title,
+        starts_on=_later(wheel.starts_on, request.years),
+        ends_on=_later(wheel.ends_on, request.years),
+        phases=[_later_phase(phase, request.years) for phase in wheel.phases],
+        conference_id=request.conference_id,
+        previous_id=wheel.id,
+        created_at=clock.now(),
+        digest=digest_of(source),
+    )
+    stored, is_new = create_wheel(session, tree, copy)
+    if is_new:
+        _copy_entries(session, wheel_id, request)
+    return stored, is_new
+
+
+def _copy_entries(session: Session, wheel_id: UUID, request: NextWheelRequest) -> None:
+    entries = active_entries(session, wheel_id)
+    template_ids = {entry.template_id for entry in entries}
+    query = select(Template.id, Template.version).where(Template.id.in_(template_ids))
+    versions = dict(session.execute(query).all())
+    now = clock.now()
+    copies = [
+        WheelEntry(
+            id=new_id(),
+            wheel_id=request.id,
+            template_id=entry.template_id,
+            version=versions[entry.template_id],
+            title=entry.title,
+            phase=entry.phase,
+            from_on=_later(entry.from_on, request.years),
+            to_on=_later(entry.to_on, request.years),
+            units=entry.units,
+            unit_kind=entry.unit_kind,
+            created_at=now,
+        )
+        for entry in entries
+    ]
+    insert_ignore(session, WheelEntry, copies)
+
+
+def _later_phase(phase: dict[str, str], years: int) -> dict[str, str]:
+    return {
+        "name": phase["name"],
+        "from_on": str(_later(date.fromisoformat(phase["from_on"]), years)),
+        "to_on": str(_later(date.fromisoformat(phase["to_on"]), years)),
+    }
+
+
+def _later(day: date, years: int) -> date:
+    return clock.add_months(day, 12 * years)

@@ -1,0 +1,169 @@
+"""Tests that topics are counted by area and day and cannot be traced to a household."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import inspect, select, text
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Invalid
+from infra.organisation import units
+from infra.validation.schema import from_attributes
+from services.campaign.areas.models import Visit
+from services.campaign.conversations.models import Conversation, TopicCount
+from services.campaign.conversations.schemas import ConversationRequest
+from services.campaign.conversations.topic_counts import TopicMonthsQuery, list_topic_months
+from services.campaign.conversations.use_cases import correct_conversation
+from services.campaign.door_knocking import void
+from services.campaign.door_knocking.schemas import DeviceVoidRequest, VisitRequest
+from tests.campaign.door_knocking.test_tallies import log as log_tally
+from tests.campaign.door_knocking.test_tallies import tally
+from tests.campaign.factories.visits import (
+    DAY,
+    HOUR,
+    START,
+    log_batch,
+    make_assigned_area,
+    visit_request,
+)
+
+EVENING = START + 2 * HOUR
+MIDNIGHT = datetime(2026, 3, 2, 23, tzinfo=UTC)
+"""The first midnight after `EVENING`, in Stockholm time."""
+
+SECOND = timedelta(seconds=1)
+SetClock = Callable[[datetime], None]
+
+pytestmark = pytest.mark.frozen(now=EVENING)
+
+
+@pytest.fixture
+def at(monkeypatch: pytest.MonkeyPatch) -> SetClock:
+    return lambda instant: monkeypatch.setattr(clock, "now", lambda: instant)
+
+
+def talk(database: Database, area_id: UUID, door: str, *topics: str) -> VisitRequest:
+    request = visit_request(area_id, door, "conversation", topics=list(topics))
+    assert log_batch(database, request) == [True]
+    return request
+
+
+def counts(database: Database) -> dict[str, int]:
+    march = date(2026, 3, 1)
+    query = TopicMonthsQuery(unit="SE", first_day=march, last_day=march, limit=100, cursor=None)
+    with database.read_only() as session:
+        rows = list_topic_months(session, units.load_tree(session), query).items
+    return {row.topic: row.conversations for row in rows}
+
+
+def test_topic_counts_appear_at_midnight_in_stockholm(any_database: Database, at: SetClock) -> None:
+    area_id = make_assigned_area(any_database)
+    talk(any_database, area_id, "a", "skola", "vård")
+    talk(any_database, area_id, "b", "skola")
+    log_tally(
+        any_database,
+        make_assigned_area(any_database, mode="tally"),
+        tally(conversation=3, topics=["vård"]),
+    )
+
+    at(MIDNIGHT - SECOND)
+    assert counts(any_database) == {}
+    at(MIDNIGHT)
+    assert counts(any_database) == {"skola": 2, "vård": 4}
+
+
+def test_late_report_is_counted_the_day_after_arrival(any_database: Database, at: SetClock) -> None:
+    area_id = make_assigned_area(any_database)
+    talk(any_database, area_id, "a", "skola")
+    at(EVENING + 3 * DAY)
+
+    talk(any_database, area_id, "b", "skola", "vård")
+
+    assert counts(any_database) == {"skola": 1}
+    at(MIDNIGHT + 3 * DAY)
+    assert counts(any_database) == {"skola": 2, "vård": 1}
+
+
+def test_stored_topics_cannot_be_traced_to_a_household(any_database: Database) -> None:
+    area_id = make_assigned_area(any_database)
+    talk(any_database, area_id, "a", "skola")
+    talk(any_database, area_id, "b", "klimat")
+    talk(any_database, area_id, "c")
+    log_tally(any_database, make_assigned_area(any_database, mode="tally"), tally(topics=["skola"]))
+
+    with any_database.read_only() as session:
+        dumps = {
+            table: str(session.execute(text(f'SELECT * FROM "{table}"')).all())
+            for table in inspect(session.connection()).get_table_names()
+        }
+        of_doors = select(Conversation.topic_group).where(Conversation.area_id == area_id)
+        [group] = set(session.scalars(of_doors))
+        topics = session.scalars(select(TopicCount.topic).where(TopicCount.topic_group == group))
+        assert set(topics) == {"skola", "klimat"}
+    assert {table for table, dump in dumps.items() if "skola" in dump} == {"topic", "group_topic"}
+
+
+def test_replayed_visit_does_not_count_topics_again(any_database: Database, at: SetClock) -> None:
+    sent = talk(any_database, make_assigned_area(any_database), "a", "skola")
+    counted, numbers = make_assigned_area(any_database, mode="tally"), tally(topics=["skola"])
+    log_tally(any_database, counted, numbers)
+
+    for guess in (["skola"], ["vård"], []):
+        assert log_batch(any_database, replace(sent, topics=guess)) == [False]
+        assert not log_tally(any_database, counted, replace(numbers, topics=guess))[1]
+
+    at(MIDNIGHT)
+    assert counts(any_database) == {"skola": 2}
+
+
+def test_voiding_one_visit_does_not_change_topic_counts(
+    any_database: Database, at: SetClock
+) -> None:
+    area_id = make_assigned_area(any_database)
+    spied_on = talk(any_database, area_id, "a", "skola")
+    talk(any_database, area_id, "b", "vård")
+    at(EVENING + DAY)
+
+    with any_database.transaction() as session:
+        stored, area = void.lock_report(session, Visit, spied_on.id)
+        void.void_visits(session, {area.id: area}, [stored], "mistake")
+
+    at(EVENING + 2 * DAY)
+    assert counts(any_database) == {"skola": 1, "vård": 1}
+
+
+def test_topics_from_voided_device_are_subtracted_the_next_day(
+    any_database: Database, at: SetClock
+) -> None:
+    area_id = make_assigned_area(any_database, assignee="stolen")
+    talk(any_database, area_id, "a", "skola")
+    talk(any_database, area_id, "b", "vård")
+    talk(any_database, make_assigned_area(any_database), "a", "vård")
+    at(MIDNIGHT + SECOND)
+    phone = DeviceVoidRequest(unit="SE", logged_by="stolen", reported_on=START.date(), reason=None)
+
+    with any_database.transaction() as session:
+        void.void_in_area(session, area_id, phone)
+
+    assert counts(any_database) == {"skola": 1, "vård": 2}
+    at(MIDNIGHT + DAY)
+    assert counts(any_database) == {"vård": 1}
+
+
+def test_topics_cannot_be_changed_by_correcting_a_report(
+    any_database: Database, at: SetClock
+) -> None:
+    talk(any_database, make_assigned_area(any_database), "a", "skola")
+    with any_database.transaction() as session:
+        tree, mistake = units.load_tree(session), session.scalars(select(Conversation)).one()
+        right = from_attributes(ConversationRequest, mistake, id=uuid4(), topics=["vård"])
+        with pytest.raises(Invalid) as refused:
+            correct_conversation(session, tree, mistake.id, right)
+        correct_conversation(session, tree, mistake.id, replace(right, topics=[]))
+
+    at(MIDNIGHT)
+    assert (list(refused.value.errors), counts(any_database)) == (["topics"], {"skola": 1})

@@ -1,0 +1,137 @@
+"""Tests for the workplace list and for counting workplaces with conversations."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.errors import Conflict, Invalid
+from infra.organisation.units import load_tree
+from infra.validation.query_strings import UnitPageQuery
+from services.campaign.conversations import workplaces
+from services.campaign.conversations.use_cases import log_conversations, void_conversation
+from services.campaign.conversations.workplaces import (
+    Workplace,
+    list_workplaces,
+    workplaces_reached,
+)
+from tests.campaign.factories.activities import make_activity
+from tests.campaign.factories.campaigns import (
+    TODAY,
+    log_todays_report,
+    make_workplace,
+    todays_report,
+)
+
+pytestmark = pytest.mark.frozen(today=TODAY)
+
+
+def test_workplace_name_must_be_unique(session: Session) -> None:
+    make_workplace(session, "Hamnen")
+
+    with pytest.raises(Conflict, match="1280 has a workplace of that name"):
+        make_workplace(session, "Hamnen", "0180")
+
+
+@pytest.mark.parametrize("unit", ["nowhere", "ssu", "0181"])
+def test_workplace_in_invalid_unit_is_rejected(session: Session, unit: str) -> None:
+    with pytest.raises(Invalid) as refused:
+        make_workplace(session, "Hamnen", unit)
+
+    assert set(refused.value.errors) == {"unit"}
+
+
+def test_report_with_unlisted_workplace_is_rejected(session: Session) -> None:
+    make_workplace(session, "Hamnen")
+    reports = [todays_report(workplace=name) for name in ("Hamnen", "Skolan", None)]
+
+    outcomes = log_conversations(session, load_tree(session), reports)
+
+    assert [outcome.created for outcome in outcomes] == [True, False, True]
+    assert outcomes[1].problem is not None
+    assert set(outcomes[1].problem.errors) == {"workplace"}
+
+
+def workplace_names(
+    session: Session, unit: str, limit: int = 100, cursor: str | None = None
+) -> list[str]:
+    """Return the workplace names from all pages of the list."""
+    query = UnitPageQuery(unit=unit, limit=limit, cursor=cursor)
+    page = list_workplaces(session, load_tree(session), query)
+    names = [each.name for each in page.items]
+    return names if page.next is None else names + workplace_names(session, unit, limit, page.next)
+
+
+def test_workplaces_of_ancestor_and_descendant_units_are_listed(session: Session) -> None:
+    for name, unit in (("Å", "1280"), ("Bruket", "skane"), ("Cementen", "0180"), ("Ägg", "1281")):
+        make_workplace(session, name, unit)
+
+    assert workplace_names(session, "1280-rosengard") == ["Bruket", "Å"]
+    assert workplace_names(session, "stockholms-lan") == ["Cementen"]
+    assert sorted(workplace_names(session, "SE", limit=1)) == sorted(
+        ["Bruket", "Cementen", "Å", "Ägg"]
+    )
+
+
+def test_workplaces_reached_are_counted_by_year_and_unit(
+    session: Session,
+) -> None:
+    for name in ("Hamnen", "Skolan"):
+        make_workplace(session, name)
+    log_todays_report(session, workplace="Hamnen", count=3)
+    log_todays_report(
+        session, workplace="Hamnen", unit="1280-rosengard", count=2, held_on=date(2026, 1, 1)
+    )
+    log_todays_report(session, workplace="Skolan", unit="0180")
+    log_todays_report(session, workplace="Skolan", held_on=date(2025, 12, 31))
+    void_conversation(session, log_todays_report(session, workplace="Skolan"), "mistake")
+    log_todays_report(session)
+
+    def reached(unit: str, year: int) -> tuple[int, int]:
+        result = workplaces_reached(session, load_tree(session), unit, year)
+        return result.workplaces, result.conversations
+
+    assert reached("SE", 2026) == (2, 6)
+    assert reached("skane", 2026) == (1, 5)
+    assert reached("skane", 2025) == (1, 1)
+    assert reached("1281", 2026) == (0, 0)
+
+
+@pytest.fixture
+def harbour(session: Session) -> Workplace:
+    make_workplace(session, "Hamnen")
+    return session.scalars(select(Workplace)).one()
+
+
+def test_rename_keeps_reports_and_own_activities(session: Session, harbour: Workplace) -> None:
+    tree = load_tree(session)
+    log_todays_report(session, workplace="Hamnen", count=3)
+    own, other = (make_activity(session, place="Hamnen", unit=unit) for unit in ("1280", "1281"))
+
+    workplaces.rename_workplace(session, tree, harbour, "Hamnen, Malmö")
+
+    [reached] = workplaces_reached(session, tree, "SE", TODAY.year).by_workplace
+    assert (reached.name, reached.conversations, reached.last_held_on) == (harbour.name, 3, TODAY)
+    assert (own.place, other.place) == ("Hamnen, Malmö", "Hamnen")
+    [activity] = workplaces.describe_workplace(session, tree, harbour, "SE").activities
+    assert activity.id == own.id
+    assert workplaces.describe_workplace(session, tree, harbour, "1280-rosengard").activities == []
+
+
+def test_rename_to_taken_name_is_refused(session: Session, harbour: Workplace) -> None:
+    make_workplace(session, "Skolan", "0180")
+
+    with pytest.raises(Conflict, match="0180 has a workplace of that name"):
+        workplaces.rename_workplace(session, load_tree(session), harbour, "Skolan")
+
+
+def test_workplace_is_deleted_only_without_reports(session: Session, harbour: Workplace) -> None:
+    report_id = log_todays_report(session, workplace="Hamnen")
+    with pytest.raises(Conflict, match="has reports"):
+        workplaces.delete_workplace(session, harbour)
+
+    void_conversation(session, report_id, "mistake")
+    workplaces.delete_workplace(session, harbour)
+
+    assert session.scalars(select(Workplace)).all() == []

@@ -1,0 +1,100 @@
+"""Tests that door visits and tallies count towards the area assignment's campaign."""
+
+from datetime import date
+from uuid import UUID
+
+import pytest
+from sqlalchemy import select
+
+from infra.database import Database
+from infra.organisation import units
+from services.campaign.campaigns.campaigns import Campaign
+from services.campaign.conversations.campaign_progress import (
+    campaign_progress,
+    list_inactive_branches,
+)
+from services.campaign.conversations.models import TopicCount
+from services.campaign.door_knocking.dropped_topics import find_dropped_topics
+from tests.campaign.door_knocking.test_tallies import invalid_fields, tally
+from tests.campaign.door_knocking.test_tallies import log as log_tally
+from tests.campaign.factories.campaigns import make_campaign
+from tests.campaign.factories.visits import (
+    DAY,
+    START,
+    log_batch,
+    make_assigned_area,
+    published_conversations,
+    visit_request,
+)
+
+pytestmark = pytest.mark.frozen(now=START + 2 * DAY)
+
+
+@pytest.fixture
+def campaign_id(database: Database) -> UUID:
+    """Create a campaign whose last day is the day of `START`."""
+    with database.transaction() as session:
+        return make_campaign(
+            session, starts_on=date(2026, 2, 1), ends_on=date(2026, 3, 2), topics=["skola", "vård"]
+        )
+
+
+def progress(database: Database, campaign_id: UUID) -> tuple[int, list[str]]:
+    """Return the conversation total of branch 1280 and the inactive branches' codes."""
+    with database.read_only() as session:
+        tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
+        silent = list_inactive_branches(session, tree, campaign, "skane", 1)
+        malmo = campaign_progress(session, tree, campaign, "1280")
+        return malmo.conversations, [each.unit for each in silent]
+
+
+def test_visits_and_tallies_count_towards_campaign(database: Database, campaign_id: UUID) -> None:
+    visited = make_assigned_area(database, campaign_id=campaign_id)
+    counted = make_assigned_area(database, campaign_id=campaign_id, mode="tally")
+    assert progress(database, campaign_id) == (0, ["1280", "1281"])
+
+    log_batch(
+        database,
+        visit_request(visited, "a", "conversation"),
+        visit_request(visited, "b", "no_answer"),
+    )
+    log_tally(database, counted, tally(conversation=3))
+
+    assert progress(database, campaign_id) == (4, ["1281"])
+
+
+def test_only_campaign_topics_are_counted(database: Database, campaign_id: UUID) -> None:
+    visited = make_assigned_area(database, campaign_id=campaign_id)
+    counted = make_assigned_area(database, campaign_id=campaign_id, mode="tally")
+    topics = ["skola", "hyra", "solskola"]
+    sent = visit_request(visited, "a", "conversation", topics=topics)
+
+    assert log_batch(database, sent, visit_request(visited, "b", "declined", topics=topics)) == [
+        True,
+        True,
+    ]
+    assert log_batch(database, sent) == [False]
+    tallied = tally(topics=topics)
+    stored, _ = log_tally(database, counted, tallied)
+
+    with database.read_only() as session:
+        counts = session.execute(select(TopicCount.topic, TopicCount.conversations))
+        assert [tuple(row) for row in counts] == [("skola", 1), ("skola", 1)]
+        assert find_dropped_topics(session, [(tallied, stored)]) == {stored.id: topics[1:]}
+
+
+def test_reports_dated_after_campaign_end_are_rejected(
+    database: Database, campaign_id: UUID
+) -> None:
+    visited = make_assigned_area(database, campaign_id=campaign_id)
+    counted = make_assigned_area(database, campaign_id=campaign_id, mode="tally")
+
+    late = log_batch(
+        database,
+        visit_request(visited, "a", "conversation", 20),
+        visit_request(visited, "b", "declined"),
+    )
+
+    assert late == [{"visited_at"}, True]
+    assert invalid_fields(database, counted, on=date(2026, 3, 3)) == {"on"}
+    assert published_conversations(database) == []

@@ -1,0 +1,108 @@
+"""Tests for the results of a day at the doors."""
+
+from datetime import date
+from uuid import uuid4
+
+import pytest
+
+from infra import clock
+from infra.database import Database
+from infra.organisation.units import load_tree
+from services.campaign.areas.households import get_area_summary
+from services.campaign.door_knocking.results import DoorResultsResponse, door_results
+from services.campaign.door_knocking.schemas import DeviceVoidRequest, TallyRequest
+from services.campaign.door_knocking.tallies import log_tally
+from services.campaign.door_knocking.void import void_in_area
+from tests.campaign.factories.conversations import make_conversation
+from tests.campaign.factories.visits import (
+    DAY,
+    HOUR,
+    START,
+    log_batch,
+    make_assigned_area,
+    visit_request,
+)
+
+ON = START.date()
+
+pytestmark = pytest.mark.frozen(now=START + 10 * HOUR)
+
+
+def results(database: Database, day: date | None = ON, unit: str = "1280") -> DoorResultsResponse:
+    with database.read_only() as session:
+        return door_results(session, load_tree(session), unit, day)
+
+
+def play_evening(database: Database) -> DeviceVoidRequest:
+    """Report door by door, as a tally and without an area. Return what voids the first phone."""
+    visited = make_assigned_area(database, assignee="a")
+    log_batch(
+        database,
+        visit_request(visited, "1", "conversation", topics=["skola"]),
+        visit_request(visited, "2", "no_answer"),
+        # After midnight in Stockholm, but not in UTC.
+        visit_request(visited, "3", "declined", hours=7.5),
+    )
+    tallied = make_assigned_area(database, 20, assignee="b", mode="tally")
+    tally = TallyRequest(id=uuid4(), on=ON, no_answer=4, declined=3, return_later=2, conversation=1)
+    with database.transaction() as session:
+        log_tally(session, load_tree(session), get_area_summary(session, tallied), tally)
+        make_conversation(session, held_on=ON, logged_by=None, count=5, topics=["vård"])
+        make_conversation(session, held_on=ON, arena="phone")
+    return DeviceVoidRequest(unit="1280", logged_by="a", reported_on=clock.today())
+
+
+def test_day_sums_visits_tallies_and_reports_without_an_area(database: Database) -> None:
+    play_evening(database)
+
+    day = results(database)
+
+    assert (day.doors, day.no_answer, day.declined, day.return_later) == (12, 5, 3, 2)
+    assert day.conversations == 7
+    rows = [(r.logged_by, r.doors, r.conversations, len(r.areas)) for r in day.reporters]
+    assert rows == [(None, 0, 5, 0), ("a", 2, 1, 1), ("b", 10, 1, 1)]
+    assert day.reporters[1].reported_on == [ON + DAY]
+    assert results(database, ON + DAY).declined == 1
+    assert results(database, unit="1281").reporters == []
+
+
+def test_results_are_the_same_on_postgresql(postgresql: Database) -> None:
+    play_evening(postgresql)
+
+    day = results(postgresql, None)
+
+    assert (day.on, day.doors, day.conversations) == (ON, 12, 7)
+    assert day.reporters[1].reported_on == [ON + DAY]
+
+
+def test_topics_appear_and_leave_only_at_midnight(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def topics_on(days_later: int) -> list[tuple[str, int]]:
+        monkeypatch.setattr(clock, "now", lambda: START + 10 * HOUR + days_later * DAY)
+        return [(each.topic, each.conversations) for each in results(database).topics]
+
+    request = play_evening(database)
+    assert topics_on(0) == []
+    assert topics_on(1) == [("vård", 5), ("skola", 1)]
+
+    area = results(database).reporters[1].areas[0]
+    with database.transaction() as session:
+        void_in_area(session, area.id, request)
+
+    assert [each.logged_by for each in results(database).reporters] == [None, "b"]
+    assert topics_on(1) == [("vård", 5), ("skola", 1)]
+    assert topics_on(2) == [("vård", 5)]
+
+
+def test_latest_day_is_the_default_and_names_its_neighbours(database: Database) -> None:
+    assert results(database, None).on == clock.today()
+    make_assigned_area(database)
+    with database.transaction() as session:
+        make_conversation(session, held_on=ON - 5 * DAY)
+        make_conversation(session, held_on=ON - 2 * DAY, arena="phone")
+
+    latest, first = results(database, None), results(database, ON - 5 * DAY)
+
+    assert (latest.earlier, latest.on, latest.later) == (ON - 5 * DAY, ON, None)
+    assert (first.earlier, first.later) == (None, ON)

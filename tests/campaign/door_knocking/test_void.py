@@ -1,0 +1,196 @@
+"""Tests that voiding a visit or tally reverts the area, campaign and goal totals."""
+
+from collections import Counter
+from datetime import date
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.organisation import units
+from services.campaign.areas.models import Visit
+from services.campaign.campaigns.campaigns import Campaign
+from services.campaign.conversations.campaign_progress import campaign_progress
+from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.schemas import CorrectionRequest
+from services.campaign.conversations.use_cases import correct_conversation, log_conversation
+from services.campaign.door_knocking.schemas import DeviceVoidRequest
+from services.campaign.door_knocking.tallies import Tally
+from services.campaign.door_knocking.void import (
+    list_areas_of_device,
+    lock_report,
+    void_conversation_at_door,
+    void_conversations,
+    void_in_area,
+    void_tally,
+    void_visits,
+)
+from tests.campaign.door_knocking.test_tallies import log as log_tally
+from tests.campaign.door_knocking.test_tallies import tally
+from tests.campaign.factories.campaigns import make_campaign, todays_report
+from tests.campaign.factories.outbox import published_events
+from tests.campaign.factories.visits import (
+    DAY,
+    START,
+    household_states,
+    log_batch,
+    make_assigned_area,
+    next_doors,
+    round_totals,
+    visit_request,
+)
+
+pytestmark = pytest.mark.frozen(now=START + DAY / 6)
+
+
+@pytest.fixture
+def campaign_id(database: Database) -> UUID:
+    """Create a party-wide campaign."""
+    with database.transaction() as session:
+        return make_campaign(session, starts_on=date(2026, 1, 1))
+
+
+def void(database: Database, visit_id: UUID) -> None:
+    """Lock and void a visit, as the route does."""
+    with database.transaction() as session:
+        stored, area = lock_report(session, Visit, visit_id)
+        void_visits(session, {area.id: area}, [stored], "mistake")
+
+
+def conversations(database: Database, campaign_id: UUID) -> tuple[int, int]:
+    """Return the number of conversations as (campaign total, total from published events)."""
+    with database.read_only() as session:
+        tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
+        progress = campaign_progress(session, tree, campaign, "SE")
+    sums: Counter[str] = Counter()
+    for name, data in published_events(database):
+        sums[name] += data.get("count", 0)
+    return progress.conversations, sums["conversation_logged"] - sums["conversation_voided"]
+
+
+def test_voiding_visit_reverts_totals_and_household_state(
+    database: Database, campaign_id: UUID
+) -> None:
+    area_id = make_assigned_area(database, campaign_id=campaign_id)
+    first, last = (
+        visit_request(area_id, "a", "return_later"),
+        visit_request(area_id, "a", "conversation", 2),
+    )
+    log_batch(database, first, last)
+    assert (round_totals(database, area_id), next_doors(database, area_id)) == ([(1, 1, 1, 1)], [])
+
+    for _ in range(2):
+        void(database, last.id)
+
+    assert round_totals(database, area_id) == [(1, 1, 1, 0)]
+    assert household_states(database, area_id) == {"a": (1, 1, "return_later")}
+    assert conversations(database, campaign_id) == (0, 0)
+    assert log_batch(database, last) == [False]
+    void(database, first.id)
+    assert round_totals(database, area_id) == [(1, 0, 0, 0)]
+    assert household_states(database, area_id) == {"a": (1, 0, None)}
+    assert log_batch(database, visit_request(area_id, "a", "conversation", 3)) == [True]
+    assert conversations(database, campaign_id) == (1, 1)
+    voided = [data for name, data in published_events(database) if name == "visits_voided"]
+    assert [(each["conversation"], each["return_later"]) for each in voided] == [(1, 0), (0, 1)]
+
+
+def test_visit_is_voided_together_with_its_conversation(
+    database: Database, campaign_id: UUID
+) -> None:
+    area_id = make_assigned_area(database, campaign_id=campaign_id)
+    log_batch(database, visit_request(area_id, "a", "conversation"))
+
+    with database.transaction() as session:
+        conversation_id = session.scalars(select(Conversation.id)).one()
+        void_conversation_at_door(session, conversation_id, "mistake")
+
+    assert round_totals(database, area_id) == [(1, 0, 0, 0)]
+    assert next_doors(database, area_id) == ["a"]
+    assert conversations(database, campaign_id) == (0, 0)
+
+
+def test_corrected_conversation_is_voided_together_with_its_visit(
+    database: Database, campaign_id: UUID
+) -> None:
+    area_id = make_assigned_area(database, campaign_id=campaign_id)
+    sent = visit_request(area_id, "a", "conversation")
+    log_batch(database, sent)
+
+    with database.transaction() as session:
+        mistake = session.scalars(select(Conversation)).one()
+        report = todays_report(held_on=mistake.held_on, campaign_id=campaign_id)
+        correction = CorrectionRequest(**vars(report))
+        correct_conversation(session, units.load_tree(session), mistake.id, correction)
+
+    assert round_totals(database, area_id) == [(1, 1, 1, 1)]
+    assert conversations(database, campaign_id) == (1, 1)
+    void(database, sent.id)
+    assert round_totals(database, area_id) == [(1, 0, 0, 0)]
+    assert conversations(database, campaign_id) == (0, 0)
+
+
+def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> None:
+    area_id = make_assigned_area(database, 1000, mode="tally", campaign_id=campaign_id)
+    valid, mistake = tally(conversation=2), tally(conversation=700)
+    for request in (valid, mistake):
+        log_tally(database, area_id, request)
+    assert conversations(database, campaign_id) == (702, 702)
+
+    for _ in range(2):
+        with database.transaction() as session:
+            stored, area = lock_report(session, Tally, mistake.id)
+            void_tally(session, area, stored, None)
+
+    assert round_totals(database, area_id) == [(1, 11, 7, 2)]
+    assert conversations(database, campaign_id) == (2, 2)
+    assert log_tally(database, area_id, mistake)[1] is False
+
+
+def test_bulk_voiding_is_limited_to_given_device_and_day(
+    database: Database, campaign_id: UUID
+) -> None:
+    lost: Any = {"assignee": "lost", "campaign_id": campaign_id}
+    visited, counted = (
+        make_assigned_area(database, **lost),
+        make_assigned_area(database, mode="tally", **lost),
+    )
+    other = make_assigned_area(database, assignee="kept", campaign_id=campaign_id)
+    log_batch(
+        database, *(visit_request(area_id, "a", "conversation") for area_id in (visited, other))
+    )
+    log_tally(database, counted, tally())
+    with database.transaction() as session:
+        for unit, logger in (("1280", "lost"), ("0180", "lost"), ("1280", "kept")):
+            report = todays_report(
+                id=uuid4(),
+                unit=unit,
+                held_on=clock.today(),
+                campaign_id=campaign_id,
+                logged_by=logger,
+            )
+            log_conversation(session, units.load_tree(session), report)
+    assert conversations(database, campaign_id) == (6, 6)
+
+    def void_all(reported_on: date) -> tuple[Counter[str], int]:
+        request = DeviceVoidRequest(
+            unit="skane", logged_by="lost", reported_on=reported_on, reason="withdrawn"
+        )
+        with database.transaction() as session:
+            tree = units.load_tree(session)
+            area_ids = list_areas_of_device(session, tree, request)
+            voided = sum((void_in_area(session, each, request) for each in area_ids), Counter())
+            return voided, void_conversations(session, tree, request, 50)
+
+    assert void_all(date(2026, 3, 1)) == (Counter(), 0)
+    assert void_all(date(2026, 3, 2)) == (Counter(visits=1, tallies=1), 1)
+    assert void_all(date(2026, 3, 2)) == (Counter(), 0)
+    assert conversations(database, campaign_id) == (3, 3)
+    assert [round_totals(database, each) for each in (visited, counted, other)] == [
+        [(1, 0, 0, 0)],
+        [(1, 0, 0, 0)],
+        [(1, 1, 1, 1)],
+    ]

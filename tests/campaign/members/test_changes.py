@@ -1,0 +1,169 @@
+"""Tests for member erasures and merges, whose events can arrive in any order."""
+
+from datetime import date
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.errors import Invalid
+from infra.events.event import Event
+from services.campaign.known_members import store_merge, units_of_members, void_merge
+from services.campaign.meetings.attendance import Attendance
+from services.campaign.members.changes import JoinedProspectData, erase_members, merge_members
+from services.campaign.members.entrypoints import MemberEntrypoints
+from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
+from tests.campaign.factories.organisation import ANNA, BO, CILLA
+from tests.campaign.factories.outbox import published_names
+
+pytestmark = pytest.mark.frozen(now=NOW)
+
+
+def attendee_ids(session: Session) -> set[object]:
+    """Return the member ids in the attendance table."""
+    return set(session.scalars(select(Attendance.member_id)))
+
+
+def test_erased_attendee_is_still_counted_anonymously(session: Session) -> None:
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA, BO)
+    events_before = published_names(session)
+
+    erase_members(session, {ANNA})
+
+    assert (attendee_ids(session), activity.members, published_names(session)) == (
+        {BO},
+        2,
+        events_before,
+    )
+
+
+def test_late_attendance_list_does_not_restore_erased_member(session: Session) -> None:
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA, BO)
+    erase_members(session, {ANNA})
+
+    attend(session, activity, ANNA, CILLA)
+
+    assert (attendee_ids(session), activity.members) == ({BO, CILLA}, 3)
+    with pytest.raises(Invalid) as caught:
+        sign_up(session, make_activity(session), member_id=ANNA)
+    assert set(caught.value.errors) == {"member_id"}
+
+
+def test_two_merged_members_are_counted_as_one_attendee(session: Session) -> None:
+    both, one = make_activity(session, **past_times()), make_activity(session, **past_times())
+    attend(session, both, ANNA, BO)
+    attend(session, one, ANNA)
+    events_before = len(published_names(session))
+
+    merge_members(session, ANNA, BO)
+    merge_members(session, ANNA, BO)
+
+    assert attendee_ids(session) == {BO}
+    assert (both.members, both.version, one.members, one.version) == (1, 3, 1, 2)
+    assert published_names(session)[events_before:] == ["activity_held", "attendance_voided"]
+
+
+def test_attendance_reported_after_merge_is_credited_to_surviving_member(session: Session) -> None:
+    activity = make_activity(session, **past_times())
+    attend(session, activity, BO)
+    merge_members(session, ANNA, BO)
+
+    attend(session, activity, ANNA)
+
+    assert (attendee_ids(session), activity.members) == ({BO}, 1)
+    assert sign_up(session, make_activity(session), member_id=ANNA).member_id == BO
+
+
+def test_duplicate_signup_is_cancelled_when_members_are_merged(session: Session) -> None:
+    activity = make_activity(session, limit=2)
+    first = sign_up(session, activity, member_id=BO)
+    second = sign_up(session, activity, member_id=ANNA)
+    waiting = sign_up(session, activity, member_id=CILLA)
+
+    merge_members(session, ANNA, BO)
+
+    session.refresh(second)
+    assert [each.status for each in (first, second, waiting)] == [
+        "signed_up",
+        "cancelled",
+        "signed_up",
+    ]
+    assert (first.member_id, second.member_id) == (BO, BO)
+
+
+@pytest.mark.parametrize("order", [(0, 1), (1, 0)])
+def test_merge_chain_resolves_to_final_target(session: Session, order: tuple[int, int]) -> None:
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA)
+    merges = ((ANNA, BO), (BO, CILLA))
+
+    for index in order:
+        merge_members(session, *merges[index])
+    attend(session, activity, BO)
+
+    assert (attendee_ids(session), activity.members) == ({CILLA}, 1)
+
+
+@pytest.mark.parametrize("erased_first", [True, False])
+def test_erasing_merge_target_also_erases_merged_member(
+    session: Session, erased_first: bool
+) -> None:
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA)
+
+    if erased_first:
+        erase_members(session, {BO})
+    merge_members(session, ANNA, BO)
+    erase_members(session, {BO})
+    attend(session, activity, ANNA)
+
+    assert (attendee_ids(session), activity.members) == (set(), 1)
+
+
+@pytest.mark.parametrize("voided_first", [True, False])
+def test_voiding_merge_restores_original_member_id(session: Session, voided_first: bool) -> None:
+    activity = make_activity(session, **past_times())
+    steps = [lambda: merge_members(session, ANNA, BO), lambda: void_merge(session, ANNA, 1)]
+    for step in reversed(steps) if voided_first else steps:
+        step()
+
+    attend(session, activity, ANNA, BO)
+
+    assert attendee_ids(session) == {ANNA, BO}
+    merge_members(session, ANNA, BO, revision=1)
+    assert attendee_ids(session) == {BO}
+
+
+def test_voiding_second_merge_in_chain_keeps_first_merge(session: Session) -> None:
+    activity = make_activity(session, **past_times())
+    merge_members(session, ANNA, BO)
+    merge_members(session, BO, CILLA)
+    void_merge(session, BO, 1)
+
+    attend(session, activity, ANNA)
+
+    assert attendee_ids(session) == {BO}
+
+
+def test_unit_of_member_is_taken_from_highest_event_revision(session: Session) -> None:
+    member_id = uuid4()
+    for unit, since, revision in (("1281", "2026-03-01", 1), ("1280", "2026-05-01", 0)):
+        data = JoinedProspectData(
+            member_id=member_id, unit=unit, revision=revision, joined_on=date.fromisoformat(since)
+        )
+        event = Event(uuid4(), "membership", "membership.member_joined.v1", "", data, 1, "one")
+        MemberEntrypoints().store_joins(session, [event])
+
+    assert units_of_members(session, [member_id]) == {member_id: "1281"}
+
+
+@pytest.mark.parametrize(("first", "second"), [(ANNA, BO), (BO, ANNA)])
+def test_reversed_merge_does_not_create_a_cycle(
+    session: Session, first: UUID, second: UUID
+) -> None:
+    store_merge(session, first, second)
+
+    assert store_merge(session, second, first) == first

@@ -1,0 +1,205 @@
+"""Tests that a member who leaves the party loses their sign-ups and assigned areas.
+
+The membership events can arrive in any order.
+"""
+
+from datetime import date, timedelta
+from itertools import permutations
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Invalid
+from infra.events.event import Event
+from infra.organisation.departures import JoinedData, LeftData
+from services.campaign.meetings.attendance import get_attendees
+from services.campaign.meetings.models import Signup
+from services.campaign.members.changes import (
+    JoinedProspectData,
+    erase_members,
+    follow_memberships,
+    merge_members,
+)
+from tests.campaign.factories import areas as areas_factory
+from tests.campaign.factories.activities import NOW, attend, make_activity, sign_up
+from tests.campaign.factories.areas import find_assignment, in_transaction, make_area
+from tests.campaign.factories.organisation import ANNA, BO, CILLA
+
+DAY = date(2026, 5, 1)
+
+pytestmark = pytest.mark.frozen(now=NOW)
+
+
+def event(name: str, member_id: UUID = ANNA, **fields: Any) -> Event[JoinedData | LeftData]:
+    data: JoinedData | LeftData
+    if name == "member_left":
+        data = LeftData(member_id=member_id, **fields)
+    else:
+        data = JoinedProspectData(member_id=member_id, unit="1280", joined_on=DAY, **fields)
+    return Event(uuid4(), "membership", f"membership.{name}.v1", "", data, 1, "one")
+
+
+LEFT = event("member_left", left_on=DAY)
+REJOINED = event("member_joined", previous_left_on=DAY)
+LEAVE_VOIDED = event("member_joined", revision=1)
+
+
+@pytest.fixture
+def three_signups(session: Session) -> list[Signup]:
+    """Return three sign-ups: Anna has the only place, and Bo and Cilla are waiting."""
+    activity = make_activity(session, limit=1)
+    return [sign_up(session, activity, member_id=each) for each in (ANNA, BO, CILLA)]
+
+
+def deliver(session: Session, *events: Event[JoinedData | LeftData]) -> None:
+    for each in events:
+        follow_memberships(session, [each])
+
+
+def statuses(signups: list[Signup]) -> list[str]:
+    return [each.status for each in signups]
+
+
+def test_departure_delivered_twice_does_not_free_two_places(
+    session: Session, three_signups: list[Signup]
+) -> None:
+    deliver(session, LEFT, LEFT)
+    assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
+
+
+def test_waiting_list_skips_former_members(session: Session, three_signups: list[Signup]) -> None:
+    follow_memberships(session, [LEFT, event("member_left", BO, left_on=DAY)])
+    assert statuses(three_signups) == ["cancelled", "cancelled", "signed_up"]
+
+
+@pytest.mark.parametrize("join_is_late", [False, True])
+def test_signup_made_as_prospect_is_cancelled_when_member_leaves(
+    session: Session, join_is_late: bool
+) -> None:
+    activity, prospect_id = make_activity(session, limit=1), uuid4()
+    line = [sign_up(session, activity, prospect_id=prospect_id)]
+    line.append(sign_up(session, activity, member_id=BO))
+    joined = event("member_joined", prospect_id=prospect_id)
+
+    deliver(session, *((LEFT, joined) if join_is_late else (joined, LEFT)), joined)
+
+    assert statuses(line) == ["cancelled", "signed_up"]
+
+
+def test_prospect_who_becomes_member_keeps_only_one_signup(session: Session) -> None:
+    activity, prospect_id = make_activity(session, limit=2), uuid4()
+    line = [sign_up(session, activity, prospect_id=prospect_id)]
+    line += [sign_up(session, activity, member_id=each) for each in (ANNA, BO)]
+
+    deliver(session, event("member_joined", prospect_id=prospect_id))
+
+    assert statuses(line) == ["signed_up", "cancelled", "signed_up"]
+    assert (line[0].member_id, line[0].prospect_id) == (ANNA, None)
+
+
+def test_former_member_cannot_sign_up_until_rejoining(session: Session) -> None:
+    activity = make_activity(session)
+    deliver(session, LEFT)
+    with pytest.raises(Invalid) as refused:
+        sign_up(session, activity, member_id=ANNA)
+    assert set(refused.value.errors) == {"member_id"}
+
+    deliver(session, REJOINED)
+    assert sign_up(session, activity, member_id=ANNA).status == "signed_up"
+
+
+def test_backdated_departure_does_not_cancel_past_signups(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    activity = make_activity(session)
+    signup = sign_up(session, activity, member_id=ANNA)
+    monkeypatch.setattr(clock, "now", lambda: activity.ends_at + timedelta(days=1))
+    deliver(session, LEFT)
+    attend(session, activity, ANNA)
+    assert (signup.status, get_attendees(session, activity).members) == ("signed_up", [ANNA])
+
+
+def test_signups_are_restored_when_departure_is_voided(
+    session: Session, three_signups: list[Signup]
+) -> None:
+    free = sign_up(session, make_activity(session), member_id=ANNA)
+    deliver(session, LEFT, LEAVE_VOIDED, LEFT)
+    assert statuses([free, *three_signups]) == ["signed_up", "waiting", "signed_up", "waiting"]
+
+
+def test_signups_cancelled_in_earlier_membership_are_never_restored(
+    session: Session, three_signups: list[Signup]
+) -> None:
+    second_leave = event("member_left", left_on=DAY + timedelta(days=9))
+    deliver(session, LEFT, REJOINED, second_leave, LEAVE_VOIDED)
+    assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
+
+
+@pytest.mark.parametrize("later", [REJOINED, LEAVE_VOIDED])
+def test_outdated_departure_does_not_cancel_signup(
+    session: Session, three_signups: list[Signup], later: Event[JoinedData | LeftData]
+) -> None:
+    deliver(session, later, LEFT)
+    assert statuses(three_signups) == ["signed_up", "waiting", "waiting"]
+
+
+def test_correcting_earlier_membership_does_not_cancel_current_signup(
+    session: Session, three_signups: list[Signup]
+) -> None:
+    old_leave = event("member_left", revision=1, left_on=DAY, rejoined=True)
+    deliver(session, event("member_joined", revision=1), old_leave)
+    assert statuses(three_signups) == ["signed_up", "waiting", "waiting"]
+
+
+@pytest.mark.parametrize(
+    "events",
+    list(permutations([LEFT, LEAVE_VOIDED, event("member_left", revision=1, left_on=DAY)])),
+)
+def test_corrected_departure_cancels_signup_regardless_of_delivery_order(
+    session: Session, three_signups: list[Signup], events: tuple[Event[JoinedData | LeftData], ...]
+) -> None:
+    deliver(session, *events)
+    assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
+
+
+def test_signup_is_cancelled_when_member_merges_into_former_member(
+    session: Session, three_signups: list[Signup]
+) -> None:
+    former = uuid4()
+    deliver(session, event("member_left", former, left_on=DAY))
+    merge_members(session, ANNA, former)
+    assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
+
+
+def test_signup_is_cancelled_when_member_is_erased(
+    session: Session, three_signups: list[Signup]
+) -> None:
+    erase_members(session, {ANNA})
+    deliver(session, LEFT)
+    assert (three_signups[0].member_id, statuses(three_signups)) == (
+        None,
+        ["cancelled", "signed_up", "waiting"],
+    )
+
+
+def test_erasing_prospect_cancels_their_signup(session: Session) -> None:
+    activity, prospect_id = make_activity(session, limit=1, open=True), uuid4()
+    signups = [sign_up(session, activity, prospect_id=prospect_id), sign_up(session, activity)]
+    erase_members(session, {prospect_id})
+    assert statuses(signups) == ["cancelled", "signed_up"]
+
+
+@pytest.mark.frozen(now=areas_factory.NOW)
+def test_former_member_cannot_keep_or_receive_an_area(database: Database) -> None:
+    area_id = make_area(database)
+    areas_factory.assign(database, area_id, assignee=str(ANNA))
+    in_transaction(database, lambda session: deliver(session, LEFT))
+
+    assert find_assignment(database, area_id) is None
+    with pytest.raises(Invalid) as refused:
+        areas_factory.assign(database, area_id, assignee=str(ANNA))
+    assert set(refused.value.errors) == {"assignee"}

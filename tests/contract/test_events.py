@@ -40,7 +40,6 @@ PATTERNS = {
     "text": r".{1,200}",
     "trace": r"00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}",
     "kind": r"[a-z]+(_[a-z]+)*",
-    "week": r"\d{4}-W\d{2}",
     "instant": r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z",
 }
 UNIT_KINDS = ("party", "district", "branch", "association", "club", "side_organisation")
@@ -817,9 +816,7 @@ def test_published_event_types_match_contract_exactly(
                 positions[name] = event["position"]
         return types
 
-    # Allow a long wait. The volunteer count job runs once a minute and handles 52 weeks per run,
-    # and other tests may have added years of data. The job for overdue obligations also runs once a
-    # minute.
+    # Allow a long wait. The job for overdue obligations runs once a minute.
     with suppress(AssertionError):
         eventually(lambda: set(EVENTS) <= published(), "each type of event is in a feed", 400)
     assert published() == set(EVENTS)

@@ -13,7 +13,7 @@ from samtal.demo.conversations import ARENAS
 from samtal.demo.facts import Count
 from samtal.demo.plan import Path, Plan
 from samtal.demo.player import wait_for_events
-from services.metrics.programme.goals import ratio
+from services.metrics.counting.queries import ratio
 
 STOCKS = (
     *("members_total", "welcome_officers", "programme_officers", "union_leaders", "mentorships"),

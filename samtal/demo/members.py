@@ -11,7 +11,7 @@ from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.people import Person
 from samtal.demo.plan import Branch, Path, Plan, election_day
 from services.access.sign_in.demo_roles import TRIED_BRANCH
-from services.metrics.programme.goals import is_election_year
+from services.metrics.goals.programme import is_election_year
 
 JOINS = 9_237
 ASSOCIATIONS = {

@@ -35,7 +35,7 @@ from services.campaign.conversations.schemas import ConversationRequest
 from services.membership.importing.files.items import RowRules
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.member_record.member import HOME_KINDS
-from services.training.completions.schemas import SessionCompletionRequest
+from services.training.enrolments.completions import SessionCompletionRequest
 
 OPTIONS = {"sheet": "--sheet", "header": "--header-row", "encoding": "--encoding"}
 """The option that solves each kind of problem with a file."""

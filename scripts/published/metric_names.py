@@ -8,9 +8,9 @@ from prometheus_client.metrics import MetricWrapperBase
 
 from infra.observability import telemetry
 from services.mail.messages import deliveries
-from services.metrics.goals import gauges
+from services.metrics.goals import entrypoints
 
-MODULES: tuple[ModuleType, ...] = (telemetry, gauges, deliveries)
+MODULES: tuple[ModuleType, ...] = (telemetry, entrypoints, deliveries)
 SUFFIXES = {"counter": ("_total",), "gauge": ("",), "histogram": ("_bucket", "_sum", "_count")}
 
 

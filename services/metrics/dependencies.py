@@ -12,8 +12,7 @@ from infra.service import Provider, Service
 from infra.service.subscribe import SubscriptionRunner
 from infra.workers import spawn_thread
 from services.metrics.goals.lag import LagWatch
-from services.metrics.rebuilds.replay import Plan
-from services.metrics.rebuilds.tables import REBUILT_TABLES
+from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan
 from services.metrics.rebuilds.use_cases import Rebuilds
 
 REFRESH_SECONDS = 5.0

@@ -45,9 +45,9 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_record.vault import BlindIndex, Vault
 from services.membership.privacy import export as membership
 from services.membership.privacy.erasure import erase_member, erase_prospect
-from services.metrics.privacy import export as metrics
-from services.training.member_changes.handlers import MemberHandlers
-from services.training.privacy import export as training
+from services.metrics.members import privacy as metrics
+from services.training.members import privacy as training
+from services.training.service import TrainingService
 from tests.support.databases import new_database
 from tests.support.process import PROJECT
 from tests.training.factories import erased
@@ -254,7 +254,7 @@ class Store:
             case "mail":
                 erase_people(session, {person_id})
             case "training":
-                MemberHandlers().erase_members(session, events)
+                TrainingService().erase_members(session, events)
             case "membership" if person_id == MEMBER:
                 erase_member(session, MEMBER, lambda _: True)
             case "membership":

@@ -63,7 +63,7 @@ from services.membership.register.memberships import (
 )
 from services.membership.register.merges import merge_members, void_merge
 from services.membership.welcome.calls import MemberCallRequest, record_call, void_call
-from services.metrics.counters.models import YearCounter
+from services.metrics.counting.counters import YearCounter
 from tests.membership.factories.members import edition_unit, join_request
 from tests.metrics.feeds import Metrics
 from tests.support.example_counts import examples

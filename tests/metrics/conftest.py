@@ -11,9 +11,9 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.events.outbox import OutboxRow
-from services.metrics.counters.models import DayCounter, YearCounter
-from services.metrics.goals.models import Baseline, Target, TargetChange
-from services.metrics.statuses.models import GoalStatus
+from services.metrics.counting.counters import DayCounter, YearCounter
+from services.metrics.goals.statuses import GoalStatus
+from services.metrics.goals.targets.models import Baseline, Target, TargetChange
 from tests.metrics.factories import create_metrics, on_postgresql
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer

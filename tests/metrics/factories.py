@@ -16,11 +16,10 @@ from sqlalchemy.orm import Session
 from infra.events.event import Event
 from infra.events.feed_table import Entry
 from infra.organisation import units
-from services.metrics.counters.models import Increment
-from services.metrics.counters.use_cases import add_increments, load_history
-from services.metrics.goals.reader import GoalReader
+from services.metrics.counting.counters import Increment, add_increments, load_history
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import Period
 from services.metrics.goals.schemas import GoalResponse
-from services.metrics.programme.period import Period
 from tests.conftest import System
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer

@@ -15,8 +15,7 @@ from infra.events.feed_table import Entry, Page
 from infra.events.inbox import Handled
 from infra.events.subscription import Handle, Handler, Subscription
 from infra.service.subscribe import Subscribe
-from services.metrics.rebuilds.replay import Plan
-from services.metrics.rebuilds.tables import REBUILT_TABLES
+from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan
 from services.metrics.service import MetricsService
 from tests.infra.takes import process
 

@@ -5,8 +5,8 @@ import re
 import pytest
 
 from services.metrics.counting.reported_totals import SEGMENTS, YEARLY_TOTALS
-from services.metrics.goals.board_figures import SUMMED_MEASURES
-from services.metrics.programme.goals import GOALS
+from services.metrics.goals.board import SUMMED_MEASURES
+from services.metrics.goals.programme import GOALS
 from tests.support.process import PROJECT
 
 KEYS = {*GOALS, *SUMMED_MEASURES, *YEARLY_TOTALS, *SEGMENTS, "days_to_first_task"}

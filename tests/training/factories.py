@@ -21,24 +21,19 @@ from infra.organisation.departures import LeftData, MemberData
 from infra.organisation.merges import MergeData
 from infra.organisation.tree import Tree
 from infra.organisation.units import UnitData
-from services.training.completions.schemas import CompletionRequest
-from services.training.completions.use_cases import complete_course
-from services.training.courses.models import Course
-from services.training.courses.schemas import CourseRequest
-from services.training.courses.use_cases import create_course
+from services.training.courses.catalogue import CourseRequest, create_course
+from services.training.courses.models import Course, CourseSession
+from services.training.courses.sessions import SessionRequest, plan_session
+from services.training.enrolments.completions import CompletionRequest, complete_course
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members
-from services.training.member_changes.schemas import ErasedData, TransferredData
-from services.training.members.locks import lock_known_members
+from services.training.members.changes import ErasedData, TransferredData
+from services.training.obligations.memberships import lock_known_members
 from services.training.obligations.models import Obligation
+from services.training.obligations.offers import OfferRequest, record_offer
+from services.training.obligations.records import Completion
 from services.training.obligations.schemas import JoinedSourceData
-from services.training.offers.schemas import OfferRequest
-from services.training.offers.use_cases import record_offer
-from services.training.records.models import Completion
 from services.training.service import TrainingService
-from services.training.sessions.models import CourseSession
-from services.training.sessions.schemas import SessionRequest
-from services.training.sessions.use_cases import plan_session
 from tests.support.databases import new_database
 from tests.support.typed_requests import request_of
 

@@ -35,7 +35,7 @@ def watch_deadlines(service: Any) -> None:
 def test_overdue_job_processes_all_batches(
     service: Any, database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.training.obligations.jobs.SQLITE_BATCH_SIZE", 2)
+    monkeypatch.setattr("services.training.obligations.entrypoints.SQLITE_OVERDUE_BATCH_SIZE", 2)
     members = [uuid4() for _ in range(5)]
     with database.transaction() as session:
         deliver(session, [joined(date(2026, 1, 1), each) for each in members])

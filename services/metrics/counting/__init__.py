@@ -1,1 +1,1 @@
-"""The rules by which events change the counters."""
+"""The counters by unit and day, and the rules by which events change them."""

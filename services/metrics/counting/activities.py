@@ -8,8 +8,8 @@ from sqlalchemy import String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.events.event import Event
-from services.metrics.counters.latest_state import LatestState
-from services.metrics.counters.models import Increment
+from services.metrics.counting.counters import Increment
+from services.metrics.counting.latest_state import LatestState
 from services.metrics.counting.schemas import ActivityData
 
 

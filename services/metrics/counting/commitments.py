@@ -13,9 +13,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, advisory_lock, increment_all
 from infra.events.event import Event
 from infra.organisation.commitments import CATALOGUE, level_of
-from services.metrics.counters.intervals import Interval, UnitStates, interval_steps, unit_states
-from services.metrics.counters.models import Increment
-from services.metrics.counters.use_cases import reversed_increments
+from services.metrics.counting.counters import Increment, reversed_increments
+from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
 from services.metrics.counting.schemas import CommitmentData, ReopenedData
 
 COMMITMENTS_LOCK = 20190830

@@ -4,9 +4,8 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from infra.events.event import Event
-from services.metrics.counters.models import FIRST_TASK, Increment
-from services.metrics.counters.use_cases import reversed_increments
 from services.metrics.counting import prospects_asked
+from services.metrics.counting.counters import FIRST_TASK, Increment, reversed_increments
 from services.metrics.counting.schemas import (
     CourseData,
     MentorshipEndedData,

@@ -3,8 +3,7 @@
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from services.metrics.counters.models import Increment
-from services.metrics.counters.use_cases import reversed_increments
+from services.metrics.counting.counters import Increment, reversed_increments
 from services.metrics.counting.schemas import (
     ConferenceData,
     ConversationData,

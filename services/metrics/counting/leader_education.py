@@ -9,16 +9,29 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.database import Base
 from infra.events.event import Event
 from infra.organisation.assignments import AssignmentData
-from infra.organisation.merges import MergeData, store_merges
-from services.metrics.counters.latest_state import LatestState, store_latest
-from services.metrics.counters.models import Increment
-from services.metrics.counters.use_cases import reversed_increments
-from services.metrics.counting.assignments import Assignment, lock_assignments, store_assignments
-from services.metrics.counting.merged_members import MergedMember, resolve_merged_ids
+from infra.organisation.merges import Merge, MergeData, follow_merges, store_merges
+from services.metrics.counting.counters import Increment, reversed_increments
+from services.metrics.counting.latest_state import LatestState, store_latest
 from services.metrics.counting.obligations import CANCELLED_EVENT, LEADER_EDUCATION
+from services.metrics.counting.officers import Assignment, lock_assignments, store_assignments
 from services.metrics.counting.schemas import ObligationData
+
+
+class MergedMember(Merge, Base):
+    __tablename__ = "counted_double"
+
+
+def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
+    """Map each member id to its current id after merges.
+
+    A cycle of merges resolves to the smallest id in the cycle.
+    """
+    ends = follow_merges(session, MergedMember, members)
+    return {member_id: min(end.cycle, default=end.last_id) for member_id, end in ends.items()}
+
 
 DUE, OFFERED, TOOK_PART = (f"{LEADER_EDUCATION}.{name}" for name in ("due", "on_time", "took_part"))
 

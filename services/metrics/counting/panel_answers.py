@@ -12,8 +12,8 @@ from infra.database import Base, advisory_lock, increment_all, update_all
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show
+from services.metrics.counting.queries import ratio
 from services.metrics.counting.schemas import PanelData
-from services.metrics.programme.goals import ratio
 
 PANEL_LOCK = 20181201
 MIN_GOOD_GRADE = 4  # on a scale of 1 to 5

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
 from infra.events.event import Event
-from services.metrics.counters.models import Increment
+from services.metrics.counting.counters import Increment
 from services.metrics.counting.schemas import AskData
 
 MEASURE = "prospects_asked"

@@ -1,1 +1,1 @@
-"""The goal board."""
+"""The programme's goals, their targets and statuses, and the goal board."""

@@ -7,8 +7,8 @@ from typing import Annotated, Any
 from marshmallow import fields
 
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
-from services.metrics.programme.goals import GOALS, Kind
-from services.metrics.programme.pace import STATUSES
+from services.metrics.goals.pace import STATUSES
+from services.metrics.goals.programme import GOALS, Kind
 
 FIRST_YEAR, LAST_YEAR = 2000, 2100
 
@@ -138,3 +138,26 @@ class BreakdownResponse:
     year: int
     children: list[ChildResponse]
     remainder: RemainderResponse
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenCommitment:
+    """An unfulfilled commitment, described in English and Swedish.
+
+    `fulfilled_by` describes the action that fulfils the commitment automatically. It is null if
+    fulfilment must be recorded manually.
+    """
+
+    key: str
+    yearly: bool
+    undertaking: str
+    undertaking_sv: str
+    fulfilled_by: str | None
+    fulfilled_by_sv: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenCommitmentsResponse:
+    unit: UnitCode
+    year: int
+    commitments: list[OpenCommitment]

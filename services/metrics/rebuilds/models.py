@@ -1,15 +1,18 @@
-"""The table that records rebuilds. At most one rebuild runs at a time."""
+"""The record of each rebuild, and its request and response."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass, field
 from datetime import datetime
-from typing import TypedDict
+from typing import Annotated, TypedDict
 from uuid import UUID
 
-from sqlalchemy import JSON, String, Text, select, update
+from sqlalchemy import JSON, String, select, types, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, BigKey, Instant
+from infra.ids import new_id
+from infra.validation.fields import NewId, Text, Word
 
 PROCESS_GONE = "The process that ran it has ended. Nothing was changed."
 
@@ -29,7 +32,7 @@ class Rebuild(Base):
     sources: Mapped[list[SourceStatus]] = mapped_column(JSON)
     started_at: Mapped[datetime] = mapped_column(Instant)
     finished_at: Mapped[datetime | None] = mapped_column(Instant)
-    error: Mapped[str | None] = mapped_column(Text)
+    error: Mapped[str | None] = mapped_column(types.Text)
 
 
 def begin(session: Session, rebuild_id: UUID) -> Rebuild:
@@ -71,3 +74,27 @@ def finish(rebuild: Rebuild, state: str, error: str | None = None) -> None:
     rebuild.state = state
     rebuild.error = error
     rebuild.finished_at = clock.now()
+
+
+@dataclass(frozen=True, kw_only=True)
+class RebuildRequest:
+    id: NewId = field(default_factory=new_id)
+
+
+@dataclass(frozen=True, kw_only=True)
+class SourceResponse:
+    source: str
+    position: int
+    head: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class RebuildResponse:
+    """The status of the latest rebuild. `state` is idle if none has been run."""
+
+    id: UUID | None
+    state: Annotated[str, Word("idle", "running", "done", "failed")]
+    sources: list[SourceResponse]
+    started_at: datetime | None
+    finished_at: datetime | None
+    error: Annotated[str | None, Text(high=1000)]

@@ -21,9 +21,38 @@ from infra.events.feed_table import Page
 from infra.events.inbox import Handled
 from infra.events.subscription import Subscription
 from infra.organisation import units
+from infra.organisation.units import Unit
+from services.metrics.counting.activities import CountedActivity
+from services.metrics.counting.commitments import CountedCommitment
+from services.metrics.counting.counters import DayCounter, UnitVersion, YearCounter
+from services.metrics.counting.leader_education import CountedOffer, MergedMember
+from services.metrics.counting.obligations import CountedObligation
+from services.metrics.counting.officers import Assignment
+from services.metrics.counting.panel_answers import PanelCount
+from services.metrics.counting.prospects_asked import CountedAsk
+from services.metrics.counting.reported_totals import ReportedSegment, ReportedYear
 from services.metrics.rebuilds import models
 from services.metrics.rebuilds.models import SourceStatus
 from services.metrics.rebuilds.shadow_database import ShadowDatabase, shadow_database
+
+REBUILT_TABLES: tuple[type[Base], ...] = (
+    Unit,
+    UnitVersion,
+    CountedActivity,
+    CountedAsk,
+    Assignment,
+    CountedCommitment,
+    MergedMember,
+    CountedObligation,
+    CountedOffer,
+    DayCounter,
+    PanelCount,
+    ReportedSegment,
+    ReportedYear,
+    YearCounter,
+)
+"""Every table that the event handlers write."""
+
 
 BATCH_SIZE = 1000
 BATCH_PAUSE_SECONDS = 0.02

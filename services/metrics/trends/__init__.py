@@ -1,1 +1,1 @@
-"""Time series of goals, and peer comparisons between units."""
+"""Goals over time, forecasts, and the units that are furthest behind."""

@@ -9,9 +9,8 @@ from statistics import fmean, variance
 
 from sqlalchemy.orm import Session
 
-from services.metrics.programme.goals import SUMS, Goal, is_election_year
-from services.metrics.programme.pace import elapsed_days
-from services.metrics.programme.period import Period
+from services.metrics.goals.pace import Period, elapsed_days
+from services.metrics.goals.programme import SUMS, Goal, is_election_year
 from services.metrics.trends.series import ByDay, values_by_day
 
 YEARS_BACK = 8  # two terms of office

@@ -10,7 +10,7 @@ from marshmallow import ValidationError
 
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.goals import schemas
-from services.metrics.programme.goals import GOALS
+from services.metrics.goals.programme import GOALS
 
 STEPS = ("day", "week", "month")
 KIND_OF_LEVEL = {"district": "district", "municipality": "branch"}

@@ -10,10 +10,11 @@ from sqlalchemy.orm import Session
 
 from infra.errors import invalid
 from infra.organisation.tree import Tree
-from services.metrics.counters.models import STOCKS, DayCounter, YearCounter
-from services.metrics.goals.effective_targets import effective_targets
-from services.metrics.programme.goals import Goal, Kind, matches, ratio
-from services.metrics.programme.pace import expected_value
+from services.metrics.counting.counters import STOCKS, DayCounter, YearCounter
+from services.metrics.counting.queries import ratio
+from services.metrics.goals.pace import expected_value
+from services.metrics.goals.programme import Goal, Kind, matches
+from services.metrics.goals.targets.models import effective_targets
 from services.metrics.trends.schemas import PointResponse, SeriesResponse
 
 MAX_POINTS = 3_660  # ten years of daily points

@@ -1,1 +1,1 @@
-"""Courses and their prerequisites."""
+"""Courses and their sessions, study plans, and which courses each branch has nearby."""

@@ -1,12 +1,18 @@
+"""The tables of courses, their prerequisites and their sessions."""
+
+from datetime import date, datetime, timedelta
 from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import JSON, ForeignKey, String, Text, false
+from marshmallow import validate
+from sqlalchemy import JSON, ColumnElement, ForeignKey, String, false, types
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import Base
+from infra import clock
+from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
-from infra.validation.fields import Word
+from infra.errors import Conflict
+from infra.validation.fields import Text, Word
 
 OBLIGATION_KINDS = ("digital_introduction", "member_education", "leader_education")
 COURSE_KINDS = (
@@ -20,6 +26,10 @@ COURSE_KINDS = (
     "argument_training",
 )
 CourseKind = Annotated[str, Word(*COURSE_KINDS)]
+
+Link = Annotated[
+    str, Text(high=500), validate.URL(schemes={"https"}, error="Must start with https://.")
+]
 
 INTRODUCTION_ID = UUID("00000000-0000-4000-8000-000000000001")
 """The digital introduction that comes with Samtal. Members take it on their own pages."""
@@ -40,7 +50,7 @@ class Course(Replayable):
     kind: Mapped[str] = mapped_column(String(40))
     title: Mapped[str] = mapped_column(String(200))
     unit: Mapped[str] = mapped_column(String(64))
-    description: Mapped[str | None] = mapped_column(Text)
+    description: Mapped[str | None] = mapped_column(types.Text)
     partners: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
     always_open: Mapped[bool] = mapped_column(server_default=false())
     link: Mapped[str | None] = mapped_column(String(500))
@@ -54,3 +64,117 @@ class Requirement(Base):
 
     course_id: Mapped[UUID] = mapped_column(ForeignKey("course.id"), primary_key=True)
     required_id: Mapped[UUID] = mapped_column(ForeignKey("course.id"), primary_key=True)
+
+
+MODES = ("physical", "remote", "hybrid")
+STATUSES = ("planned", "cancelled")
+CANCEL_REASONS = ("too_few", "illness", "weather", "premises", "moved", "other")
+MAX_LENGTH = timedelta(days=400)
+FIXED_FIELDS = ("course_id", "unit", "mode")
+MOVING_FIELDS = ("starts_on", "starts_at", "ends_at", "place", "address", "link")
+CHANGEABLE_FIELDS = (*MOVING_FIELDS, "capacity", "open")
+
+
+class CourseSession(Replayable):
+    """A scheduled session of a course, held by a unit.
+
+    `place` is the municipality code, and `address` is the venue. If `open` is true, members of
+    other units can attend. `version` increases with every change to the session.
+
+    `grades` is the number of ratings received. `shown_grades` is the number of ratings included in
+    the published average. That average is updated only after MIN_PEOPLE new ratings have arrived.
+    """
+
+    __tablename__ = "course_session"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    course_id: Mapped[UUID]
+    unit: Mapped[str] = mapped_column(String(64))
+    starts_on: Mapped[date]
+    starts_at: Mapped[datetime | None] = mapped_column(Instant)
+    ends_at: Mapped[datetime | None] = mapped_column(Instant)
+    mode: Mapped[str] = mapped_column(String(20))
+    place: Mapped[str | None] = mapped_column(String(64))
+    address: Mapped[str | None] = mapped_column(String(200))
+    link: Mapped[str | None] = mapped_column(String(500))
+    capacity: Mapped[int | None]
+    open: Mapped[bool]
+    status: Mapped[str] = mapped_column(String(20), server_default="planned")
+    cancel_reason: Mapped[str | None] = mapped_column(String(20))
+    version: Mapped[int] = mapped_column(server_default="1")
+    grades: Mapped[int] = mapped_column(server_default="0")
+    grade_sum: Mapped[int] = mapped_column(server_default="0")
+    shown_grades: Mapped[int] = mapped_column(server_default="0")
+    shown_grade_sum: Mapped[int] = mapped_column(server_default="0")
+
+    @property
+    def always_open(self) -> bool:
+        """Whether this is the placeholder session of a self-paced (always-open) course."""
+        return self.id == self.course_id
+
+    @property
+    def calendar_uid(self) -> str:
+        return f"{self.id}@session.samtal"
+
+    @property
+    def has_begun(self) -> bool:
+        if self.starts_at is None:
+            return self.starts_on <= clock.today()
+        return self.starts_at <= clock.now()
+
+    @classmethod
+    def has_begun_now(cls) -> ColumnElement[bool]:
+        """`has_begun` as an SQL condition."""
+        is_timed = cls.starts_at.is_not(None)
+        return (is_timed & (cls.starts_at <= clock.now())) | (
+            ~is_timed & (cls.starts_on <= clock.today())
+        )
+
+    @property
+    def is_over(self) -> bool:
+        if self.always_open:
+            return False
+        if self.ends_at is None:
+            return self.starts_on < clock.today()
+        return self.ends_at <= clock.now()
+
+    def check_has_day(self) -> None:
+        if self.always_open:
+            raise Conflict("The course is always open. Change `always_open` of the course instead.")
+
+    def check_planned(self) -> None:
+        if self.status == "cancelled":
+            raise Conflict("The session was cancelled. Choose or create another one.")
+
+    def planned_as(self, other: "CourseSession") -> bool:
+        """Whether this course session was created with the same values as the given one.
+
+        If this session has been edited since its creation, only the immutable fields are compared.
+        """
+        if any(getattr(self, name) != getattr(other, name) for name in FIXED_FIELDS):
+            return False
+        return self.version > 1 or self.has_details_of(other)
+
+    def has_details_of(self, other: "CourseSession") -> bool:
+        return all(getattr(self, name) == getattr(other, name) for name in CHANGEABLE_FIELDS)
+
+    def change(self, changed: "CourseSession") -> None:
+        """Copy the editable fields from the given course session, and increment `version`."""
+        self.check_has_day()
+        self.check_planned()
+        for name in CHANGEABLE_FIELDS:
+            setattr(self, name, getattr(changed, name))
+        self.version += 1
+
+    def cancel(self, reason: str) -> bool:
+        """Cancel the course session.
+
+        Returns False if it was already cancelled for the same reason.
+        """
+        self.check_has_day()
+        if self.cancel_reason == reason:
+            return False
+        self.check_planned()
+        self.status, self.cancel_reason = "cancelled", reason
+        self.version += 1
+        return True

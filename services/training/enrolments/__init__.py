@@ -1,1 +1,1 @@
-"""Enrolments in course sessions, waiting lists and participants' ratings."""
+"""Taking part in courses: seats, waiting lists, completions, grades and the introduction."""

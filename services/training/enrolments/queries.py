@@ -2,16 +2,16 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from uuid import UUID
 
-from sqlalchemy import func, select
+from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import matches
 from infra.validation.schema import from_attributes
+from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
-from services.training.enrolments.schemas import EnrolmentsQuery, ListedEnrolment
-from services.training.records.models import Completion
-from services.training.sessions.models import CourseSession
+from services.training.enrolments.schemas import EnrolmentsQuery, ListedEnrolment, MemberCourse
+from services.training.obligations.records import Completion
 
 
 def list_enrolments(
@@ -68,3 +68,24 @@ def enrolments_of_members(
         Enrolment.member_id.in_(members),
     )
     return session.scalars(query.order_by(Enrolment.session_id, Enrolment.number)).all()
+
+
+def list_member_courses(session: Session, member_id: UUID) -> list[MemberCourse]:
+    """Return the member's courses, the latest day first."""
+    is_valid = (Completion.member_id == member_id) & Completion.voided_at.is_(None)
+    completions = (
+        select(Course.title, Completion.completed_on)
+        .join(Course, Course.id == Completion.course_id)
+        .where(is_valid)
+    )
+    enrolments = (
+        select(Course.title, CourseSession.starts_on, Enrolment.state)
+        .join(CourseSession, CourseSession.id == Enrolment.session_id)
+        .join(Course, Course.id == CourseSession.course_id)
+        .where(Enrolment.member_id == member_id, Enrolment.state != "withdrawn")
+        .where(~exists().where(is_valid, Completion.session_id == Enrolment.session_id))
+    )
+    rows = [(title, day, "completed") for title, day in session.execute(completions)]
+    rows += [(title, day, state) for title, day, state in session.execute(enrolments)]
+    courses = [MemberCourse(title=title, day=day, state=state) for title, day, state in rows]
+    return sorted(courses, key=lambda each: (each.day, each.title), reverse=True)

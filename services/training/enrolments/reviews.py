@@ -14,11 +14,11 @@ from sqlalchemy.orm import Session
 from infra import context
 from infra.errors import Conflict, invalid
 from infra.security.cell_suppression import MIN_PEOPLE
+from services.training.courses.models import CourseSession
 from services.training.enrolments import queries
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.schemas import SessionReviewRequest
-from services.training.members.queries import resolve_merged_ids
-from services.training.sessions.models import CourseSession
+from services.training.obligations.memberships import resolve_merged_ids
 
 
 class Grade(NamedTuple):

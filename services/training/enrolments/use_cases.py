@@ -1,6 +1,7 @@
 """Enrols members in course sessions, withdraws them and manages waiting lists."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
@@ -13,16 +14,40 @@ from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.ids import new_id
 from infra.validation.schema import from_attributes
-from services.training.courses.queries import required_courses
-from services.training.enrolments.events import EnrolmentRecorded, SeatAssigned
+from services.training.courses.catalogue import required_courses
+from services.training.courses.models import CourseSession
+from services.training.courses.sessions import SessionCancelled
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolment_of, enrolments_of_members
-from services.training.members.queries import resolve_merged_ids
+from services.training.events import TrainingFact
+from services.training.obligations.memberships import resolve_merged_ids
+from services.training.obligations.offers import offer_seats
 from services.training.obligations.queries import last_membership_ends
-from services.training.offers.use_cases import offer_seats
-from services.training.records.queries import completed_courses, has_completions
-from services.training.sessions.events import SessionCancelled
-from services.training.sessions.models import CourseSession
+from services.training.obligations.records import completed_courses, has_completions
+
+
+@dataclass(frozen=True, kw_only=True)
+class EnrolmentFact(TrainingFact):
+    session_id: UUID
+    enrolment_id: UUID
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class EnrolmentRecorded(EnrolmentFact, subject="session/{session_id}"):
+    """A member enrolled in a session that has a day and is not over.
+
+    `waiting` is true if they are on the waiting list. After a withdrawal or a voided leave, the
+    event is published again with the same `enrolment_id`.
+    """
+
+    waiting: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class SeatAssigned(EnrolmentFact, subject="session/{session_id}"):
+    """A member on the waiting list of a course session got a seat."""
+
 
 COMPLETED = "A member has completed the course in this session."
 

@@ -1,1 +1,1 @@
-"""The training service's member records, built from membership events."""
+"""What follows when members join, leave, move, are merged or erased, and their export."""

@@ -1,1 +1,1 @@
-"""Obligations to offer training to members, and their deadlines."""
+"""The training that each member must be offered, its deadlines, and the offers."""

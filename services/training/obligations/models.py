@@ -1,15 +1,17 @@
-"""The model for the party's obligation to offer a member one kind of training."""
+"""The party's obligation to offer a member training, and the member data that determines it."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 from uuid import UUID
 
 from sqlalchemy import Computed, String
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
 from infra.validation.schema import from_attributes
 from services.training.obligations.deadlines import LEADERS
+from services.training.obligations.elected_posts import ElectedOffice, elected_offices
 from services.training.obligations.events import (
     ObligationCancelled,
     ObligationFact,
@@ -18,7 +20,54 @@ from services.training.obligations.events import (
     ObligationOverdue,
     ObligationReopened,
 )
-from services.training.obligations.member_state import MemberState
+from services.training.obligations.memberships import (
+    Transfer,
+    leave_days,
+    merged_ids,
+    revisions_of,
+    transfers_of,
+)
+from services.training.obligations.records import completion_days, offer_days
+
+
+@dataclass(frozen=True, slots=True)
+class MemberState:
+    """The data needed to recompute one member's obligations.
+
+    `offer_days`, `mailed_days` and `completion_days` are keyed by kind of training. Offers are in
+    the order they were recorded, and completions are sorted by date.
+    """
+
+    merged: bool
+    revision: int
+    leave_days: Sequence[date]
+    transfers: Sequence[Transfer]
+    office: ElectedOffice | None
+    offer_days: Mapping[str, Sequence[date]]
+    mailed_days: Mapping[str, Sequence[date]]
+    completion_days: Mapping[str, Sequence[date]]
+
+
+def member_states(session: Session, members: Collection[UUID]) -> dict[UUID, MemberState]:
+    merged, left = merged_ids(session, members), leave_days(session, members)
+    revisions = revisions_of(session, members)
+    transfers, offices = transfers_of(session, members), elected_offices(session, members)
+    offered, completed = offer_days(session, members), completion_days(session, members)
+    mailed = offer_days(session, members, mailed=True)
+    return {
+        member_id: MemberState(
+            merged=member_id in merged,
+            revision=revisions.get(member_id, 0),
+            leave_days=left[member_id],
+            transfers=transfers[member_id],
+            office=offices.get(member_id),
+            offer_days=offered[member_id],
+            mailed_days=mailed[member_id],
+            completion_days=completed[member_id],
+        )
+        for member_id in members
+    }
+
 
 OPEN_STATUSES = ("open", "overdue")
 DUE_SOON = timedelta(days=30)

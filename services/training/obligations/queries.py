@@ -11,20 +11,23 @@ from infra.database.queries import is_within, matches
 from infra.errors import Forbidden
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
-from services.training.courses.models import Course
-from services.training.members.models import MemberDeparture
-from services.training.members.queries import is_void, leave_days, merged_ids
+from services.training.courses.models import Course, CourseSession
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.events import STATUSES
+from services.training.obligations.memberships import (
+    MemberDeparture,
+    is_void,
+    leave_days,
+    merged_ids,
+)
 from services.training.obligations.models import DUE_SOON, OPEN_STATUSES, Obligation, membership_end
+from services.training.obligations.records import Completion
 from services.training.obligations.schemas import (
     ObligationResponse,
     ObligationsQuery,
     SummaryQuery,
     SummaryResponse,
 )
-from services.training.records.models import Completion
-from services.training.sessions.models import CourseSession
 
 DUE_ORDER = (Obligation.due_order, Obligation.id)
 EXPORT_COLUMNS = (

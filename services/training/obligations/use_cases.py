@@ -1,7 +1,10 @@
-"""Creates training obligations for new members and elected officials, or on request."""
+"""Opens training obligations, and recomputes them from their members' current state."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date, datetime
+from types import MappingProxyType
+from typing import NamedTuple
 from uuid import UUID, uuid5
 
 from sqlalchemy import Select, exists, select
@@ -14,8 +17,6 @@ from infra.events import outbox
 from infra.events.event import Event, Fact
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_future
-from services.training.members.elected_posts import elected_offices
-from services.training.members.locks import lock_members, store_revisions
 from services.training.obligations.deadlines import (
     EDUCATION,
     INTRODUCTION,
@@ -23,11 +24,61 @@ from services.training.obligations.deadlines import (
     LEADERS,
     deadlines_of_join,
 )
+from services.training.obligations.elected_posts import elected_offices
 from services.training.obligations.events import ObligationOpened
-from services.training.obligations.member_state import member_states
-from services.training.obligations.models import LOCK_ORDER, Obligation
-from services.training.obligations.recompute import BatchResult, lock_obligations, recompute_members
+from services.training.obligations.memberships import lock_members, store_revisions
+from services.training.obligations.models import LOCK_ORDER, Obligation, member_states
 from services.training.obligations.schemas import JoinedSourceData, OpeningRequest
+
+
+class BatchResult(NamedTuple):
+    """How many obligations a batch selected, and how many of them it changed."""
+
+    selected: int
+    changed: int
+
+
+Causes = Mapping[UUID, Event[object] | None]
+"""Maps each changed member's id to the event that caused the change, or to None."""
+
+
+def recompute_members(session: Session, causes: Causes) -> None:
+    """Recompute all obligations of these members, and publish what changed."""
+    # Lock before reading the members' state, so that changes committed during the wait are seen.
+    obligations = lock_obligations(session, causes)
+    recompute_obligations(
+        session, [each for group in obligations.values() for each in group], causes
+    )
+
+
+def recompute_obligations(
+    session: Session, obligations: Collection[Obligation], causes: Causes = MappingProxyType({})
+) -> None:
+    """Recompute these obligations and publish the changes. They must already be locked."""
+    states = member_states(session, {each.member_id for each in obligations})
+    facts = []
+    for obligation in obligations:
+        event_cls = obligation.recompute(states[obligation.member_id])
+        if event_cls is not None:
+            facts.append((obligation.event(event_cls), causes.get(obligation.member_id)))
+    outbox.append_all(session, facts)
+
+
+def lock_obligations(
+    session: Session, members: Collection[UUID]
+) -> defaultdict[UUID, list[Obligation]]:
+    """Lock the members' obligations until the commit.
+
+    Returns the obligations grouped by member, oldest first.
+    """
+    query = select(Obligation).where(Obligation.member_id.in_(members)).order_by(*LOCK_ORDER)
+    obligations: defaultdict[UUID, list[Obligation]] = defaultdict(list)
+    for obligation in session.scalars(query.with_for_update()):
+        obligations[obligation.member_id].append(obligation)
+    for group in obligations.values():
+        group.sort(key=lambda obligation: (obligation.opened_on, obligation.id))
+    return obligations
+
 
 ID_NAMESPACE = UUID("6f1c1f6e-3d0b-5c0e-9d55-2f5a3c1c7b10")
 """Obligation ids are derived from this namespace. Changing it would duplicate every obligation."""

@@ -9,9 +9,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra.organisation import units
-from services.metrics.goals.reader import GoalReader
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import Period
 from services.metrics.goals.schemas import Board, GoalResponse
-from services.metrics.programme.period import Period
 from tests.metrics.factories import TODAY, UNITS, SampleEvent, create_metrics, unit_data
 from tests.metrics.feeds import Metrics
 from tests.support.example_counts import tried

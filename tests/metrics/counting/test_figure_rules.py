@@ -12,9 +12,8 @@ from hypothesis import strategies as st
 
 from infra import clock
 from infra.organisation import units
-from services.metrics.goals.board_figures import days_to_first_task
-from services.metrics.goals.reader import GoalReader
-from services.metrics.programme.period import Period
+from services.metrics.goals.board import GoalReader, days_to_first_task
+from services.metrics.goals.pace import Period
 from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.conftest import System
 from tests.metrics.factories import (

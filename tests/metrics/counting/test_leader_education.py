@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from infra import clock
 from infra.organisation import units
-from services.metrics.programme.goals import GOALS
+from services.metrics.goals.programme import GOALS
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.trends.series import goal_series
 from tests.conftest import System

@@ -12,7 +12,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.metrics.counters.models import DayCounter, YearCounter
+from services.metrics.counting.counters import DayCounter, YearCounter
 from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.conftest import System
 from tests.metrics.factories import SampleEvent, fetch_goal, unit_data

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.metrics.counters.intervals import interval_steps
+from services.metrics.counting.intervals import interval_steps
 from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.conftest import System
 from tests.metrics.factories import (

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra.database import Database
-from services.metrics.counters.queries import values_in_year
+from services.metrics.counting.queries import values_in_year
 from tests.metrics.factories import SampleEvent, unit_data
 from tests.metrics.feeds import Metrics
 from tests.support.databases import new_database

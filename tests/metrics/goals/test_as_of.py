@@ -17,14 +17,13 @@ from infra.database import Database
 from infra.events.event import Event
 from infra.organisation import units
 from infra.organisation.units import UnitData
-from services.metrics.counters.models import Increment
-from services.metrics.counters.use_cases import add_increments, load_history
-from services.metrics.goals.reader import GoalReader
-from services.metrics.programme.goals import GOALS
-from services.metrics.programme.period import Period
-from services.metrics.targets.use_cases import set_target
+from services.metrics.counting.counters import Increment, add_increments, load_history
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import GOALS
+from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.trends.forecasts import forecast_goal
-from tests.metrics.counters.histories import (
+from tests.metrics.counting.histories import (
     DAYS,
     UNITS,
     apply_unit_events,

@@ -6,7 +6,7 @@ from uuid import uuid4
 
 import pytest
 
-from services.metrics.programme.goals import GOALS, Kind
+from services.metrics.goals.programme import GOALS, Kind
 from tests.conftest import System
 from tests.metrics.factories import fetch_goal
 from tests.support.course_sessions import plan_session

@@ -4,10 +4,10 @@ import pytest
 
 from infra.database import Database
 from infra.organisation.tree import Node, Tree
-from services.metrics.goals.reader import GoalReader
-from services.metrics.programme.goals import GOALS
-from services.metrics.programme.period import Period
-from services.metrics.targets.use_cases import set_target
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import GOALS
+from services.metrics.goals.targets.use_cases import set_target
 
 
 @pytest.mark.parametrize("key", ["members_recruited", "members_left", "members_total"])

@@ -5,10 +5,9 @@ from datetime import date, timedelta
 import pytest
 
 from infra.database import Database
-from services.metrics.counters.models import Increment
-from services.metrics.counters.use_cases import add_increments, load_history
-from services.metrics.programme.goals import GOALS
-from services.metrics.programme.period import Period
+from services.metrics.counting.counters import Increment, add_increments, load_history
+from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import GOALS
 from services.metrics.trends.forecasts import Forecast, forecast_goal, forecast_year
 
 RECRUITED = GOALS["members_recruited"]

@@ -16,7 +16,7 @@ from infra.errors import Invalid
 from infra.events.feed_table import Entry
 from infra.organisation import units
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
-from services.metrics.programme.goals import GOALS
+from services.metrics.goals.programme import GOALS
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.trends.panel_waves import is_more_than_noise, panel_waves, share_interval
 from services.metrics.trends.schemas import WaveResponse

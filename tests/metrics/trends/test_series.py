@@ -8,8 +8,8 @@ from sqlalchemy.orm import Session
 from infra.errors import Invalid
 from infra.formats.csv import lines
 from infra.organisation.tree import Node, Tree
-from services.metrics.programme.goals import GOALS
-from services.metrics.targets.use_cases import set_target
+from services.metrics.goals.programme import GOALS
+from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.trends.schemas import PointResponse
 from services.metrics.trends.series import MAX_POINTS, cut_into_steps, goal_series, series_table
 from tests.metrics.factories import increment

@@ -8,16 +8,15 @@ from sqlalchemy.orm import Session
 from infra.errors import Invalid
 from infra.organisation.tree import Node, Tree
 from infra.validation.schema import load
-from services.metrics.goals.reader import GoalReader
-from services.metrics.programme.goals import GOALS
-from services.metrics.programme.period import Period
-from services.metrics.targets.use_cases import set_target
-from services.metrics.trends.peer_groups import UnitNumbers, split_by_size
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import GOALS
+from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.trends.schemas import (
     WeakUnitResponse,
     WeakUnitsQuery,
 )
-from services.metrics.trends.units_behind import units_behind_target
+from services.metrics.trends.units_behind import UnitNumbers, split_by_size, units_behind_target
 from tests.metrics.factories import increment
 
 DAY = date(2000, 1, 1)

@@ -15,8 +15,8 @@ from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Plan
 from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
 from services.access.sign_in.demo_roles import TRIALS
-from services.metrics.programme.goals import GOALS
-from services.metrics.programme.pace import pace_of_goal
+from services.metrics.goals.pace import pace_of_goal
+from services.metrics.goals.programme import GOALS
 from tests.support.process import PROJECT
 
 NEW_YEAR, SUMMER, CHRISTMAS = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12, 29)

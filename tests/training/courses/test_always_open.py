@@ -11,17 +11,12 @@ from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid
 from infra.organisation.tree import Tree
-from services.training.calendars.use_cases import calendar_entries
-from services.training.completions.schemas import CompletionRequest
-from services.training.completions.use_cases import complete_course
-from services.training.courses.models import Course
-from services.training.courses.schemas import CourseChange
-from services.training.courses.use_cases import change_course
-from services.training.coverage.queries import find_coverage
-from services.training.coverage.schemas import CoverageQuery
-from services.training.sessions.models import CourseSession
-from services.training.sessions.schemas import SessionChange
-from services.training.sessions.use_cases import change_session
+from services.training.courses.catalogue import CourseChange, change_course
+from services.training.courses.coverage import CoverageQuery, find_coverage
+from services.training.courses.models import Course, CourseSession
+from services.training.courses.sessions import SessionChange, change_session
+from services.training.enrolments.calendars import calendar_entries
+from services.training.enrolments.completions import CompletionRequest, complete_course
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
     INTRODUCTION,

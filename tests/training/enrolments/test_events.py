@@ -9,11 +9,9 @@ from sqlalchemy.orm import Session
 
 from infra.organisation import units
 from infra.organisation.tree import Tree
-from services.training.courses.models import Course
+from services.training.courses.models import Course, CourseSession
+from services.training.courses.sessions import SessionChange, change_session
 from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment
-from services.training.sessions.models import CourseSession
-from services.training.sessions.schemas import SessionChange
-from services.training.sessions.use_cases import change_session
 from tests.training import factories as make
 from tests.training.factories import LONG_AGO, NOW, STARTS, deliver, enrol, plan
 

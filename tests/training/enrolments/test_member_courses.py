@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.organisation.tree import Tree
-from services.training.completions.use_cases import void_completion
-from services.training.enrolments.member_courses import list_member_courses
+from services.training.enrolments.completions import void_completion
+from services.training.enrolments.queries import list_member_courses
 from services.training.enrolments.use_cases import withdraw_enrolment
 from tests.training.factories import course, enrol, join, people, plan, plan_day, record_completion
 

@@ -8,10 +8,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.organisation.tree import Tree
+from services.training.courses.models import CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
-from services.training.offers.use_cases import withdraw_offer
-from services.training.sessions.models import CourseSession
+from services.training.obligations.offers import withdraw_offer
 from tests.support.switches import count_switches
 from tests.training.factories import (
     EDUCATION,

@@ -13,12 +13,11 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Invalid
 from infra.organisation import units
-from services.training.courses.models import Course
-from services.training.courses.use_cases import require_courses
+from services.training.courses.catalogue import require_courses
+from services.training.courses.models import Course, CourseSession
+from services.training.enrolments.own_courses import enrol_self
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
-from services.training.members.locks import lock_known_members
-from services.training.own_courses.use_cases import enrol_self
-from services.training.sessions.models import CourseSession
+from services.training.obligations.memberships import lock_known_members
 from tests.support.concurrency import during
 from tests.training.factories import (
     NOW,

@@ -10,7 +10,7 @@ from infra.context import Context, working_on
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid
 from infra.organisation.tree import Tree
-from services.training.courses.models import Course
+from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.reviews import (
     SUPPRESSED,
     Grade,
@@ -20,7 +20,6 @@ from services.training.enrolments.reviews import (
 )
 from services.training.enrolments.schemas import SessionReviewRequest
 from services.training.enrolments.use_cases import cancel_session, withdraw_enrolment
-from services.training.sessions.models import CourseSession
 from tests.training.factories import course, enrol, join, people, plan
 
 pytestmark = pytest.mark.usefixtures("fixed_now")

@@ -9,7 +9,7 @@ from infra import clock
 from infra.organisation.tree import Tree
 from infra.privacy.schemas import SeatsRequest
 from services.training.enrolments.use_cases import withdraw_enrolment
-from services.training.privacy.seats import find_seats
+from services.training.members.privacy import find_seats
 from tests.training.factories import (
     course,
     deliver,

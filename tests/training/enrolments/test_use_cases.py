@@ -9,7 +9,8 @@ from sqlalchemy.orm import Session
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.tree import Tree
-from services.training.courses.models import Course
+from services.training.courses.models import Course, CourseSession
+from services.training.courses.sessions import SessionChange, change_session
 from services.training.enrolments.queries import list_enrolments
 from services.training.enrolments.schemas import EnrolmentsQuery
 from services.training.enrolments.use_cases import (
@@ -19,9 +20,6 @@ from services.training.enrolments.use_cases import (
     withdraw_enrolment,
 )
 from services.training.service import TrainingService
-from services.training.sessions.models import CourseSession
-from services.training.sessions.schemas import SessionChange
-from services.training.sessions.use_cases import change_session
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
     completions,

@@ -11,7 +11,7 @@ from infra.context import Context, working_on
 from infra.database import Database
 from infra.events.outbox import APPENDED, OutboxRow, encode
 from infra.organisation.units import Unit
-from services.training.obligations import bulk_update
+from services.training.obligations import overdue
 from tests.infra import conftest
 from tests.infra.samples import SampleFact
 
@@ -41,7 +41,7 @@ def renew(database: Database, version: int) -> tuple[int, bool]:
     change = update(table).where(table.c.version < version).values(version=version)
     returned = change.returning(table.c.code, table.c.version, table.c.valid_from)
     with database.transaction() as session:
-        count = bulk_update.update_with_events(session, returned, UnitMoved, percent="100 %s")
+        count = overdue.update_with_events(session, returned, UnitMoved, percent="100 %s")
         return count, bool(session.info.get(APPENDED))
 
 

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy.orm import Session
 
-from services.training.obligations.deadline_run import announce_deadlines, mark_overdue
+from services.training.obligations.overdue import announce_deadlines, mark_overdue
 from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,

@@ -11,10 +11,10 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
-from services.training.members.elected_posts import ElectedPost
-from services.training.members.models import KnownMember, Leave, MergedMember, Transfer
+from services.training.obligations.elected_posts import ElectedPost
+from services.training.obligations.memberships import KnownMember, Leave, MergedMember, Transfer
 from services.training.obligations.models import Obligation
-from services.training.records.models import Offer
+from services.training.obligations.records import Offer
 from tests.support.example_counts import tried
 from tests.training.factories import (
     EDUCATION,

@@ -9,8 +9,8 @@ from sqlalchemy.event import listen
 from sqlalchemy.orm import Session
 
 from infra.organisation.tree import Tree
-from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.models import Obligation
+from services.training.obligations.overdue import mark_overdue
 from services.training.obligations.queries import list_obligations, summarise, summarise_parts
 from services.training.obligations.schemas import ObligationsQuery, SummaryQuery, SummaryResponse
 from tests.support.typed_requests import request_of

@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy import event
 from sqlalchemy.orm import Session
 
-from services.training.obligations.deadline_run import mark_overdue
-from services.training.obligations.recompute import lock_obligations
+from services.training.obligations.overdue import mark_overdue
+from services.training.obligations.use_cases import lock_obligations
 from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,

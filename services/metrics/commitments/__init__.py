@@ -1,1 +1,0 @@
-"""Tests listing the commitments that a unit has not fulfilled yet."""

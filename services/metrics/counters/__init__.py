@@ -1,1 +1,0 @@
-"""Counters of events by unit, measure and day."""

@@ -1,0 +1,148 @@
+from collections.abc import Collection
+
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from infra.organisation import units
+from infra.organisation.assignments import AssignmentData, EndedData
+from infra.organisation.merges import MergeData
+from infra.organisation.units import UnitData, VersionCache
+from infra.service import Service, subscribe
+from services.metrics.counting import goal_rules, schemas
+from services.metrics.counting.activities import CountedActivity
+from services.metrics.counting.commitments import apply_commitments, fulfilled_commitments
+from services.metrics.counting.counters import (
+    Increment,
+    UnitHistory,
+    add_increments,
+    load_history,
+    move_units,
+    reversed_increments,
+    store_unit_versions,
+)
+from services.metrics.counting.figure_rules import increments_of
+from services.metrics.counting.intervals import unit_states
+from services.metrics.counting.latest_state import apply_latest
+from services.metrics.counting.leader_education import apply_merges, apply_offers, apply_posts
+from services.metrics.counting.obligations import LEADER_EDUCATION, CountedObligation
+from services.metrics.counting.officers import apply_officers, units_with_officers
+from services.metrics.counting.panel_answers import apply_answers
+from services.metrics.counting.prospects_asked import apply_asks
+from services.metrics.counting.reported_totals import store_segments, store_years
+
+
+class CountingEntrypoints(Service):
+    unit_history = VersionCache(load_history)
+
+    @subscribe("membership.member_joined.v1", schemas.JoinedData)
+    @subscribe("membership.member_left.v1", schemas.LeftData)
+    @subscribe("membership.member_transferred.v1", schemas.TransferredData)
+    @subscribe("membership.membership_voided.v1", schemas.VoidedMembershipData)
+    @subscribe("membership.member_welcomed.v1", schemas.WelcomeData)
+    @subscribe("membership.welcome_voided.v1", schemas.WelcomeData)
+    @subscribe("campaign.conversation_logged.v1", schemas.ConversationData)
+    @subscribe("campaign.conversation_voided.v1", schemas.ConversationData)
+    @subscribe("campaign.conference_attended.v1", schemas.ConferenceData)
+    def count(self, session: Session, events: list[Event[object]]) -> None:
+        rules = [(event, goal_rules.RULES[event.type]) for event in events]
+        increments = [increment for event, rule in rules for increment in rule(event.data)]
+        add_increments(session, self._lock_units(session), increments)
+
+    @subscribe("membership.member_merged.v1")
+    def count_merges(self, session: Session, events: list[Event[schemas.MergedData]]) -> None:
+        history = self._lock_units(session)
+        increments = [each for event in events for each in goal_rules.member_merged(event.data)]
+        add_increments(session, history, [*increments, *apply_merges(session, events)])
+
+    @subscribe("membership.merge_voided.v1")
+    def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
+        add_increments(session, self._lock_units(session), apply_merges(session, events))
+
+    @subscribe("training.obligation_opened.v1")
+    @subscribe("training.obligation_met.v1")
+    @subscribe("training.obligation_overdue.v1")
+    @subscribe("training.obligation_cancelled.v1")
+    @subscribe("training.obligation_reopened.v1")
+    @subscribe("training.obligation_moved.v1")
+    def count_obligations(
+        self, session: Session, events: list[Event[schemas.ObligationData]]
+    ) -> None:
+        history = self._lock_units(session)
+        others = [event for event in events if event.data.kind != LEADER_EDUCATION]
+        increments = apply_latest(session, CountedObligation, others)
+        add_increments(session, history, [*increments, *apply_offers(session, events)])
+
+    @subscribe("membership.assignment_started.v1", schemas.TaskData)
+    @subscribe("membership.assignment_ended.v1", EndedData)
+    @subscribe("membership.assignment_voided.v1", schemas.TaskData)
+    def count_assignments(self, session: Session, events: list[Event[AssignmentData]]) -> None:
+        history = self._lock_units(session)
+        increments = [*apply_officers(session, events), *apply_posts(session, events)]
+        add_increments(session, history, [*increments, *increments_of(events)])
+
+    @subscribe("membership.commitment_fulfilled.v1", schemas.CommitmentData)
+    @subscribe("membership.commitment_reopened.v1", schemas.ReopenedData)
+    def count_commitments(
+        self, session: Session, events: list[Event[schemas.CommitmentData | schemas.ReopenedData]]
+    ) -> None:
+        history = self._lock_units(session)
+        add_increments(session, history, apply_commitments(session, events))
+
+    @subscribe("membership.prospect_registered.v1", schemas.ProspectData)
+    @subscribe("membership.prospect_withdrawn.v1", schemas.WithdrawnProspectData)
+    @subscribe("membership.mentorship_started.v1", schemas.MentorshipStartedData)
+    @subscribe("membership.mentorship_ended.v1", schemas.MentorshipEndedData)
+    @subscribe("membership.mentorship_voided.v1", schemas.VoidedMentorshipData)
+    @subscribe("training.course_completed.v1", schemas.CourseData)
+    @subscribe("training.course_completion_voided.v1", schemas.CourseData)
+    @subscribe("campaign.policy_input_received.v1", schemas.PolicyInputData)
+    @subscribe("campaign.policy_input_answered.v1", schemas.PolicyAnswerData)
+    def count_others(self, session: Session, events: list[Event[object]]) -> None:
+        add_increments(session, self._lock_units(session), increments_of(events))
+
+    @subscribe("membership.prospect_asked.v1")
+    @subscribe("membership.prospect_ask_voided.v1")
+    def count_asks(self, session: Session, events: list[Event[schemas.AskData]]) -> None:
+        history = self._lock_units(session)
+        add_increments(session, history, apply_asks(session, events))
+
+    @subscribe("campaign.activity_held.v1")
+    @subscribe("campaign.activity_cancelled.v1")
+    @subscribe("campaign.activity_reopened.v1")
+    def count_activities(self, session: Session, events: list[Event[schemas.ActivityData]]) -> None:
+        history = self._lock_units(session)
+        add_increments(session, history, apply_latest(session, CountedActivity, events))
+
+    @subscribe("membership.segment_counted.v1")
+    def count_segments(self, session: Session, events: list[Event[schemas.SegmentData]]) -> None:
+        store_segments(session, events)
+
+    @subscribe("campaign.year_counted.v1")
+    def count_years(self, session: Session, events: list[Event[schemas.YearData]]) -> None:
+        store_years(session, events)
+
+    @subscribe("membership.panel_answered.v1")
+    def count_panel(self, session: Session, events: list[Event[schemas.PanelData]]) -> None:
+        apply_answers(session, events)
+
+    @subscribe("membership.unit_registered.v1")
+    @subscribe("membership.unit_changed.v1")
+    def place_units(self, session: Session, events: list[Event[UnitData]]) -> None:
+        """Store unit changes, and correct the counters of the affected units."""
+        units.changed(session)
+        codes = {event.data.code for event in events}
+        old_history, old_counts = load_history(session), _counted_by_unit(session, codes)
+        units.copy(session, events)
+        moved = store_unit_versions(session, events)
+        history, counts = load_history(session), _counted_by_unit(session, codes)
+        move_units(session, old_history, history, moved)
+        add_increments(session, history, [*reversed_increments(old_counts), *counts])
+
+    def _lock_units(self, session: Session) -> UnitHistory:
+        """Lock the units against changes until commit, and return their history."""
+        return self.unit_history.get(session, lock=True)
+
+
+def _counted_by_unit(session: Session, codes: Collection[str]) -> list[Increment]:
+    states = unit_states(session, codes)
+    return [*units_with_officers(session, states), *fulfilled_commitments(session, states)]

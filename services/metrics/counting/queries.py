@@ -1,0 +1,100 @@
+"""Reads counters.
+
+The queries use Core tables, because the ORM classes make them twice as slow.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from datetime import date
+from functools import cache
+from typing import Any, cast
+
+from sqlalchemy import ColumnElement, Select, Table, and_, bindparam, func, or_, select
+from sqlalchemy.orm import Session
+
+from services.metrics.counting.counters import FIRST_TASK, STOCKS, DayCounter, YearCounter
+
+Measures = dict[str, int]
+YEAR = cast("Table", YearCounter.__table__).c
+DAY = cast("Table", DayCounter.__table__).c
+
+
+def ratio(part: int, whole: int) -> float | None:
+    """Return `part / whole` rounded to six decimals, or None if `whole` is 0."""
+    return round(part / whole, 6) if whole else None
+
+
+def values_in_year(
+    session: Session,
+    units: Sequence[str],
+    year: int,
+    *,
+    stocks: Collection[str] = STOCKS,
+    flows: bool = True,
+) -> dict[str, Measures]:
+    """Return the year's counter values by unit and measure.
+
+    The `stocks` argument names the measures that are running totals. These are returned as of the
+    end of the year. All other measures are summed over that year only.
+    """
+    values: dict[str, Measures] = {unit: defaultdict(int) for unit in units}
+    query = _values_in_year(frozenset(stocks), flows)
+    for unit, measure, value in session.execute(query, {"units": units, "year": year}):
+        values[unit][measure] += value
+    return values
+
+
+def changes_after(
+    session: Session, units: Sequence[str], measures: Collection[str], day: date
+) -> list[tuple[str, str, int]]:
+    """Return how much each unit's measures change between `day` and the end of the year.
+
+    Changes on `day` itself are not included.
+    """
+    parameters = {"units": units, "measures": sorted(measures), "day": day}
+    rows = session.execute(_changes_after(), parameters | {"last": date(day.year, 12, 31)})
+    return [(unit, measure, int(value)) for unit, measure, value in rows]
+
+
+def year_sums(
+    session: Session, units: Sequence[str], measures: Sequence[str], year: int
+) -> dict[str, int]:
+    matching = or_(*(_match(measure) for measure in measures))
+    query = select(YEAR.unit, func.sum(YEAR.value)).group_by(YEAR.unit)
+    rows = session.execute(query.where(YEAR.unit.in_(units), YEAR.year == year, matching))
+    return {unit: int(total) for unit, total in rows}
+
+
+def first_tasks(session: Session, unit: str, year: int) -> Measures:
+    of_year = (YEAR.unit == unit, YEAR.year == year, _match(FIRST_TASK))
+    return {row.measure: row.value for row in session.execute(select(*YEAR).where(*of_year))}
+
+
+# These statements are cached because building them takes as long as running them.
+@cache
+def _values_in_year(stocks: frozenset[str], flows: bool) -> Select[Any]:
+    year = bindparam("year", type_=YEAR.year.type)
+    parts = []
+    if flows:
+        is_flow = and_(YEAR.measure.not_in(STOCKS), ~_match(FIRST_TASK))
+        parts.append(and_(YEAR.year == year, is_flow))
+    if stocks:
+        parts.append(and_(YEAR.year <= year, YEAR.measure.in_(stocks)))
+    of_units = YEAR.unit.in_(bindparam("units", expanding=True))
+    return select(YEAR.unit, YEAR.measure, YEAR.value).where(of_units, or_(*parts))
+
+
+@cache
+def _changes_after() -> Select[Any]:
+    of_units = DAY.unit.in_(bindparam("units", expanding=True))
+    of_measures = DAY.measure.in_(bindparam("measures", expanding=True))
+    days = (DAY.day > bindparam("day"), DAY.day <= bindparam("last"))
+    sums = select(DAY.unit, DAY.measure, func.sum(DAY.value)).group_by(DAY.unit, DAY.measure)
+    return sums.where(of_units, of_measures, *days)
+
+
+def _match(measure: str) -> ColumnElement[bool]:
+    """Return a filter for one measure, or a prefix filter if the name ends with a dot."""
+    if measure.endswith("."):
+        return YEAR.measure.startswith(measure, autoescape=True)
+    return YEAR.measure == measure

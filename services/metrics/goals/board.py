@@ -1,0 +1,236 @@
+"""Reads the goal board of any unit, year and day: its goals, and the figures without a target."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from statistics import median
+from typing import NamedTuple
+
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Node, Tree
+from infra.validation.schema import from_attributes
+from services.metrics.counting.counters import FIRST_TASK, STOCKS
+from services.metrics.counting.panel_answers import latest_answers
+from services.metrics.counting.queries import Measures, changes_after, first_tasks, values_in_year
+from services.metrics.counting.reported_totals import segment_totals, year_totals
+from services.metrics.goals import schemas
+from services.metrics.goals.pace import Period, as_number, pace_of_goal
+from services.metrics.goals.programme import GOALS, PANEL_UNITS, Goal, Kind, goals_of, matches
+from services.metrics.goals.targets.models import EffectiveTargets, effective_targets
+
+
+class SlowInputs(NamedTuple):
+    """The parts of a goal board that are slow to read and rarely change."""
+
+    targets: EffectiveTargets
+    panel: Mapping[str, int]
+    reported: Mapping[str, float | None]
+
+
+@dataclass(frozen=True)
+class GoalReader:
+    """Reads the goals of one period in one transaction.
+
+    Methods with an optional `goal` argument read all goals if it is omitted.
+    """
+
+    session: Session
+    tree: Tree
+    period: Period
+
+    def goals(
+        self, units: Sequence[str], goal: Goal | None = None
+    ) -> dict[str, list[schemas.GoalResponse]]:
+        measures, targets = self.measures(units, goal), self.targets(units, goal)
+        responses = {}
+        for unit in units:
+            goals = goals_of(self.tree.check_known(unit).kind) if goal is None else [goal]
+            responses[unit] = [
+                self._describe(each, unit, measures[unit], targets) for each in goals
+            ]
+        return responses
+
+    def board(self, unit: str, inputs: SlowInputs | None = None) -> schemas.Board:
+        """Return one unit's goal board. Pass `inputs` to reuse cached values."""
+        node = self.tree.check_known(unit)
+        targets, panel, reported = inputs or self.slow_inputs(unit)
+        measures = {**self._counted([unit])[unit], **panel}
+        above = [self.tree.get(code) for code in reversed(self.tree.path(unit)[1:])]
+        return schemas.Board(
+            unit=unit,
+            name=node.name,
+            above=[schemas.UnitResponse(unit=each.code, name=each.name) for each in above if each],
+            year=self.period.year,
+            as_of=self.period.as_of,
+            goals=[self._describe(goal, unit, measures, targets) for goal in goals_of(node.kind)],
+            counters={**summed_figures(measures), **reported},
+            counter_splits=split_figures(measures),
+        )
+
+    def slow_inputs(self, unit: str) -> SlowInputs:
+        node = self.tree.check_known(unit)
+        return SlowInputs(
+            self.targets([unit]),
+            latest_answers(self.session, [unit], self.period.as_of)[unit],
+            reported_figures(self.session, node, self.period),
+        )
+
+    def breakdown(
+        self, goal: Goal, unit: str, level: str | None = None
+    ) -> schemas.BreakdownResponse:
+        """Return the goal's results for each child unit.
+
+        If `level` is given, all descendants of that unit kind are listed instead. The response's
+        `remainder` field holds the unit's value and target minus those of the listed units.
+        """
+        nodes = [n for n in self.units_below(unit, level) if goal.is_followed_in(n.kind)]
+        codes = [node.code for node in nodes]
+        measures = self.measures([unit, *codes], goal)
+        targets = self.targets([unit, *codes], goal)
+        members = self.members(codes)
+        rest = {
+            name: count - sum(measures[code].get(name, 0) for code in codes)
+            for name, count in measures[unit].items()
+        }
+        return schemas.BreakdownResponse(
+            key=goal.key,
+            unit=unit,
+            year=self.period.year,
+            children=[
+                from_attributes(
+                    schemas.ChildResponse,
+                    self._describe(goal, node.code, measures[node.code], targets),
+                    unit=node.code,
+                    name=node.name,
+                    parent=node.parent,
+                    members=members[node.code],
+                )
+                for node in nodes
+            ],
+            remainder=schemas.RemainderResponse(
+                value=goal.value(rest), target=targets.remainder(goal, unit, codes)
+            ),
+        )
+
+    def units_below(self, unit: str, kind: str | None) -> list[Node]:
+        """Return the unit's children, or all its descendants of `kind` if that is given."""
+        self.tree.check_known(unit)
+        below = self.tree.children(unit) if kind is None else sorted(self.tree.subtree(unit)[1:])
+        nodes = [self.tree.check_known(code) for code in below]
+        return [node for node in nodes if kind in (None, node.kind)]
+
+    def measures(self, units: Sequence[str], goal: Goal | None = None) -> dict[str, Measures]:
+        """Return each unit's counter values for the reporting period, by measure."""
+        measures = self._counted(units, goal)
+        if goal is None or goal.kind is Kind.PANEL:
+            answers = latest_answers(self.session, units, self.period.as_of)
+            for unit, counts in answers.items():
+                measures[unit] |= counts
+        return measures
+
+    def members(self, units: Sequence[str]) -> dict[str, int]:
+        """Return each unit's number of members at the end of the period."""
+        measures = self._counted(units, GOALS["members_total"])
+        return {unit: max(0, measures[unit].get("members", 0)) for unit in units}
+
+    def targets(self, units: Sequence[str], goal: Goal | None = None) -> EffectiveTargets:
+        goals = GOALS.values() if goal is None else [goal]
+        return effective_targets(self.session, self.tree, units, self.period.year, goals)
+
+    def _counted(self, units: Sequence[str], goal: Goal | None = None) -> dict[str, Measures]:
+        year, day, past = self.period
+        stocks = {name for name in STOCKS if goal is None or name.startswith(goal.measures)}
+        flows = goal is None or not stocks
+        measures = values_in_year(self.session, units, year, stocks=stocks, flows=flows)
+        later = set(stocks)
+        if past:
+            later.update(*measures.values())
+        if later and year == day.year:
+            for unit, measure, count in changes_after(self.session, units, later, day):
+                measures[unit][measure] -= count
+        return measures
+
+    def _describe(
+        self, goal: Goal, unit: str, measures: Mapping[str, int], targets: EffectiveTargets
+    ) -> schemas.GoalResponse:
+        value, target = goal.value(measures), targets.target(goal, unit)
+        kind = self.tree.check_known(unit).kind
+        pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
+        return schemas.GoalResponse(
+            key=goal.key,
+            kind=goal.kind.value,
+            value=value,
+            target=target or None,
+            local_target=targets.local(goal, unit) or None,
+            baseline=targets.baseline(goal, unit),
+            split=goal.split(measures) if goal.has_split_in(kind) else {},
+            **vars(pace),
+        )
+
+
+SUMMED_MEASURES = {
+    "participants": "participants",
+    "guests": "guests",
+    "decision_meetings": "decision_meetings",
+    "prospects": "prospects.",
+    "prospects_asked": "prospects_asked",
+    "prospects_joined": "prospects_joined",
+    "mentorships": "mentorships",
+    "courses_completed": "courses.",
+    "policy_inputs_received": "policy_inputs.",
+    "policy_inputs_answered": "policy_inputs_answered.",
+}
+"""Maps each figure to its measure. A trailing dot means all measures with that prefix."""
+
+DAYS_OF_A_RECRUIT = 365
+
+UNITS_WITH_YEAR_TOTALS = ("party", "district", "branch")
+
+
+def summed_figures(measures: Mapping[str, int]) -> dict[str, float | None]:
+    return {
+        name: sum(count for measure, count in measures.items() if matches(measure, (summed,)))
+        for name, summed in SUMMED_MEASURES.items()
+    }
+
+
+def split_figures(measures: Mapping[str, int]) -> dict[str, dict[str, int]]:
+    return {
+        name: {
+            measure.removeprefix(prefix): count
+            for measure, count in sorted(measures.items())
+            if measure.startswith(prefix) and count
+        }
+        for name, prefix in SUMMED_MEASURES.items()
+        if prefix.endswith(".")
+    }
+
+
+def reported_figures(session: Session, node: Node, period: Period) -> dict[str, float | None]:
+    """Return the goal board statistics that are not simple counter sums.
+
+    Suppressed or unknown values are None.
+    """
+    unit, year, day = node.code, period.year, period.day
+    figures = {"days_to_first_task": days_to_first_task(session, unit, period)}
+    if node.kind in UNITS_WITH_YEAR_TOTALS:
+        figures |= year_totals(session, unit, year, day)
+    if node.kind in PANEL_UNITS:
+        figures |= segment_totals(session, unit, year, day)
+    return figures
+
+
+def days_to_first_task(session: Session, unit: str, period: Period) -> float | None:
+    """Return the median number of days from joining the party to starting a first task.
+
+    Only first tasks started in the period count. Waits longer than a year are excluded, because
+    those members joined before the system recorded tasks.
+    """
+    counts = Counter(first_tasks(session, unit, period.year))
+    if period.past:
+        for _, measure, count in changes_after(session, [unit], counts, period.day):
+            counts[measure] -= count
+    days = [int(measure.removeprefix(FIRST_TASK)) for measure in counts.elements()]
+    recent = [each for each in days if each <= DAYS_OF_A_RECRUIT]
+    return as_number(median(recent)) if recent else None

@@ -1,0 +1,118 @@
+"""The reporting period, and whether a goal is on pace in it."""
+
+from calendar import isleap
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+
+from infra import clock
+from infra.errors import invalid
+from services.metrics.goals.programme import FROM_BASELINE, SUMS, Goal, Kind
+
+
+class Period(NamedTuple):
+    """A reporting year, viewed as of a given day.
+
+    If the `past` flag is true, yearly sums exclude everything dated after that day.
+    """
+
+    year: int
+    day: date
+    past: bool = False
+
+    @property
+    def as_of(self) -> date:
+        """The earlier of `day` and the last day of the year."""
+        return min(self.day, date(self.year, 12, 31))
+
+
+def requested_period(year: int | None, as_of: date | None = None) -> Period:
+    """Validate a request's `year` and `as_of` and return the period. Defaults to today."""
+    today = clock.today()
+    if as_of is None:
+        return Period(year or today.year, today)
+    if as_of > today:
+        raise invalid("as_of", "Use today's date or an earlier one.")
+    if year is not None and as_of.year != year:
+        raise invalid("as_of", "Use a day of `year`, or omit `year`.")
+    return Period(as_of.year, as_of, past=True)
+
+
+STATUSES = ("met", "on_pace", "behind", "missed", "no_target", "no_baseline")
+
+
+@dataclass(frozen=True)
+class Pace:
+    """A goal's status and the numbers behind it. Numbers that do not apply are None.
+
+    `gap` is the expected value minus the actual value. A positive gap means that the goal is
+    behind, unless the target is an upper limit.
+
+    `rate_needed` is the amount needed per day, starting tomorrow, to reach the target. `forecast`
+    is the year-end value by linear extrapolation.
+    """
+
+    status: str
+    expected: float | None = None
+    gap: float | None = None
+    rate_needed: float | None = None
+    forecast: float | None = None
+
+
+def as_number(value: float) -> float:
+    """Convert whole floats to int, so that they have no decimal point in JSON."""
+    return int(value) if float(value).is_integer() else value
+
+
+def elapsed_days(year: int, today: date) -> tuple[int, int]:
+    """Return the days elapsed in `year`, including `today`, and the year's total days."""
+    total = 366 if isleap(year) else 365
+    return max(0, min(total, (today - date(year, 1, 1)).days + 1)), total
+
+
+def expected_value(goal: Goal, target: float, year: int, today: date) -> float:
+    """Return how much of the year's target should be reached by `today`."""
+    if goal.kind not in SUMS:
+        return target
+    days, total = elapsed_days(year, today)
+    return as_number(round(target * days / total, 2))
+
+
+def pace_of_goal(
+    goal: Goal, value: float | None, target: float | None, year: int, today: date
+) -> Pace:
+    """Return the goal's status and pace as of `today`.
+
+    The status is `no_target` if the target is zero or the goal has no value.
+    """
+    days, total = elapsed_days(year, today)
+    forecast = None
+    if goal.kind in SUMS and value is not None and days:
+        forecast = as_number(round(value / days * total, 1))
+    if not target:
+        lacks_baseline = target is None and goal.kind in FROM_BASELINE
+        return Pace("no_baseline" if lacks_baseline else "no_target", forecast=forecast)
+    expected = expected_value(goal, target, year, today)
+    if value is None:
+        return Pace("no_target", expected)
+    status = _status(goal, value, target, expected, is_over=today > date(year, 12, 31))
+    rate_needed = None
+    if goal.kind is Kind.FLOW and days < total:
+        rate_needed = as_number(round(max(0.0, target - value) / (total - days), 2))
+    return Pace(status, expected, as_number(round(expected - value, 4)), rate_needed, forecast)
+
+
+def _status(goal: Goal, value: float, target: float, expected: float, *, is_over: bool) -> str:
+    if goal.kind is Kind.CEILING:
+        if value > target:
+            return "missed"
+        if is_over:
+            return "met"
+        return "on_pace" if value <= expected else "behind"
+    if value > target or (value == target and not goal.must_exceed):
+        return "met"
+    if is_over:
+        return "missed"
+    # Members and meetings come whole. Otherwise every unit would be behind on 1 January.
+    due = 0 if expected < min(1, target / 2) else round(expected)
+    return "on_pace" if goal.kind is Kind.FLOW and value >= due else "behind"

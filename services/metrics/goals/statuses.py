@@ -1,0 +1,143 @@
+"""Publishes an event when the status of a goal changes."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, NamedTuple
+
+from marshmallow import validate
+from sqlalchemy import String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, insert_ignore
+from infra.events import outbox
+from infra.organisation.tree import Tree
+from infra.validation.fields import UnitCode, Version, Word
+from services.metrics.events import GoalKey, MetricsFact, Year
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import STATUSES, Period
+from services.metrics.goals.schemas import GoalResponse
+
+
+class GoalStatus(Base):
+    """A goal's last published status. Each change increments `version`."""
+
+    __tablename__ = "goal_status"
+
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    year: Mapped[int] = mapped_column(primary_key=True)
+    goal: Mapped[str] = mapped_column(String(60), primary_key=True)
+    status: Mapped[str] = mapped_column(String(20))
+    version: Mapped[int]
+
+
+Status = Annotated[str, Word(*STATUSES)]
+Target = Annotated[float, validate.Range(0)]
+
+# The value can be negative if a correction is counted before the event that it corrects.
+Value = Annotated[float, validate.Range(-(2**53))]
+
+
+@dataclass(frozen=True, kw_only=True)
+class GoalStatusChanged(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
+    """The status of a goal changed for the party, a district or a branch.
+
+    Each change is published once, within about a minute. A status can also change just because time
+    passes. Use `version` to order events for the same goal, unit and year.
+    """
+
+    goal: GoalKey
+    unit: UnitCode
+    year: Year
+    status: Status
+    previous: Status
+    version: Version
+    value: Value | None = None
+    target: Target | None = None
+
+
+WATCHED_KINDS = ("party", "district", "branch")
+
+
+class StatusChange(NamedTuple):
+    """A goal whose current status differs from the stored status.
+
+    The `previous` field is the stored status, or None if no status is stored. The `version` field
+    is the stored version, or 0 if no status is stored.
+    """
+
+    unit: str
+    year: int
+    goal: GoalResponse
+    previous: str | None
+    version: int
+
+
+def watched_units(tree: Tree) -> list[str]:
+    return sorted(node.code for node in tree if node.kind in WATCHED_KINDS and node.open)
+
+
+def find_changes(
+    session: Session, tree: Tree, units: Sequence[str], today: date
+) -> list[StatusChange]:
+    years = (today.year - 1, today.year)
+    query = select(
+        GoalStatus.unit, GoalStatus.year, GoalStatus.goal, GoalStatus.status, GoalStatus.version
+    ).where(GoalStatus.unit.in_(units), GoalStatus.year.in_(years))
+    stored = {(u, y, g): (status, version) for u, y, g, status, version in session.execute(query)}
+    changes: list[StatusChange] = []
+    for year in years:
+        goals_of_units = GoalReader(session, tree, Period(year, today)).goals(units)
+        for unit, goals in goals_of_units.items():
+            for goal in goals:
+                previous, version = stored.get((unit, year, goal.key), (None, 0))
+                if goal.status != previous:
+                    changes.append(StatusChange(unit, year, goal, previous, version))
+    return changes
+
+
+def publish_changes(session: Session, changes: Sequence[StatusChange]) -> int:
+    """Store and publish the status changes, and return the number published.
+
+    A goal's first status is stored without an event. Changes that another replica has already
+    published are skipped.
+    """
+    first = [
+        GoalStatus(unit=c.unit, year=c.year, goal=c.goal.key, status=c.goal.status, version=1)
+        for c in changes
+        if c.previous is None
+    ]
+    insert_ignore(session, GoalStatus, first, "unit")
+    known = {(c.unit, c.year, c.goal.key): c for c in changes if c.previous is not None}
+    if not known:
+        return 0
+    query = (
+        select(GoalStatus)
+        .where(
+            GoalStatus.unit.in_({change.unit for change in known.values()}),
+            GoalStatus.year.in_({change.year for change in known.values()}),
+        )
+        .order_by(GoalStatus.unit, GoalStatus.year, GoalStatus.goal)
+    )
+    published = 0
+    for status in session.scalars(query.with_for_update()):
+        change = known.get((status.unit, status.year, status.goal))
+        if change is not None and status.version == change.version:
+            status.status, status.version = change.goal.status, change.version + 1
+            outbox.append(session, _event(change))
+            published += 1
+    return published
+
+
+def _event(change: StatusChange) -> GoalStatusChanged:
+    goal = change.goal
+    return GoalStatusChanged(
+        goal=goal.key,
+        unit=change.unit,
+        year=change.year,
+        status=goal.status,
+        previous=change.previous or "",
+        version=change.version + 1,
+        value=None if goal.value is None else float(goal.value),
+        target=None if goal.target is None else float(goal.target),
+    )

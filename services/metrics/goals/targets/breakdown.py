@@ -1,0 +1,183 @@
+"""Assigns targets to units, either individually or by dividing the parent's target."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.organisation.apportion import apportion
+from infra.validation.fields import UnitCode
+from services.metrics.events import GoalKey, MetricsFact, Year
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import as_number
+from services.metrics.goals.programme import Goal
+from services.metrics.goals.targets import queries, schemas, use_cases
+
+
+@dataclass(frozen=True, kw_only=True)
+class TargetBrokenDown(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
+    """A unit's target for a year was divided among its child units."""
+
+    goal: GoalKey
+    unit: UnitCode
+    year: Year
+
+
+def give_target(
+    reader: GoalReader, goal: Goal, unit: str, value: float, *, force: bool, by: str
+) -> schemas.TargetResponse:
+    """Assign a target to a unit.
+
+    Raises Conflict if the child units' targets would add up to more than the parent's target. This
+    check is skipped if `force` is true or if the target is being lowered.
+    """
+    use_cases.check_value(goal, value, "target")
+    use_cases.lock_targets(reader.session)
+    if goal.divisible and not force:
+        _check_remainder(reader, goal, unit, value)
+    year = reader.period.year
+    return use_cases.set_target(reader.session, goal, year, unit, value, local=False, by=by)
+
+
+def withdraw_target(
+    reader: GoalReader, goal: Goal, unit: str, *, local: bool, by: str
+) -> schemas.TargetResponse:
+    """Withdraw a unit's target and return the target that now applies instead."""
+    year, values = reader.period.year, {unit: None}
+    use_cases.set_targets(reader.session, goal, year, values, local=local, how="withdrawn", by=by)
+    target = None if local else reader.targets([unit], goal).target(goal, unit)
+    return schemas.TargetResponse(key=goal.key, year=year, unit=unit, target=target, local=local)
+
+
+def get_breakdown(reader: GoalReader, goal: Goal, unit: str) -> schemas.BreakDownResponse:
+    """Return a unit's target and the parts that its child units have now."""
+    if not goal.divisible:
+        raise Conflict("This goal's target cannot be divided: it holds for each unit by itself.")
+    below = reader.tree.children(unit)
+    targets, members = reader.targets([unit, *below], goal), queries.count_members(reader, below)
+    children = [
+        schemas.PartResponse(
+            unit=node.code,
+            name=node.name,
+            open=node.open,
+            members=members[node.code],
+            population=node.population,
+            target=targets.assigned(goal, node.code),
+            local_target=targets.local(goal, node.code),
+        )
+        for node in map(reader.tree.check_known, below)
+        if node.open or targets.assigned(goal, node.code) is not None
+    ]
+    return schemas.BreakDownResponse(
+        key=goal.key,
+        year=reader.period.year,
+        unit=unit,
+        target=targets.target(goal, unit),
+        remainder=targets.remainder(goal, unit, below),
+        children=children,
+    )
+
+
+def break_target_down(
+    reader: GoalReader, goal: Goal, unit: str, request: schemas.BreakDownRequest, *, by: str
+) -> schemas.BreakDownResponse:
+    """Divide a unit's target among its open child units, replacing their targets."""
+    use_cases.lock_targets(reader.session)
+    current = get_breakdown(reader, goal, unit)
+    parts = _check_parts(goal, current, request.fixed, "fixed")
+    rest = _check_sum(current, parts, "fixed")
+    if not any(child.open for child in current.children):
+        raise Conflict("The unit has no open units one level down.")
+    others = [child for child in current.children if child.open and child.unit not in parts]
+    if others:
+        parts |= apportion(rest, _weights(others, request.by))
+    if not request.preview:
+        _store(reader, goal, current, parts, by)
+    children = [replace(child, target=parts.get(child.unit)) for child in current.children]
+    return replace(current, children=children, remainder=0 if others else rest)
+
+
+def set_parts(
+    reader: GoalReader, goal: Goal, unit: str, request: schemas.PartsRequest, *, by: str
+) -> schemas.BreakDownResponse:
+    """Replace the targets of all child units with the given ones."""
+    use_cases.lock_targets(reader.session)
+    current = get_breakdown(reader, goal, unit)
+    parts = _check_parts(goal, current, request.parts, "parts")
+    if parts and not request.force:
+        _check_sum(current, parts, "parts")
+    _store(reader, goal, current, parts, by)
+    reader.session.flush()
+    return get_breakdown(reader, goal, unit)
+
+
+def _check_parts(
+    goal: Goal, current: schemas.BreakDownResponse, parts: Sequence[schemas.PartRequest], field: str
+) -> dict[str, float]:
+    """Return the targets by unit. Raises Invalid for an item of `field`."""
+    children = {child.unit for child in current.children}
+    values: dict[str, float] = {}
+    for index, part in enumerate(parts):
+        if part.unit not in children:
+            raise invalid(f"{field}.{index}.unit", "Use an open unit one level below this unit.")
+        if part.unit in values:
+            raise invalid(f"{field}.{index}.unit", "The unit occurs twice. Give it one target.")
+        use_cases.check_value(goal, part.target, f"{field}.{index}.target")
+        values[part.unit] = as_number(part.target)
+    return values
+
+
+def _check_sum(current: schemas.BreakDownResponse, parts: Mapping[str, float], field: str) -> int:
+    """Return what the parts leave of the target. Raises Conflict if they add up to more."""
+    if current.target is None:
+        raise Conflict("The unit has no target in that year. Set one first.")
+    rest = int(current.target - sum(parts.values()))
+    if rest < 0:
+        message = f"They add up to {-rest} more than the target. Lower them, or raise the target."
+        raise Conflict("The parts exceed the unit's target.", {field: [message]})
+    return rest
+
+
+def _store(
+    reader: GoalReader,
+    goal: Goal,
+    current: schemas.BreakDownResponse,
+    parts: Mapping[str, float],
+    by: str,
+) -> None:
+    session, year = reader.session, reader.period.year
+    before = {child.unit: child.target for child in current.children if child.target is not None}
+    values = {code: parts.get(code) for code in reader.tree.children(current.unit)}
+    use_cases.set_targets(session, goal, year, values, local=False, how="broken_down", by=by)
+    if parts and parts != before:
+        outbox.append(session, TargetBrokenDown(goal=goal.key, unit=current.unit, year=year))
+
+
+def _check_remainder(reader: GoalReader, goal: Goal, unit: str, value: float) -> None:
+    above = reader.tree.check_known(unit).parent
+    if above is None:
+        return
+    siblings = [code for code in reader.tree.children(above) if code != unit]
+    targets = reader.targets([above, unit, *siblings], goal)
+    left = targets.remainder(goal, above, siblings)
+    if left is None:
+        return
+    limit = max(left, targets.target(goal, unit) or 0)
+    if value > limit:
+        message = f"Must be at most {limit}, which is left of the target above. Or send `force`."
+        conflict = Conflict("The target above is too small.", {"target": [message]})
+        conflict.more["left"] = limit
+        raise conflict
+
+
+def _weights(units: Sequence[schemas.PartResponse], by: str) -> Mapping[str, int]:
+    if by == "even":
+        return {each.unit: 1 for each in units}
+    if by == "population":
+        if not all(each.population for each in units):
+            raise invalid("by", "Some of the units have no population. Use `even` or `members`.")
+        return {each.unit: each.population or 0 for each in units}
+    if not any(each.members for each in units):
+        message = "None of the units has members. Import them first, or use `even` or `population`."
+        raise invalid("by", message)
+    return {each.unit: each.members for each in units}

@@ -1,0 +1,72 @@
+"""Reads a unit's targets, their changes, and the register that they are divided by."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from sqlalchemy import or_, select
+
+from infra.database.paging import page
+from infra.validation.schema import from_attributes
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import goals_of
+from services.metrics.goals.targets import schemas
+from services.metrics.goals.targets.models import TargetChange
+
+
+def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
+    below = reader.tree.children(unit)
+    targets = reader.targets([unit, *below])
+    listed = []
+    for goal in goals_of(reader.tree.check_known(unit).kind):
+        target = targets.target(goal, unit)
+        remainder = targets.remainder(goal, unit, below) if goal.divisible else None
+        item = schemas.ListedTarget(
+            key=goal.key,
+            kind=goal.kind.value,
+            target=target,
+            target_from=targets.origin(goal, unit),
+            local_target=targets.local(goal, unit),
+            baseline=targets.baseline(goal, unit),
+            baseline_source=targets.source(goal, unit),
+            divisible=goal.divisible,
+            broken_down=None if target is None or remainder is None else target - remainder,
+            remainder=remainder,
+        )
+        listed.append(item)
+    return listed
+
+
+def count_members(reader: GoalReader, units: Sequence[str]) -> dict[str, int]:
+    """Return each unit's members today, whatever the reader's year."""
+    today = reader.period.day
+    return replace(reader, period=Period(today.year, today)).members(units)
+
+
+def describe_register(reader: GoalReader, unit: str) -> schemas.RegisterResponse:
+    nodes = map(reader.tree.check_known, reader.tree.subtree(unit))
+    branches = [node.code for node in nodes if node.kind == "branch" and node.open]
+    members = count_members(reader, list({unit, *branches}))
+    return schemas.RegisterResponse(
+        members=members[unit],
+        branches=len(branches),
+        branches_without_members=sum(not members[code] for code in branches),
+    )
+
+
+def list_changes(reader: GoalReader, query: schemas.ChangesQuery) -> schemas.HistoryResponse:
+    """Return a page of the changes of baselines and of the year's targets, newest first."""
+    tree = reader.tree
+    units = [query.unit, *(tree.children(query.unit) if query.children else ())]
+    statement = select(TargetChange).where(
+        TargetChange.unit.in_(units),
+        or_(TargetChange.year == reader.period.year, TargetChange.year.is_(None)),
+    )
+    if query.goal:
+        statement = statement.where(TargetChange.goal == query.goal)
+    changes = page(reader.session, statement, [TargetChange.number], query)
+    items = [
+        from_attributes(schemas.ChangeResponse, change, name=tree.check_known(change.unit).name)
+        for change in changes.items
+    ]
+    return schemas.HistoryResponse(items=items, next=changes.next)

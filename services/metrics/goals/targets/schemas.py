@@ -1,0 +1,187 @@
+"""Requests and responses about targets."""
+
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Annotated
+
+from marshmallow import ValidationError, fields
+from marshmallow.validate import Length
+
+from infra.validation.fields import QueryCount, QueryFlag, UnitCode, Word
+from infra.validation.query_strings import UnitPageQuery
+from services.metrics.goals.programme import GOALS, Kind
+from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, Number, UnitResponse
+from services.metrics.goals.targets.models import ORIGINS
+
+BREAKDOWN_KEYS = ("members", "population", "even")
+CHANGED_THINGS = ("target", "local_target", "baseline")
+CHANGE_REASONS = ("set", "broken_down", "withdrawn")
+MAX_AMOUNT = 2**53
+MAX_PARTS = 500
+
+
+def _check_amount(value: object) -> None:
+    if isinstance(value, bool) or not isinstance(value, int | float):
+        raise ValidationError("Not a number.")
+    if not 0 <= value <= MAX_AMOUNT:
+        raise ValidationError(f"Out of range. Use a number from 0 to {MAX_AMOUNT}.")
+
+
+AMOUNT_SHAPE = {"type": "number", "minimum": 0, "maximum": MAX_AMOUNT}
+Amount = Annotated[float, fields.Raw(validate=_check_amount, metadata=AMOUNT_SHAPE)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TargetRequest:
+    """A target to set.
+
+    `local` marks a target that the unit chooses for itself. `force` allows a target that exceeds
+    the unassigned part of the parent's target.
+    """
+
+    target: Amount
+    local: bool = False
+    force: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class WithdrawalQuery:
+    local: QueryFlag = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class PartRequest:
+    unit: UnitCode
+    target: Amount
+
+
+@dataclass(frozen=True, kw_only=True)
+class BreakDownRequest:
+    """How to divide a target. The units in `fixed` get their targets, and the others the rest."""
+
+    by: Annotated[str, Word(*BREAKDOWN_KEYS)]
+    fixed: Annotated[list[PartRequest], Length(max=MAX_PARTS)] = field(default_factory=list)
+    preview: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class PartsRequest:
+    """The targets of all child units. A unit that is left out gets none.
+
+    `force` allows targets that add up to more than the unit's own.
+    """
+
+    parts: Annotated[list[PartRequest], Length(max=MAX_PARTS)]
+    force: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChangesQuery(UnitPageQuery):
+    """With `children`, the changes of the units one level down are listed too."""
+
+    year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
+    goal: Annotated[str | None, Word(*GOALS)] = None
+    children: QueryFlag = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class BaselineRequest:
+    value: Amount
+    source: str
+    unit: UnitCode = "SE"
+
+
+@dataclass(frozen=True, kw_only=True)
+class TargetResponse:
+    key: str
+    year: int
+    unit: UnitCode
+    target: Number
+    local: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class PartResponse(UnitResponse):
+    """A child unit's share of a target. A closed unit is listed only while it has one."""
+
+    open: bool
+    members: int
+    population: int | None
+    target: Number
+    local_target: Number
+
+
+@dataclass(frozen=True, kw_only=True)
+class BreakDownResponse:
+    """A unit's target and its parts. `remainder` is negative if they add up to more."""
+
+    key: str
+    year: int
+    unit: UnitCode
+    target: Number
+    remainder: Number
+    children: list[PartResponse]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChangeResponse(UnitResponse):
+    """A change. `changed_by` is `chair:<unit of the post>:<session>`, or another system's name."""
+
+    number: int
+    goal: str
+    what: Annotated[str, Word(*CHANGED_THINGS)]
+    how: Annotated[str, Word(*CHANGE_REASONS)]
+    previous: Number
+    value: Number
+    source: str | None
+    changed_by: str
+    changed_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class HistoryResponse:
+    items: list[ChangeResponse]
+    next: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedTarget:
+    """A goal's targets and baseline. `broken_down` is the part assigned to child units."""
+
+    key: str
+    kind: Annotated[str, Word(*(kind.value for kind in Kind))]
+    target: Number
+    target_from: Annotated[str | None, Word(*ORIGINS)]
+    local_target: Number
+    baseline: Number
+    baseline_source: str | None
+    divisible: bool
+    broken_down: Number
+    remainder: Number
+
+
+@dataclass(frozen=True, kw_only=True)
+class RegisterResponse:
+    """How complete the register is today, in the unit and below. Closed units do not count."""
+
+    members: int
+    branches: int
+    branches_without_members: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class TargetsResponse:
+    unit: UnitCode
+    year: int
+    register: RegisterResponse
+    child_units: int
+    items: list[ListedTarget]
+    next: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class BaselineResponse:
+    key: str
+    unit: UnitCode
+    value: Number
+    source: str | None

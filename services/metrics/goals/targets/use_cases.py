@@ -1,0 +1,126 @@
+"""Sets targets and baselines, and records every change."""
+
+from collections.abc import Mapping
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import advisory_lock
+from infra.errors import invalid
+from services.metrics.goals.pace import as_number
+from services.metrics.goals.programme import SHARES, Goal
+from services.metrics.goals.targets.models import Baseline, Target, TargetChange
+from services.metrics.goals.targets.schemas import BaselineRequest, BaselineResponse, TargetResponse
+
+TARGETS_LOCK = 20190831
+MAX_VALUE = 1_000_000_000
+
+
+def lock_targets(session: Session) -> None:
+    advisory_lock(session, TARGETS_LOCK)
+
+
+def set_target(
+    session: Session, goal: Goal, year: int, unit: str, value: float, *, local: bool, by: str
+) -> TargetResponse:
+    check_value(goal, value, "target")
+    set_targets(session, goal, year, {unit: value}, local=local, how="set", by=by)
+    return TargetResponse(key=goal.key, year=year, unit=unit, target=as_number(value), local=local)
+
+
+def set_targets(
+    session: Session,
+    goal: Goal,
+    year: int,
+    values: Mapping[str, float | None],
+    *,
+    local: bool,
+    how: str,
+    by: str,
+) -> None:
+    """Set the targets of several units. None withdraws a target."""
+    lock_targets(session)
+    now = clock.now()
+    query = select(Target).where(
+        Target.goal == goal.key, Target.year == year, Target.local == local, Target.unit.in_(values)
+    )
+    stored = {target.unit: target for target in session.scalars(query)}
+    for unit, value in values.items():
+        target = stored.get(unit) or Target(goal=goal.key, year=year, unit=unit, local=local)
+        previous = target.value if unit in stored else None
+        if value == previous:
+            continue
+        if value is None:
+            session.delete(target)
+        else:
+            target.value, target.set_by, target.set_at = value, by, now
+            session.add(target)
+        change = TargetChange(
+            goal=goal.key,
+            unit=unit,
+            year=year,
+            what="local_target" if local else "target",
+            how=how,
+            previous=previous,
+            value=value,
+            changed_by=by,
+            changed_at=now,
+        )
+        session.add(change)
+
+
+def set_baseline(
+    session: Session, goal: Goal, request: BaselineRequest, *, by: str
+) -> BaselineResponse:
+    check_value(goal, request.value, "value")
+    lock_targets(session)
+    baseline = session.get(Baseline, (goal.key, request.unit))
+    before = None if baseline is None else baseline.value
+    if baseline is None:
+        baseline = Baseline(goal=goal.key, unit=request.unit)
+        session.add(baseline)
+    if (before, baseline.source) != (request.value, request.source):
+        baseline.value, baseline.source = request.value, request.source
+        baseline.set_by, baseline.set_at = by, clock.now()
+        change = TargetChange(
+            goal=goal.key,
+            unit=request.unit,
+            what="baseline",
+            how="set",
+            previous=before,
+            value=request.value,
+            source=request.source,
+            changed_by=by,
+            changed_at=baseline.set_at,
+        )
+        session.add(change)
+    value = as_number(request.value)
+    return BaselineResponse(key=goal.key, unit=request.unit, value=value, source=request.source)
+
+
+def withdraw_baseline(session: Session, goal: Goal, unit: str, *, by: str) -> None:
+    lock_targets(session)
+    baseline = session.get(Baseline, (goal.key, unit))
+    if baseline is None:
+        return
+    session.delete(baseline)
+    change = TargetChange(
+        goal=goal.key,
+        unit=unit,
+        what="baseline",
+        how="withdrawn",
+        previous=baseline.value,
+        changed_by=by,
+        changed_at=clock.now(),
+    )
+    session.add(change)
+
+
+def check_value(goal: Goal, value: float, field: str) -> None:
+    """Raise Invalid for `field` if `value` is not a valid value for the goal."""
+    if goal.kind in SHARES:
+        if not 0 <= value <= 1:
+            raise invalid(field, "Must be a share, from 0 to 1.")
+    elif not (0 <= value <= MAX_VALUE and float(value).is_integer()):
+        raise invalid(field, f"Must be a whole number from 0 to {MAX_VALUE}.")

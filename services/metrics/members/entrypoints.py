@@ -1,0 +1,13 @@
+from infra.privacy.schemas import PersonExport, PersonRequest
+from infra.privacy.sections import read_sections
+from infra.rpc.internal import internal
+from infra.service import Service
+from services.metrics.members.privacy import SECTIONS
+
+
+class MemberEntrypoints(Service):
+    @internal("person:export")
+    def internal_export_person(self, body: PersonRequest) -> PersonExport:
+        """Get everything that this service stores about a person."""
+        with self.database.read_only() as session:
+            return PersonExport(sections=read_sections(session, SECTIONS, body))

@@ -1,1 +1,0 @@
-"""Gives membership everything that is stored about a person."""

@@ -1,1 +1,0 @@
-"""Defines the reform programme's goals and how their status is determined."""

@@ -1,0 +1,19 @@
+from infra.http import Created, route
+from infra.service import Service
+from services.metrics.dependencies import RebuildProvider
+from services.metrics.rebuilds.models import Rebuild, RebuildRequest, RebuildResponse
+
+
+class RebuildEntrypoints(Service):
+    rebuilds = RebuildProvider()
+
+    @route("POST", "/rebuild", "ops", response=RebuildResponse)
+    def begin_rebuild(self, body: RebuildRequest) -> Created[Rebuild]:
+        """Rebuild the counters from the event feeds. Fails if another rebuild is running."""
+        return Created(*self.rebuilds.begin(body.id))
+
+    @route("GET", "/rebuild", "ops", response=RebuildResponse)
+    def get_rebuild(self) -> Rebuild:
+        """The progress or result of the last rebuild."""
+        latest: Rebuild = self.rebuilds.status()
+        return latest

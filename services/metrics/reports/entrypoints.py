@@ -1,0 +1,60 @@
+from dataclasses import replace
+from uuid import UUID
+
+from infra.database import repeatable_read
+from infra.database.paging import Page
+from infra.errors import invalid
+from infra.http import Created, route
+from services.metrics.dependencies import WithLag
+from services.metrics.goals import leavers
+from services.metrics.goals.pace import requested_period
+from services.metrics.goals.schemas import GoalsQuery
+from services.metrics.reports import schemas, snapshots
+from services.metrics.reports.follow_up import write_report
+
+
+class ReportEntrypoints(WithLag):
+    @route("GET", "/report", "metrics:read")
+    def get_report(self, query: GoalsQuery) -> schemas.Report:
+        """The follow-up report of a unit and year, as a snapshot would freeze it now."""
+        period, lagging = requested_period(query.year), self.lag_watch.may_be_behind()
+        with self.database.read_only() as session:
+            repeatable_read(session)
+            tree = self.units.tree(session)
+            report = write_report(session, tree, query.unit, period, lagging=lagging)
+        path = tree.path(query.unit)
+        goals = [goal for goal in report.goals if leavers.may_read(self.caller, goal.key, path)]
+        return replace(report, goals=goals)
+
+    @route("POST", "/snapshots", "metrics:targets")
+    def take_snapshot(self, body: schemas.SnapshotRequest) -> Created[schemas.SnapshotResponse]:
+        """Freeze the follow-up report of a unit and year. A snapshot never changes."""
+        period, by = requested_period(body.year), f"{self.caller.logged_as} {self.caller.unit}"
+        if period.year > period.day.year:
+            raise invalid("year", "The year has not begun. Use this year or an earlier one.")
+        lagging = self.lag_watch.may_be_behind()
+        with self.database.read_only() as session:
+            repeatable_read(session)
+            tree = self.units.tree(session)
+            self.caller.must_reach(tree, body.unit)
+            stored = snapshots.find_snapshot(session, body, by)
+            if stored is not None:
+                return Created(snapshots.redact_snapshot(stored, self.caller, tree), new=False)
+            report = write_report(session, tree, body.unit, period, lagging=lagging)
+        with self.database.transaction() as session:
+            stored, new = snapshots.store_snapshot(session, body, report, by)
+            return Created(snapshots.redact_snapshot(stored, self.caller, tree), new)
+
+    @route("GET", "/snapshots", "metrics:read")
+    def list_snapshots(self, query: schemas.SnapshotsQuery) -> Page[schemas.SnapshotSummary]:
+        """List a unit's own snapshots, newest first."""
+        with self.database.read_only() as session:
+            self.units.tree(session).check_known(query.unit)
+            return snapshots.list_snapshots(session, query)
+
+    @route("GET", "/snapshots/<uuid:snapshot_id>", "metrics:read")
+    def get_snapshot(self, snapshot_id: UUID) -> schemas.SnapshotResponse:
+        """A frozen report. Goals that the caller may not read are omitted."""
+        with self.database.read_only() as session:
+            stored = snapshots.get_snapshot(session, snapshot_id)
+            return snapshots.redact_snapshot(stored, self.caller, self.units.tree(session))

@@ -1,0 +1,160 @@
+"""Requests and responses about the follow-up report and its snapshots."""
+
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Annotated, Any
+from uuid import UUID
+
+import orjson
+from marshmallow import fields
+
+from infra.ids import new_id
+from infra.validation.fields import Count, NewId, UnitCode, Word
+from infra.validation.query_strings import Paging
+from infra.validation.schema import schema_of
+from services.metrics.goals.pace import STATUSES
+from services.metrics.goals.programme import GOALS, Kind
+from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, CountsByName, Number, UnitResponse
+from services.metrics.trends.schemas import WaveResponse
+
+NOT_REPORTED = "not_reported"
+
+
+@dataclass(frozen=True, kw_only=True)
+class SnapshotRequest:
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode = "SE"
+    year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SnapshotsQuery(Paging):
+    unit: UnitCode = "SE"
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportGoal:
+    """A goal's result. `wave` is the latest wave of the panel, for a goal that it measures.
+
+    `parts_exceed_target` is true if the units one level down were given more than `target` in all.
+    """
+
+    key: Annotated[str, Word(*GOALS)]
+    kind: Annotated[str, Word(*(kind.value for kind in Kind))]
+    value: Number
+    target: Number
+    local_target: Number
+    baseline: Number
+    status: Annotated[str, Word(*STATUSES, NOT_REPORTED)]
+    split: CountsByName
+    wave: WaveResponse | None
+    parts_exceed_target: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class KeyFigures:
+    """The figures that the report follows over time and by unit. Null means not reported."""
+
+    members_total: Number
+    members_recruited: Number
+    conversations: Number
+    local_activities: Number
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportPeriod(KeyFigures):
+    """A month or a year, up to and including `last_day`."""
+
+    last_day: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportUnit(KeyFigures):
+    unit: UnitCode
+    name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportCoverage:
+    """How many branches the unit has, and how many of them reported something of each kind."""
+
+    branches: int
+    anything: int
+    conversations: int
+    local_activities: int
+    courses_completed: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class CommitmentLevel:
+    """How many units of one level have a commitment, and how many have fulfilled it."""
+
+    level: Annotated[str, Word("party", "district", "branch")]
+    units: int
+    fulfilled: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportCommitment:
+    key: str
+    undertaking: str
+    undertaking_sv: str
+    levels: list[CommitmentLevel]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportMove(UnitResponse):
+    """A unit that got another parent during the year. The parents are given by name."""
+
+    moved_on: date
+    old_parent: str
+    new_parent: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class Report(UnitResponse):
+    """The follow-up of a unit and year. A figure that nobody reported is null, not zero.
+
+    `has_data` is false if nothing was recorded in the year. `lagging` is true if events may have
+    been waiting to be counted. Units belong where they were on the day `as_of`.
+    """
+
+    year: int
+    as_of: date
+    has_data: bool
+    lagging: bool
+    coverage: ReportCoverage
+    moves: list[ReportMove]
+    goals: list[ReportGoal]
+    figures: dict[str, Number]
+    years: list[ReportPeriod]
+    months: list[ReportPeriod]
+    units: list[ReportUnit]
+    commitments: list[ReportCommitment]
+
+
+class StoredContent(fields.Nested):
+    """Outputs the stored JSON byte for byte, so that it still matches the checksum."""
+
+    def __init__(self) -> None:
+        super().__init__(schema_of(Report))
+
+    def serialize(self, attr: str, obj: Any, accessor: Any = None, **kwargs: Any) -> Any:
+        return orjson.Fragment(getattr(obj, attr))
+
+
+@dataclass(frozen=True, kw_only=True)
+class SnapshotSummary:
+    id: UUID
+    unit: UnitCode
+    year: int
+    as_of: date
+    taken_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class SnapshotResponse(SnapshotSummary):
+    """A frozen report. `checksum` is the SHA-256 of `content` as compact JSON with sorted keys."""
+
+    checksum: str
+    content: Annotated[str, StoredContent()]

@@ -1,0 +1,103 @@
+"""What the report says about the units below: which reported, moved and kept their commitments."""
+
+from collections import Counter
+from dataclasses import replace
+from datetime import date, timedelta
+
+from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
+from infra.organisation.tree import Node, Tree
+from services.metrics.counting.commitments import fulfilled_on_day
+from services.metrics.counting.counters import UnitHistory
+from services.metrics.counting.queries import year_sums
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import Goal
+from services.metrics.reports import schemas
+
+REPORTED_MEASURES = {
+    "conversations": "conversations.",
+    "local_activities": "activities.",
+    "courses_completed": "courses.",
+}
+
+
+def tree_on(tree: Tree, history: UnitHistory, day: date) -> Tree:
+    """Return the tree without the moves and closings that came after `day`."""
+    return Tree(
+        replace(
+            node,
+            parent=next(iter(history.path(node.code, day)[1:]), node.parent),
+            open=node.open or node.valid_from > day,
+        )
+        for node in tree
+    )
+
+
+def moves(tree: Tree, history: UnitHistory, unit: str, period: Period) -> list[schemas.ReportMove]:
+    """Return the year's moves of the unit, of units into or out of it, and of its branches."""
+    result = []
+    for day, code in history.moves(date(period.year, 1, 1), period.as_of):
+        old, new = history.path(code, day - timedelta(days=1)), history.path(code, day)
+        node = tree.get(code)
+        parents = [parent.name for each in (*old[1:2], *new[1:2]) if (parent := tree.get(each))]
+        if node is None or len(parents) != 2:
+            continue
+        is_shown_inside = code == unit or node.kind == "branch"
+        if unit in (set(old) | set(new) if is_shown_inside else set(old) ^ set(new)):
+            move = schemas.ReportMove(
+                unit=code,
+                name=node.name,
+                moved_on=day,
+                old_parent=parents[0],
+                new_parent=parents[1],
+            )
+            result.append(move)
+    return result
+
+
+def coverage(reader: GoalReader, unit: str) -> schemas.ReportCoverage:
+    branches = [node.code for node in _open_units(reader.tree, unit) if node.kind == "branch"]
+    reporting = {}
+    for key, measure in REPORTED_MEASURES.items():
+        sums = year_sums(reader.session, branches, [measure], reader.period.year)
+        reporting[key] = {code for code, count in sums.items() if count}
+    return schemas.ReportCoverage(
+        branches=len(branches),
+        anything=len(set().union(*reporting.values())),
+        **{key: len(codes) for key, codes in reporting.items()},
+    )
+
+
+def commitments(reader: GoalReader, unit: str) -> list[schemas.ReportCommitment]:
+    nodes = [node for node in _open_units(reader.tree, unit) if node.kind in LEVEL_OF_KIND]
+    level_of_unit = {node.code: LEVEL_OF_KIND[node.kind] for node in nodes}
+    units = Counter(level_of_unit.values())
+    pairs = fulfilled_on_day(reader.session, level_of_unit, reader.period.as_of)
+    fulfilled = Counter((key, level_of_unit[code]) for code, key in pairs)
+    return [
+        schemas.ReportCommitment(
+            key=key,
+            undertaking=kind.undertaking,
+            undertaking_sv=kind.undertaking_sv,
+            levels=[
+                schemas.CommitmentLevel(level=level, units=count, fulfilled=fulfilled[key, level])
+                for level, count in units.items()
+                if level in kind.levels
+            ],
+        )
+        for key, kind in CATALOGUE.items()
+        if units.keys() & kind.levels
+    ]
+
+
+def parts_exceed_target(reader: GoalReader, unit: str, goal: Goal) -> bool:
+    """A lowered target or a moved unit can leave the units below with too much."""
+    if not goal.divisible:
+        return False
+    below = reader.tree.children(unit)
+    remainder = reader.targets([unit, *below], goal).remainder(goal, unit, below)
+    return remainder is not None and remainder < 0
+
+
+def _open_units(tree: Tree, unit: str) -> list[Node]:
+    return [node for node in map(tree.check_known, tree.subtree(unit)) if node.open]

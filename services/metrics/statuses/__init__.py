@@ -1,1 +1,0 @@
-"""Publishes an event when the status of a goal changes."""

@@ -1,1 +1,0 @@
-"""What mail asks about the main goals of a unit."""

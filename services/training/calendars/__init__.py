@@ -1,1 +1,0 @@
-"""Personal calendars of the course sessions that a member is enrolled in."""

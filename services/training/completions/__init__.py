@@ -1,1 +1,0 @@
-"""Courses that members have completed."""

@@ -1,0 +1,205 @@
+"""Courses and their prerequisites."""
+
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from operator import attrgetter
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow import validate
+from marshmallow.validate import Length
+from sqlalchemy import delete, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import advisory_lock, insert_ignore
+from infra.database.idempotent_create import create_one
+from infra.database.paging import Page, page
+from infra.database.queries import is_related, matches
+from infra.errors import invalid
+from infra.ids import new_id
+from infra.organisation.tree import ROOT, Tree
+from infra.security.cell_suppression import MIN_PEOPLE
+from infra.validation.fields import (
+    Count,
+    NewId,
+    Text,
+    UnitCode,
+    Word,
+    check_distinct,
+)
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, provided_fields
+from services.training.courses.models import COURSE_KINDS, Course, Link, Requirement
+from services.training.courses.sessions import open_always
+
+MAX_REQUIRED = 20
+
+
+Prerequisites = Annotated[list[UUID], Length(max=MAX_REQUIRED), check_distinct]
+"""The ids of a course's prerequisites."""
+
+
+Description = Annotated[str, Text(high=20_000)]
+"""The course's content and material."""
+
+
+Partners = Annotated[list[Annotated[str, Text(high=100)]], Length(max=20), check_distinct]
+"""The organisations that run the course together with the party."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class CourseRequest:
+    """A course to create.
+
+    An `always_open` course is self-paced and can be started on any day. It gets one course session
+    with the same id as the course. Members start the course by enrolling in that session.
+    `link` is where they take it.
+    """
+
+    id: NewId = field(default_factory=new_id)
+    kind: Annotated[str, Word(*COURSE_KINDS)]
+    title: str
+    unit: UnitCode = ROOT
+    description: Description | None = None
+    partners: Partners = field(default_factory=list)
+    required: Prerequisites = field(default_factory=list)
+    always_open: bool = False
+    link: Link | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class CourseChange:
+    """The fields to change. Omitted fields keep their values."""
+
+    title: str = UNSET
+    description: Description | None = UNSET
+    partners: Partners = UNSET
+    always_open: bool = UNSET
+    link: Link | None = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class CourseResponse(CourseRequest):
+    """A course. `grade` is its mean rating, or null if there are too few reviews."""
+
+    version: Annotated[int, Count(1)]
+    grade: Annotated[float | None, validate.Range(1, 5)]
+    reviews: Annotated[int | None, Count(MIN_PEOPLE)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class CoursesQuery(UnitPageQuery):
+    kind: Annotated[str | None, Word(*COURSE_KINDS)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class RequiredRequest:
+    required: Prerequisites
+
+
+def required_courses(session: Session, course_ids: Collection[UUID]) -> dict[UUID, list[UUID]]:
+    """Return the ids of each course's direct prerequisites."""
+    required: dict[UUID, list[UUID]] = {course_id: [] for course_id in course_ids}
+    query = select(Requirement).where(Requirement.course_id.in_(course_ids))
+    for requirement in session.scalars(query.order_by(Requirement.required_id)):
+        required[requirement.course_id].append(requirement.required_id)
+    return required
+
+
+def list_courses(session: Session, tree: Tree, query: CoursesQuery) -> Page[Course]:
+    """Return a page of the courses of a unit, its ancestors and its descendants."""
+    courses = select(Course).where(
+        is_related(Course.unit, tree, query.unit), *matches(Course, query, "kind")
+    )
+    return page(session, courses, (Course.id,), query)
+
+
+MAX_REQUIRED_IN_TOTAL = 500
+"""The maximum number of direct and indirect prerequisites of a course."""
+
+REQUIREMENTS_LOCK = 20191103
+"""The key of the advisory lock that serialises changes to prerequisites."""
+
+
+values = attrgetter("kind", "title", "unit", "description", "partners", "always_open", "link")
+
+
+def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple[Course, bool]:
+    def check() -> None:
+        tree.check_active_on(request.unit, clock.today())
+        _check_required(session, request.id, request.required)
+
+    def is_replay(stored: Course) -> bool:
+        if stored.version > 1:
+            # The course was edited and its original values are lost, so compare only the immutable
+            # fields.
+            return (stored.kind, stored.unit) == (request.kind, request.unit)
+        required = required_courses(session, [stored.id])[stored.id]
+        return values(stored) == values(course) and set(required) == set(request.required)
+
+    course = Course(
+        id=request.id,
+        kind=request.kind,
+        title=request.title,
+        unit=request.unit,
+        description=request.description,
+        partners=request.partners or None,
+        always_open=request.always_open,
+        link=request.link,
+        version=1,
+    )
+    course, new = create_one(session, course, check=check, is_replay=is_replay)
+    if new:
+        _insert_requirements(session, course.id, request.required)
+        open_always(session, course)
+    return course, new
+
+
+def change_course(session: Session, course: Course, change: CourseChange) -> None:
+    """Apply the provided fields to the course. The caller must hold the row lock."""
+    changes = dict(provided_fields(change))
+    if "partners" in changes:
+        changes["partners"] = changes["partners"] or None
+    changes = {name: value for name, value in changes.items() if getattr(course, name) != value}
+    for name, value in changes.items():
+        setattr(course, name, value)
+    course.version += bool(changes)
+    if changes.keys() & {"always_open", "link"}:
+        open_always(session, course)
+
+
+def require_courses(session: Session, course: Course, required: list[UUID]) -> None:
+    """Replace a course's prerequisites."""
+    # Without the lock, two concurrent requests could create a cycle of prerequisites.
+    advisory_lock(session, REQUIREMENTS_LOCK)
+    if set(required_courses(session, [course.id])[course.id]) == set(required):
+        return
+    _check_required(session, course.id, required)
+    session.execute(delete(Requirement).where(Requirement.course_id == course.id))
+    _insert_requirements(session, course.id, required)
+    course.version += 1
+
+
+def _check_required(session: Session, course_id: UUID, required: list[UUID]) -> None:
+    known = set(session.scalars(select(Course.id).where(Course.id.in_(required))))
+    # The course's own id may not be stored yet, so skip it here. The cycle check below rejects a
+    # course that requires itself.
+    if set(required) - known - {course_id}:
+        raise invalid("required", "There is no such course.")
+    total, latest = set(required), set(required)
+    while latest:
+        if course_id in total:
+            problem = "The course would require itself, directly or through another course."
+            raise invalid("required", problem)
+        if len(total) > MAX_REQUIRED_IN_TOTAL:
+            problem = f"Over {MAX_REQUIRED_IN_TOTAL} courses are required, with those they require."
+            raise invalid("required", problem)
+        indirect = required_courses(session, latest).values()
+        latest = {each for group in indirect for each in group} - total
+        total |= latest
+
+
+def _insert_requirements(session: Session, course_id: UUID, required: list[UUID]) -> None:
+    rows = [{"course_id": course_id, "required_id": required_id} for required_id in required]
+    insert_ignore(session, Requirement, rows, "required_id")

@@ -1,0 +1,312 @@
+"""Scheduled sessions of courses."""
+
+from dataclasses import dataclass, field, replace
+from datetime import UTC, date, datetime, timedelta
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow import ValidationError, validate
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.clock import STOCKHOLM
+from infra.database.idempotent_create import create_one
+from infra.database.paging import Page, page
+from infra.database.queries import is_within, matches
+from infra.errors import invalid
+from infra.events import outbox
+from infra.formats.ical import Occasion, local
+from infra.ids import new_id
+from infra.organisation.tree import Tree
+from infra.security.cell_suppression import MIN_PEOPLE
+from infra.validation.fields import Count, Day, NewId, Text, UnitCode, Version, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, from_attributes, provided_fields
+from services.training.courses.models import (
+    CANCEL_REASONS,
+    MAX_LENGTH,
+    MODES,
+    MOVING_FIELDS,
+    STATUSES,
+    Course,
+    CourseKind,
+    CourseSession,
+    Link,
+)
+from services.training.events import TrainingFact
+
+FIRST_START = datetime(1900, 1, 2, tzinfo=STOCKHOLM)
+LAST_END = datetime(2100, 1, 1, tzinfo=UTC)
+MAX_CAPACITY = 10_000
+
+
+SessionTime = Annotated[
+    datetime, validate.Range(FIRST_START, LAST_END, error="Is before 1900 or after 2099.")
+]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionRequest:
+    """A course session to plan, with either a date or start and end times.
+
+    `place` is the municipality code, and `address` is the venue. Members of all units can attend
+    unless `open` is false.
+    """
+
+    id: NewId = field(default_factory=new_id)
+    course_id: UUID
+    unit: UnitCode
+    starts_on: date | None = None
+    starts_at: SessionTime | None = None
+    ends_at: SessionTime | None = None
+    mode: Annotated[str, Word(*MODES)]
+    place: UnitCode | None = None
+    address: Annotated[str | None, Text(high=200)] = None
+    link: Link | None = None
+    capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = None
+    open: bool = True
+
+    def __post_init__(self) -> None:
+        if self.starts_on is None and self.starts_at is None:
+            raise ValidationError("Send `starts_on`, or `starts_at` and `ends_at`.", "starts_on")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionChange:
+    """The fields to change. Omitted fields keep their values."""
+
+    starts_at: SessionTime = UNSET
+    ends_at: SessionTime = UNSET
+    place: UnitCode | None = UNSET
+    address: Annotated[str | None, Text(high=200)] = UNSET
+    link: Link | None = UNSET
+    capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = UNSET
+    open: bool = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionResponse(SessionRequest):
+    """A course session, with its numbers of participants.
+
+    `grade` is its mean rating, or null with too few reviews.
+    """
+
+    title: str
+    kind: CourseKind
+    enrolled: int
+    waiting: int
+    completed: int
+    status: Annotated[str, Word(*STATUSES)]
+    cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS)]
+    version: Annotated[int, Count(1)]
+    grade: Annotated[float | None, validate.Range(1, 5)]
+    reviews: Annotated[int | None, Count(MIN_PEOPLE)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionsQuery(UnitPageQuery):
+    """`stage` leaves out courses that are always open. `begun` lists the latest first."""
+
+    stage: Annotated[str | None, Word("upcoming", "begun")] = None
+    course_id: UUID | None = None
+    from_: Annotated[date | None, Day(data_key="from")] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionCancelRequest:
+    reason: Annotated[str, Word(*CANCEL_REASONS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionFact(TrainingFact):
+    session_id: UUID
+    version: Version
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionMoved(SessionFact, subject="session/{session_id}"):
+    """A course session got another day, time, place or link."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionCancelled(SessionFact, subject="session/{session_id}"):
+    """A course session was cancelled."""
+
+
+def list_sessions(session: Session, tree: Tree, query: SessionsQuery) -> Page[CourseSession]:
+    """Return a page of course sessions in a unit and its sub-units, earliest first."""
+    course_sessions = select(CourseSession).where(
+        is_within(CourseSession.unit, tree, query.unit),
+        CourseSession.starts_on >= (query.from_ or date.min),
+        *matches(CourseSession, query, "course_id"),
+    )
+    if query.stage is not None:
+        has_begun = CourseSession.has_begun_now()
+        course_sessions = course_sessions.where(
+            CourseSession.id != CourseSession.course_id,
+            has_begun if query.stage == "begun" else ~has_begun,
+        )
+    key = (CourseSession.starts_on, CourseSession.id)
+    return page(session, course_sessions, key, query, ascending=query.stage != "begun")
+
+
+MODE_TEXTS = {"remote": "Kursen är digital.", "hybrid": "Du kan delta på plats eller digitalt."}
+
+
+def calendar_entry(tree: Tree, course_session: CourseSession, course: Course) -> Occasion:
+    """Return a course session as an iCalendar entry.
+
+    A session without start and end times becomes an all-day entry.
+    """
+    starts: date
+    ends: date
+    if course_session.starts_at is not None and course_session.ends_at is not None:
+        starts, ends = local(course_session.starts_at), local(course_session.ends_at)
+    else:
+        # In iCalendar, the end of an all-day entry is the next day.
+        starts, ends = course_session.starts_on, course_session.starts_on + timedelta(days=1)
+    about = [MODE_TEXTS.get(course_session.mode), course_session.link, course.description]
+    return Occasion(
+        uid=course_session.calendar_uid,
+        title=course.title,
+        starts=starts,
+        ends=ends,
+        sequence=course_session.version,
+        cancelled=course_session.status == "cancelled",
+        about="\n\n".join(filter(None, about)) or None,
+        place=venue_of(tree, course_session),
+    )
+
+
+def venue_of(tree: Tree, course_session: CourseSession) -> str | None:
+    municipality = tree.get(course_session.place) if course_session.place is not None else None
+    parts = [course_session.address, municipality.name if municipality else None]
+    return ", ".join(filter(None, parts)) or None
+
+
+def plan_session(
+    session: Session, tree: Tree, request: SessionRequest
+) -> tuple[CourseSession, bool]:
+    planned = _new_session(request)
+
+    def check() -> None:
+        if planned.always_open:
+            raise invalid("id", "This is the id of the course. Use another one.")
+        _check(tree, planned)
+        if session.get(Course, planned.course_id) is None:
+            raise invalid("course_id", "There is no such course.")
+
+    return create_one(
+        session, planned, check=check, is_replay=lambda each: each.planned_as(planned)
+    )
+
+
+def change_session(
+    session: Session, tree: Tree, course_session: CourseSession, change: SessionChange
+) -> bool:
+    """Apply the requested edits to the course session. Return whether anything changed.
+
+    The caller must hold the row lock on the course session.
+    """
+    request = replace(from_attributes(SessionRequest, course_session), **provided_fields(change))
+    if request.starts_at is not None:
+        # Clear the date, so that it is derived from the start time.
+        request = replace(request, starts_on=None)
+    changed = _new_session(request)
+    if course_session.has_details_of(changed):
+        return False
+    _check(tree, changed)
+    is_moved = any(
+        getattr(course_session, name) != getattr(changed, name) for name in MOVING_FIELDS
+    )
+    course_session.change(changed)
+    if is_moved:
+        outbox.append(
+            session, SessionMoved(session_id=course_session.id, version=course_session.version)
+        )
+    return True
+
+
+def open_always(session: Session, course: Course) -> None:
+    """Create, reopen or cancel the placeholder session of a self-paced course.
+
+    The session is active while `course.always_open` is true, and cancelled otherwise.
+    """
+    course_session = session.get(CourseSession, course.id)
+    if course_session is not None:
+        course_session.status = "planned" if course.always_open else "cancelled"
+        course_session.link = course.link
+    elif course.always_open:
+        request = SessionRequest(
+            id=course.id,
+            course_id=course.id,
+            unit=course.unit,
+            starts_on=clock.today(),
+            starts_at=None,
+            ends_at=None,
+            mode="remote",
+            place=None,
+            address=None,
+            link=course.link,
+            capacity=None,
+            open=True,
+        )
+        session.add(_new_session(request))
+
+
+def _new_session(request: SessionRequest) -> CourseSession:
+    starts_on = request.starts_on
+    if starts_on is None and request.starts_at is not None:
+        starts_on = clock.day_of(request.starts_at)
+    times = {
+        "starts_on": starts_on,
+        "starts_at": request.starts_at and request.starts_at.astimezone(UTC),
+        "ends_at": request.ends_at and request.ends_at.astimezone(UTC),
+    }
+    return CourseSession(
+        **(vars(request) | times),
+        status="planned",
+        version=1,
+        grades=0,
+        grade_sum=0,
+        shown_grades=0,
+        shown_grade_sum=0,
+    )
+
+
+def _check(tree: Tree, planned: CourseSession) -> None:
+    _check_times(planned)
+    if planned.mode == "physical" and planned.link is not None:
+        raise invalid("link", "A physical session has no link. Remove it.")
+    # The meeting link is required only once the course session has a start time.
+    if planned.mode != "physical" and planned.link is None and planned.starts_at is not None:
+        raise invalid("link", "A remote or hybrid session needs a link.")
+    for name in ("place", "address"):
+        if planned.mode == "remote" and getattr(planned, name) is not None:
+            raise invalid(name, f"A remote session has no {name}. Remove it.")
+    if planned.place is not None and tree.check_known(planned.place, "place").kind != "branch":
+        raise invalid(
+            "place", "Use the code of a municipality's branch, and `address` for the rest."
+        )
+    tree.check_active_on(planned.unit, planned.starts_on)
+
+
+def _check_times(planned: CourseSession) -> None:
+    starts_at, ends_at = planned.starts_at, planned.ends_at
+    if starts_at is None and ends_at is None:
+        return
+    if starts_at is None or ends_at is None:
+        missing = "starts_at" if starts_at is None else "ends_at"
+        raise invalid(missing, "Send both `starts_at` and `ends_at`.")
+    if clock.day_of(starts_at) != planned.starts_on:
+        problem = "The session starts on another day in Stockholm. Correct it or leave it out."
+        raise invalid("starts_on", problem)
+    if ends_at <= starts_at:
+        raise invalid("ends_at", "The session ends before it starts. Use a later end.")
+    # Compare calendar days, because a day with a daylight saving change has 23 or 25 hours.
+    if clock.day_of(ends_at) - planned.starts_on > MAX_LENGTH:
+        raise invalid(
+            "ends_at",
+            f"The session lasts more than {MAX_LENGTH.days} days. Divide it into several.",
+        )

@@ -1,1 +1,0 @@
-"""The courses that each branch can attend nearby or remotely."""

@@ -1,0 +1,271 @@
+"""Records and voids course completions.
+
+The party is obliged to offer members certain kinds of training. A completed course of the right
+kind fulfils that obligation, even if no offer was recorded.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import insert_ignore
+from infra.database.idempotent_create import Outcome, is_of_caller
+from infra.database.queries import get_row
+from infra.errors import Conflict, Forbidden, Problem, invalid
+from infra.events import outbox
+from infra.ids import new_id
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.fields import UnitCode
+from infra.validation.schema import from_attributes
+from services.training.courses.models import Course, CourseKind, CourseSession
+from services.training.enrolments.queries import enrolment_of
+from services.training.enrolments.use_cases import find_obstacles
+from services.training.events import TrainingFact
+from services.training.obligations.deadlines import INTRODUCTION
+from services.training.obligations.memberships import lock_known_members, resolve_merged_ids
+from services.training.obligations.queries import Reaches, units_of_members
+from services.training.obligations.records import Completion
+from services.training.obligations.use_cases import recompute_members
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionRequest:
+    id: UUID | None = None
+    member_id: UUID
+    completed_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionCompletionRequest(CompletionRequest):
+    """One course completion in a batch.
+
+    For a self-paced (always-open) course, use the course's id as `session_id`.
+    """
+
+    session_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionResponse(CompletionRequest):
+    session_id: UUID
+    course_id: UUID
+    voided_at: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionVoidRequest:
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionFact(TrainingFact):
+    """The fields shared by course completion events.
+
+    `unit` is the unit that held the course session, or the member's unit for a self-paced digital
+    introduction. For a self-paced (always-open) course, `session_id` equals `course_id`.
+    """
+
+    session_id: UUID
+    course_id: UUID
+    kind: CourseKind
+    member_id: UUID
+    unit: UnitCode
+    completed_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class CourseCompleted(CompletionFact, subject="session/{session_id}"):
+    """A member completed a course. This is published once per member, course and year."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class CourseCompletionVoided(CompletionFact, subject="session/{session_id}"):
+    """A completion was voided as a mistake.
+
+    This reverses the `course_completed` event with the same data.
+    """
+
+
+def complete_course(
+    session: Session, reaches: Reaches, course_session: CourseSession, request: CompletionRequest
+) -> tuple[Completion, bool]:
+    """Record that a member completed a course. Returns (completion, created).
+
+    The caller must hold the locks on the member and the course session. A rejected request changes
+    nothing.
+    """
+    member_id = resolve_merged_ids(session, [request.member_id])[request.member_id]
+    is_own = _is_within_reach(session, reaches, member_id)
+    _check_reach(reaches, course_session, is_own)
+    check_not_future("completed_on", request.completed_on)
+    if not is_own:
+        # Check enrolment first. Otherwise the errors below would reveal which courses a member of
+        # another unit has completed.
+        _check_participant(session, course_session, member_id, request, is_own)
+    earlier = _completion_in_year(session, member_id, course_session, request.completed_on)
+    if earlier is not None:
+        _check_replay(earlier, course_session, request)
+        return earlier, False
+    _check_participant(session, course_session, member_id, request, is_own)
+    course = get_row(session, Course, course_session.course_id)
+    completion = Completion(
+        id=request.id or new_id(),
+        member_id=member_id,
+        course_id=course_session.course_id,
+        session_id=course_session.id,
+        unit=_counting_unit(session, course_session, course.kind, member_id),
+        completed_on=request.completed_on,
+        voided_at=None,
+    )
+    if not insert_ignore(session, Completion, [completion]):
+        raise Conflict("The id is taken by another completion. Use a new id.")
+    outbox.append(session, from_attributes(CourseCompleted, completion, kind=course.kind))
+    recompute_members(session, {member_id: None})
+    return completion, True
+
+
+def _counting_unit(
+    session: Session, course_session: CourseSession, kind: str, member_id: UUID
+) -> str:
+    """Return the session's unit. Nobody holds a self-paced introduction, so it is the member's."""
+    if course_session.always_open and kind == INTRODUCTION:
+        return units_of_members(session, [member_id]).get(member_id, course_session.unit)
+    return course_session.unit
+
+
+def complete_courses(
+    session: Session, reaches: Reaches, requests: Sequence[SessionCompletionRequest]
+) -> list[Outcome[Completion]]:
+    """Record several completions, and return their outcomes in request order.
+
+    An invalid request does not affect the others.
+    """
+    lock_known_members(session, {request.member_id for request in requests})
+    query = select(CourseSession).where(
+        CourseSession.id.in_({each.session_id for each in requests})
+    )
+    locked = session.scalars(query.order_by(CourseSession.id).with_for_update())
+    course_sessions = {each.id: each for each in locked}
+
+    def complete(request: SessionCompletionRequest) -> Outcome[Completion]:
+        try:
+            if request.session_id not in course_sessions:
+                raise invalid("session_id", "There is no such session.")
+            completion, new = complete_course(
+                session, reaches, course_sessions[request.session_id], request
+            )
+        except Problem as problem:
+            return Outcome(request.id or new_id(), problem=problem)
+        return Outcome(completion.id, completion, created=new)
+
+    return [complete(each) for each in requests]
+
+
+def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> Completion:
+    """Void a mistaken completion, which may reopen the member's training obligation.
+
+    The call is idempotent.
+    """
+    completion = get_row(session, Completion, completion_id)
+    lock_known_members(session, [completion.member_id])
+    # Another request may have changed the completion while this one waited for the lock.
+    session.refresh(completion)
+    course_session = get_row(session, CourseSession, completion.session_id)
+    member_id = completion.member_id
+    _check_reach(reaches, course_session, _is_within_reach(session, reaches, member_id))
+    if completion.voided_at is None:
+        completion.voided_at = clock.now()
+        session.flush()
+        course = get_row(session, Course, completion.course_id)
+        event = from_attributes(CourseCompletionVoided, completion, kind=course.kind)
+        outbox.append(session, event)
+        recompute_members(session, {member_id: None})
+    return completion
+
+
+def reassign_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
+    """Move the course completions of merged duplicates to the surviving members.
+
+    A completion is not moved if the surviving member completed the same course in the same year.
+    """
+    members = {*current_ids, *current_ids.values()}
+    query = select(Completion).where(
+        Completion.member_id.in_(members), Completion.voided_at.is_(None)
+    )
+    completions = session.scalars(query.order_by(Completion.completed_on, Completion.id)).all()
+    completed = {(each.member_id, each.course_id, each.completed_on.year) for each in completions}
+    for completion in completions:
+        member_id = current_ids.get(completion.member_id, completion.member_id)
+        key = member_id, completion.course_id, completion.completed_on.year
+        if key not in completed:
+            completed.add(key)
+            completion.member_id = member_id
+
+
+def _completion_in_year(
+    session: Session, member_id: UUID, course_session: CourseSession, day: date
+) -> Completion | None:
+    query = select(Completion).where(
+        Completion.member_id == member_id,
+        Completion.course_id == course_session.course_id,
+        Completion.completed_on.between(date(day.year, 1, 1), date(day.year, 12, 31)),
+        Completion.voided_at.is_(None),
+    )
+    return session.scalars(query).one_or_none()
+
+
+def _check_replay(
+    earlier: Completion, course_session: CourseSession, request: CompletionRequest
+) -> None:
+    same_values = (earlier.session_id, earlier.completed_on) == (
+        course_session.id,
+        request.completed_on,
+    )
+    same_request = request.id == earlier.id and is_of_caller(earlier)
+    if not same_values or (request.id is not None and not same_request):
+        raise Conflict("The member has already completed this course in that year.")
+
+
+def _is_within_reach(session: Session, reaches: Reaches, member_id: UUID) -> bool:
+    """Whether the caller may act in the member's unit."""
+    unit = units_of_members(session, [member_id]).get(member_id)
+    return unit is not None and reaches(unit)
+
+
+def _check_reach(reaches: Reaches, course_session: CourseSession, is_own: bool) -> None:
+    """Raise Forbidden unless the caller's token covers the course session's unit.
+
+    For a self-paced (always-open) course, a token that covers the member's unit is enough.
+    """
+    if not (reaches(course_session.unit) or (course_session.always_open and is_own)):
+        raise Forbidden("The token does not reach the session's unit. Use one that does.")
+
+
+def _check_participant(
+    session: Session,
+    course_session: CourseSession,
+    member_id: UUID,
+    request: CompletionRequest,
+    is_own: bool,
+) -> None:
+    """Check that the course session has begun and the member is enrolled in it.
+
+    A member of the caller's own units need not be enrolled, but must be eligible to enrol.
+    """
+    if not course_session.always_open:
+        starts_on = course_session.starts_on
+        check_not_before("completed_on", request.completed_on, starts_on, "the session starts")
+    course_session.check_planned()
+    if not course_session.has_begun:
+        raise Conflict("The session has not begun. Record completions when it has.")
+    enrolment = enrolment_of(session, course_session, member_id)
+    if is_own and (enrolment is None or course_session.always_open):
+        for problem in find_obstacles(session, course_session, [member_id]).values():
+            raise invalid("member_id", problem)
+    elif enrolment is None or enrolment.state != "enrolled":
+        raise invalid("member_id", "The member has no place in the session. Enrol them first.")

@@ -1,0 +1,151 @@
+"""The digital introduction that comes with Samtal: a course that members read on their own page."""
+
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import String, delete, select, types
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, insert_ignore, upsert_all
+from infra.errors import Conflict, Forbidden
+from infra.organisation.tree import ROOT
+from infra.validation.fields import Text
+from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
+from services.training.courses.sessions import open_always
+from services.training.enrolments.completions import (
+    CompletionRequest,
+    complete_course,
+    void_completion,
+)
+from services.training.obligations.deadlines import INTRODUCTION
+from services.training.obligations.memberships import former_members, lock_known_members
+from services.training.obligations.queries import units_of_members
+from services.training.obligations.records import Completion, completion_days
+
+
+class IntroductionText(Base):
+    """The party's own text in one language. Without a row, the built-in text applies."""
+
+    __tablename__ = "introduction_text"
+
+    language: Mapped[str] = mapped_column(String(2), primary_key=True)
+    text: Mapped[str] = mapped_column(types.Text)
+
+
+MAX_LENGTH = 10_000
+
+
+@dataclass(frozen=True, kw_only=True)
+class IntroductionRequest:
+    """The text in Swedish and in English. Null selects the built-in text.
+
+    An empty line ends a paragraph. A line that starts with `# ` is a heading, and one that starts
+    with `- ` is an item of a list.
+    """
+
+    sv: Annotated[str | None, Text(high=MAX_LENGTH)]
+    en: Annotated[str | None, Text(high=MAX_LENGTH)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class IntroductionResponse:
+    """The text that members read, in Swedish and in English."""
+
+    sv: Annotated[str, Text(high=MAX_LENGTH)]
+    en: Annotated[str, Text(high=MAX_LENGTH)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnIntroduction(IntroductionResponse):
+    """`completed_on` is the day on which the member first completed any digital introduction.
+
+    `is_open` is false if head office has closed the course, so that nobody can complete it.
+    """
+
+    completed_on: date | None
+    is_open: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnIntroductionRequest:
+    """True completes the introduction today. False takes the member's completion back."""
+
+    is_completed: bool
+
+
+BUILT_IN = {
+    path.stem: path.read_text("utf-8").strip()
+    for path in (Path(__file__).parent / "data").glob("*.txt")
+}
+
+
+def create_introduction(session: Session) -> None:
+    """Create the party's always-open course, unless it exists."""
+    if session.get(Course, INTRODUCTION_ID) is not None:
+        return
+    course = Course(
+        id=INTRODUCTION_ID,
+        kind=INTRODUCTION,
+        title="Digital introduktion",
+        unit=ROOT,
+        always_open=True,
+        version=1,
+    )
+    if insert_ignore(session, Course, [course]):
+        open_always(session, course)
+        session.flush()
+
+
+def read_texts(session: Session) -> IntroductionResponse:
+    own = {each.language: each.text for each in session.scalars(select(IntroductionText))}
+    return IntroductionResponse(**BUILT_IN | own)
+
+
+def replace_texts(session: Session, request: IntroductionRequest) -> None:
+    """Store the texts. One that equals the built-in text keeps following new versions of Samtal."""
+    for language, text in vars(request).items():
+        if text in (None, BUILT_IN[language]):
+            session.execute(delete(IntroductionText).filter_by(language=language))
+        else:
+            upsert_all(session, IntroductionText, [{"language": language, "text": text}], "text")
+
+
+def read_own(session: Session, member_id: UUID) -> OwnIntroduction:
+    """Raises Forbidden for a member who has left."""
+    if former_members(session, [member_id]):
+        raise Forbidden("You are no longer a member. Contact your branch to join again.")
+    course = session.get(Course, INTRODUCTION_ID)
+    return OwnIntroduction(
+        **vars(read_texts(session)),
+        completed_on=min(
+            completion_days(session, [member_id])[member_id][INTRODUCTION], default=None
+        ),
+        is_open=course is None or course.always_open,
+    )
+
+
+def set_completed(session: Session, member_id: UUID, is_completed: bool) -> OwnIntroduction:
+    """Complete the introduction once, or void the member's completions of it."""
+    create_introduction(session)
+    member_id = lock_known_members(session, [member_id])[member_id]
+    own = read_own(session, member_id)
+    if not is_completed:
+        query = select(Completion.id).filter_by(member_id=member_id, course_id=INTRODUCTION_ID)
+        for completion_id in session.scalars(query).all():
+            void_completion(session, _reaches_all, completion_id)
+    elif own.completed_on is None:
+        if not units_of_members(session, [member_id]):
+            raise Conflict("Your membership is still being registered. Try again in a minute.")
+        request = CompletionRequest(member_id=member_id, completed_on=clock.today())
+        course_session = session.get_one(CourseSession, INTRODUCTION_ID, with_for_update=True)
+        complete_course(session, _reaches_all, course_session, request)
+    return read_own(session, member_id)
+
+
+def _reaches_all(unit: str) -> bool:
+    """The member acts for themselves, so no unit limits them."""
+    return True

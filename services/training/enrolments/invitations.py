@@ -1,0 +1,185 @@
+"""The sessions that members can be invited to, and what mail asks about them."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, Select, exists, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence.occasions import OccasionDetails, Participants
+from infra.correspondence.weeks import Seats
+from infra.database.paging import Page, page
+from infra.database.queries import is_related, is_within, rows_by_id
+from infra.organisation.tree import ROOT, Tree
+from infra.validation.fields import Text, UnitCode, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import from_attributes
+from services.training.courses.coverage import DEFAULT_KM, municipalities_within
+from services.training.courses.models import (
+    INTRODUCTION_ID,
+    MODES,
+    Course,
+    CourseKind,
+    CourseSession,
+)
+from services.training.courses.sessions import venue_of
+from services.training.enrolments.models import Enrolment
+from services.training.enrolments.queries import count_participants
+from services.training.obligations.deadlines import INTRODUCTION
+
+
+@dataclass(frozen=True, kw_only=True)
+class UpcomingSession:
+    """A session that members can be invited to. A course that is always open has no `starts_on`.
+
+    `free_seats` is null without a limit. `km` is the distance from the unit's branch, if the
+    session has a place nearby.
+    """
+
+    id: UUID
+    title: str
+    unit_name: str
+    place: Annotated[str | None, Text(high=500)]
+    starts_on: date | None
+    starts_at: datetime | None
+    course_id: UUID
+    kind: CourseKind
+    mode: Annotated[str, Word(*MODES)]
+    unit: UnitCode
+    free_seats: int | None
+    km: int | None
+
+
+INTRODUCTION_PAGE = "/me/introduction"
+"""Mail puts the address of the site before a link that is only a path."""
+
+
+def details_of(session: Session, tree: Tree, course_session: CourseSession) -> OccasionDetails:
+    course = session.get_one(Course, course_session.course_id)
+    return from_attributes(
+        OccasionDetails,
+        course_session,
+        uid=course_session.calendar_uid,
+        title=course.title,
+        description=course.description,
+        place=venue_of(tree, course_session),
+        starts_on=None if course_session.always_open else course_session.starts_on,
+        link=course_session.link or (INTRODUCTION_PAGE if course.id == INTRODUCTION_ID else None),
+        is_cancelled=course_session.status == "cancelled",
+    )
+
+
+def list_upcoming(
+    session: Session, tree: Tree, query: UnitPageQuery, caller_unit: str
+) -> Page[UpcomingSession]:
+    """Return the sessions in, above and below the unit, and the open ones around it."""
+    is_own = is_related(CourseSession.unit, tree, query.unit) & is_within(
+        CourseSession.unit, tree, caller_unit
+    )
+    statement = select_upcoming().where(is_open_around(tree, query.unit) | is_own)
+    key = (CourseSession.starts_on, CourseSession.id)
+    sessions = page(session, statement, key, query, ascending=True)
+    return Page(describe_upcoming(session, tree, query.unit, sessions.items), sessions.next)
+
+
+def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
+    """Return the nearest session of member education with room, and among equals the first."""
+    is_offered = is_open_around(tree, unit) | is_within(CourseSession.unit, tree, unit)
+    statement = select_upcoming().where(is_offered, Course.kind == "member_education")
+    sessions = session.scalars(statement.order_by(CourseSession.starts_on, CourseSession.id)).all()
+    upcoming = describe_upcoming(session, tree, unit, sessions)
+    for each in sorted(upcoming, key=lambda each: (each.km is None, each.km)):
+        if each.starts_on and each.free_seats != 0:
+            place = None if each.mode == "remote" else each.place or each.unit_name
+            return Seats(place=place, starts_on=each.starts_on, free=each.free_seats)
+    return None
+
+
+def select_upcoming() -> Select[CourseSession]:
+    """Select the planned sessions from today on, and the courses that are always open."""
+    is_always_open = (CourseSession.id == Course.id) & Course.always_open
+    is_coming = (CourseSession.id != Course.id) & (CourseSession.starts_on >= clock.today())
+    statement = select(CourseSession).join(Course, Course.id == CourseSession.course_id)
+    return statement.where(CourseSession.status == "planned", is_always_open | is_coming)
+
+
+def is_open_around(tree: Tree, unit: str) -> ColumnElement[bool]:
+    """Build the condition for open sessions of the unit's district, above it, or nearby."""
+    district = tree.path(unit)[-2:][0]
+    is_near = func.coalesce(CourseSession.place, CourseSession.unit).in_(_distances(tree, unit))
+    return CourseSession.open & (is_related(CourseSession.unit, tree, district) | is_near)
+
+
+def describe_upcoming(
+    session: Session, tree: Tree, unit: str, course_sessions: Sequence[CourseSession]
+) -> list[UpcomingSession]:
+    """Describe the sessions that are not over, as seen from a unit."""
+    distances = _distances(tree, unit)
+    counts = count_participants(session, [each.id for each in course_sessions if each.capacity])
+    courses = rows_by_id(session, Course, {each.course_id for each in course_sessions})
+    return [
+        from_attributes(
+            UpcomingSession,
+            each,
+            title=courses[each.course_id].title,
+            kind=courses[each.course_id].kind,
+            unit_name=tree.check_known(each.unit).name,
+            place=venue_of(tree, each),
+            starts_on=None if each.always_open else each.starts_on,
+            free_seats=each.capacity and max(0, each.capacity - counts[each.id, "enrolled"]),
+            km=None
+            if each.mode == "remote"
+            else distances.get(each.place or _branch_of(tree, each.unit) or ""),
+        )
+        for each in course_sessions
+        if not each.is_over
+    ]
+
+
+def _distances(tree: Tree, unit: str) -> dict[str, int]:
+    """Map the municipalities near the unit's branch to their distance in kilometres."""
+    branch = _branch_of(tree, unit)
+    return {code: km for km, code in municipalities_within(branch, DEFAULT_KM)} if branch else {}
+
+
+def _branch_of(tree: Tree, unit: str) -> str | None:
+    return next((code for code in tree.path(unit) if tree.check_known(code).kind == "branch"), None)
+
+
+def participants_of(session: Session, course_session: CourseSession) -> Participants:
+    ids: dict[str, list[UUID]] = {"enrolled": [], "waiting": []}
+    state = func.coalesce(Enrolment.state_at_cancellation, Enrolment.state)
+    query = select(Enrolment.member_id, state).where(
+        Enrolment.session_id == course_session.id, state.in_(ids)
+    )
+    for member_id, last_state in session.execute(query.order_by(Enrolment.number)):
+        if member_id is not None:
+            ids[last_state].append(member_id)
+    return Participants(seated=ids["enrolled"], waiting=ids["waiting"])
+
+
+def ids_with_participants(session: Session, day: date) -> list[UUID]:
+    """Return the planned sessions that start on the day, and in which somebody has a seat."""
+    query = select(CourseSession.id).where(
+        CourseSession.starts_on == day,
+        CourseSession.status == "planned",
+        CourseSession.id != CourseSession.course_id,
+        exists().where(Enrolment.session_id == CourseSession.id, Enrolment.state == "enrolled"),
+    )
+    return list(session.scalars(query.order_by(CourseSession.id)))
+
+
+def digital_introduction(session: Session, tree: Tree, unit: str) -> CourseSession | None:
+    """Return the session of the always-open introduction of the nearest unit that has one."""
+    path = tree.path(unit) if tree.get(unit) else [ROOT]
+    query = (
+        select(CourseSession)
+        .join(Course, Course.id == CourseSession.id)
+        .where(Course.kind == INTRODUCTION, Course.always_open, Course.unit.in_(path))
+        .order_by(Course.id.desc())
+    )
+    return min(session.scalars(query), key=lambda each: path.index(each.unit), default=None)

@@ -1,0 +1,218 @@
+"""The courses on a member's own pages: enrol, withdraw and grade."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.database.queries import get_row, rows_by_id
+from infra.errors import Conflict, Forbidden, NotFound
+from infra.organisation.tree import Tree
+from infra.validation.fields import Count, Word
+from infra.validation.schema import from_attributes
+from services.training.courses.catalogue import Description, required_courses
+from services.training.courses.models import Course, CourseSession, Link
+from services.training.enrolments.invitations import (
+    UpcomingSession,
+    describe_upcoming,
+    is_open_around,
+    select_upcoming,
+)
+from services.training.enrolments.models import STATES, Enrolment
+from services.training.enrolments.queries import enrolment_of
+from services.training.enrolments.reviews import grade_session
+from services.training.enrolments.schemas import SessionReviewRequest
+from services.training.enrolments.use_cases import enrol_members, find_obstacles, withdraw_enrolment
+from services.training.obligations.deadlines import EDUCATION, INTRODUCTION
+from services.training.obligations.memberships import former_members, lock_known_members
+from services.training.obligations.queries import units_of_members
+from services.training.obligations.records import Completion, completed_courses, completion_days
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnSession(UpcomingSession):
+    """A session as a member sees it. Only a member with a seat gets the `link`.
+
+    `required` has the titles of the courses that the member must complete first.
+    """
+
+    description: Description | None
+    link: Link | None
+    state: Annotated[str | None, Word("enrolled", "waiting")]
+    required: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnCompletion:
+    """`can_grade` is true until a participant has graded the session."""
+
+    session_id: UUID
+    title: str
+    completed_on: date
+    can_grade: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnCoursesResponse:
+    """`next_session_id` is the member education to take next, until one is completed.
+
+    It is the session that the member has enrolled in, or else the nearest one with a free seat.
+    """
+
+    sessions: list[OwnSession]
+    completed: list[OwnCompletion]
+    next_session_id: UUID | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnEnrolmentRequest:
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnEnrolmentResponse:
+    session_id: UUID
+    state: Annotated[str, Word(*STATES)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class GradeRequest:
+    grade: Annotated[int, Count(1, 5)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class GradeResponse(GradeRequest):
+    session_id: UUID
+
+
+def own_courses(session: Session, tree: Tree, member_id: UUID, unit: str) -> OwnCoursesResponse:
+    sessions = _own_sessions(session, tree, member_id, unit)
+    is_educated = bool(completion_days(session, [member_id])[member_id][EDUCATION])
+    return OwnCoursesResponse(
+        sessions=sessions,
+        completed=_completions(session, member_id),
+        next_session_id=None if is_educated else _next_education(sessions),
+    )
+
+
+def _own_sessions(session: Session, tree: Tree, member_id: UUID, unit: str) -> list[OwnSession]:
+    """Return the member's coming sessions, and those of courses that they have not completed."""
+    enrolments = select(Enrolment.session_id, Enrolment.state).where(
+        Enrolment.member_id == member_id, Enrolment.state != "withdrawn"
+    )
+    states = dict(session.execute(enrolments).all())
+    completed = completed_courses(session, [member_id])[member_id]
+    is_offered = is_open_around(tree, unit) | CourseSession.unit.in_(tree.path(unit))
+    is_dated = CourseSession.id != Course.id
+    query = select_upcoming().where(
+        is_dated | (Course.kind != INTRODUCTION),
+        ((is_offered | CourseSession.id.in_(states)) & Course.id.not_in(completed))
+        | (is_dated & CourseSession.id.in_(states)),
+    )
+    rows = session.scalars(query.order_by(CourseSession.starts_on, CourseSession.id)).all()
+    links = {each.id: each.link for each in rows if states.get(each.id) == "enrolled"}
+    required = required_courses(session, {each.course_id for each in rows})
+    courses = rows_by_id(session, Course, set(required).union(*required.values()))
+    return [
+        from_attributes(
+            OwnSession,
+            each,
+            description=courses[each.course_id].description,
+            link=links.get(each.id),
+            state=states.get(each.id),
+            required=[
+                courses[one].title for one in required[each.course_id] if one not in completed
+            ],
+        )
+        for each in describe_upcoming(session, tree, unit, rows)
+    ]
+
+
+def _next_education(sessions: Sequence[OwnSession]) -> UUID | None:
+    def rank(each: OwnSession) -> tuple[bool, bool, bool, int]:
+        return each.state != "enrolled", each.state is None, each.km is None, each.km or 0
+
+    possible = [
+        each
+        for each in sessions
+        if each.kind == EDUCATION and (each.state or (each.free_seats != 0 and not each.required))
+    ]
+    return min(possible, key=rank).id if possible else None
+
+
+def _completions(session: Session, member_id: UUID) -> list[OwnCompletion]:
+    ungraded = select(Enrolment.session_id).where(
+        Enrolment.member_id == member_id, Enrolment.state == "enrolled", Enrolment.grade.is_(None)
+    )
+    query = (
+        select(
+            Completion.session_id,
+            Course.title,
+            Completion.completed_on,
+            (Completion.session_id.in_(ungraded) & (Completion.session_id != Course.id)).label(
+                "can_grade"
+            ),
+        )
+        .join(Course, Course.id == Completion.course_id)
+        .where(Completion.member_id == member_id, Completion.voided_at.is_(None))
+        .order_by(Completion.completed_on.desc(), Completion.id)
+    )
+    return [from_attributes(OwnCompletion, row) for row in session.execute(query)]
+
+
+def unit_of_member(session: Session, member_id: UUID) -> str | None:
+    """Return a member's unit, or None until their join has arrived. Refuses a former member."""
+    if former_members(session, [member_id]):
+        raise Forbidden("The membership has ended. Join again to take courses.")
+    return units_of_members(session, [member_id]).get(member_id)
+
+
+def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) -> Enrolment:
+    """Give the member a seat, or a place on the waiting list."""
+    member_id, course_session = _lock(session, member_id, session_id)
+    unit = unit_of_member(session, member_id)
+    if unit is None:
+        raise Conflict("The membership is still being registered. Try again in a moment.")
+    if not (course_session.open or tree.within(unit, course_session.unit)):
+        raise NotFound("There is no such session.")
+    _check_not_over(course_session)
+    for problem in find_obstacles(session, course_session, [member_id]).values():
+        raise Conflict(problem)
+    return enrol_members(session, course_session, [member_id])[0]
+
+
+def withdraw_self(session: Session, member_id: UUID, session_id: UUID) -> Enrolment:
+    member_id, course_session = _lock_enrolled(session, member_id, session_id)
+    _check_not_over(course_session)
+    return withdraw_enrolment(session, course_session, member_id)
+
+
+def grade_own(session: Session, member_id: UUID, session_id: UUID, grade: int) -> Enrolment:
+    member_id, course_session = _lock_enrolled(session, member_id, session_id)
+    # A member grades a session once, so the session's id identifies the request.
+    request = SessionReviewRequest(id=session_id, member_id=member_id, grade=grade)
+    return grade_session(session, course_session, request)[0]
+
+
+def _lock(session: Session, member_id: UUID, session_id: UUID) -> tuple[UUID, CourseSession]:
+    member_id = lock_known_members(session, [member_id])[member_id]
+    return member_id, get_row(session, CourseSession, session_id, lock=True)
+
+
+def _lock_enrolled(
+    session: Session, member_id: UUID, session_id: UUID
+) -> tuple[UUID, CourseSession]:
+    member_id, course_session = _lock(session, member_id, session_id)
+    unit_of_member(session, member_id)
+    if enrolment_of(session, course_session, member_id) is None:
+        raise NotFound("You are not enrolled in the session.")
+    return member_id, course_session
+
+
+def _check_not_over(course_session: CourseSession) -> None:
+    if course_session.is_over:
+        raise Conflict("The session is over. Ask its organiser to correct the participants.")

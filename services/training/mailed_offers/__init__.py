@@ -1,1 +1,0 @@
-"""Counts the invitations that mail has sent as training offers."""

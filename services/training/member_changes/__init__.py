@@ -1,1 +1,0 @@
-"""Updates training data when members join, leave, move, are merged or are erased."""

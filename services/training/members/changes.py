@@ -1,0 +1,146 @@
+"""Handles leaves, transfers and merges, which may arrive before the member's join."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import update
+from sqlalchemy.orm import Session
+
+from infra.database import insert_ignore
+from infra.events.event import Event
+from infra.organisation.departures import JoinedData, LeftData, MemberData, store_departures
+from infra.organisation.merges import MergeData, store_merges
+from infra.validation.fields import UnitCode
+from services.training.enrolments.calendars import delete_calendars
+from services.training.members.restorations import (
+    RECORDS,
+    delete_released_places,
+    release_and_store_places,
+    restore_places,
+    return_records,
+)
+from services.training.members.seats import reassign_enrolments
+from services.training.obligations.elected_posts import ElectedPost
+from services.training.obligations.memberships import (
+    Leave,
+    MemberDeparture,
+    MergedMember,
+    Transfer,
+    lock_members,
+    resolve_merged_ids,
+    store_revisions,
+)
+from services.training.obligations.records import Offer, store_records
+from services.training.obligations.use_cases import recompute_leader_education, recompute_members
+
+
+@dataclass(frozen=True, kw_only=True)
+class ErasedData:
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransferredData(MemberData):
+    to_unit: UnitCode
+    on: date
+
+
+def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
+    """Update enrolments and calendars after members join or leave.
+
+    A member who leaves loses their course seats and access to their calendars. Both are restored if
+    the departure was recorded by mistake, but not if the member rejoins later.
+
+    The caller must hold the row locks on the members.
+    """
+    changes = store_departures(session, MemberDeparture, events)
+    if changes.left:
+        release_and_store_places(session, changes.left)
+    if changes.reinstated:
+        restore_places(session, changes.reinstated)
+    if changes.rejoined:
+        delete_released_places(session, changes.rejoined)
+        delete_calendars(session, changes.rejoined)
+
+
+def apply_leaves(session: Session, leaves: Sequence[Event[LeftData]]) -> None:
+    """Cancel open obligations and free the course seats of members who left the party."""
+    causes = {leave.data.member_id: leave for leave in leaves}
+    lock_members(session, causes)
+    store_revisions(session, leaves)
+    rows = [
+        Leave(
+            member_id=leave.data.member_id,
+            left_on=leave.data.left_on,
+            revision=leave.data.revision,
+        )
+        for leave in leaves
+    ]
+    insert_ignore(session, Leave, rows, "member_id")
+    for leave in leaves:
+        member_id, left_on, revision = leave.data.member_id, leave.data.left_on, leave.data.revision
+        same = (Leave.member_id == member_id) & (Leave.left_on == left_on)
+        if revision:
+            renewed = update(Leave).where(same, Leave.revision < revision)
+            session.execute(renewed.values(revision=revision))
+    follow_memberships(session, leaves)
+    recompute_members(session, causes)
+
+
+def apply_transfers(session: Session, transfers: Sequence[Event[TransferredData]]) -> None:
+    """Move training obligations to the member's new unit."""
+    causes = {transfer.data.member_id: transfer for transfer in transfers}
+    lock_members(session, causes)
+    store_revisions(session, transfers)
+    rows = [
+        Transfer(
+            member_id=transfer.data.member_id,
+            moved_on=transfer.data.on,
+            event_id=transfer.id,
+            to_unit=transfer.data.to_unit,
+            revision=transfer.data.revision,
+        )
+        for transfer in transfers
+    ]
+    insert_ignore(session, Transfer, rows, "member_id")
+    recompute_members(session, causes)
+
+
+def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> None:
+    """Move training records from duplicate members to the surviving members.
+
+    The records are enrolments, completions, training offers and elected posts. All of a duplicate's
+    training obligations are cancelled, even those already met.
+    """
+    causes = {merge.data.member_id: merge for merge in merges}
+    targets = {merge.data.member_id: merge.data.into_id for merge in merges}
+    locked = {*targets, *targets.values()}
+    lock_members(session, locked)
+    store_merges(session, MergedMember, merges)
+    current_ids = resolve_merged_ids(session, targets)
+    lock_members(session, set(current_ids.values()) - locked)
+    store_records(session, current_ids, *RECORDS)
+    reassign_enrolments(session, current_ids)
+    for merged, current in current_ids.items():
+        values = {"member_id": current}
+        session.execute(update(Offer).where(Offer.member_id == merged).values(values))
+        session.execute(update(ElectedPost).where(ElectedPost.member_id == merged).values(values))
+    recompute_members(session, causes)
+    recompute_leader_education(session, {current_ids[merged]: causes[merged] for merged in causes})
+
+
+def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
+    """Undo mistaken merges, restoring each member's own obligations and records."""
+    causes = {each: void for void in voids for each in (void.data.member_id, void.data.into_id)}
+    lock_members(session, causes)
+    store_revisions(session, voids)
+    store_merges(session, MergedMember, voids)
+    for void in voids:
+        member_id, into_id = void.data.member_id, void.data.into_id
+        return_records(session, member_id, into_id)
+        own_posts = (ElectedPost.holder_id == member_id) & (ElectedPost.member_id == into_id)
+        session.execute(update(ElectedPost).where(own_posts).values(member_id=member_id))
+    recompute_members(session, causes)
+    recompute_leader_education(session, causes)

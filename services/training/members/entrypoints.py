@@ -1,0 +1,84 @@
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from infra.organisation.assignments import AssignmentData, EndedData, StartedData
+from infra.organisation.departures import LeftData
+from infra.organisation.merges import MergeData
+from infra.privacy.schemas import History, PersonExport, PersonRequest, Seats, SeatsRequest
+from infra.privacy.sections import read_sections
+from infra.rpc.internal import internal
+from infra.service import Service, subscribe
+from services.training.enrolments.calendars import delete_calendars
+from services.training.members import changes
+from services.training.members.changes import (
+    apply_leaves,
+    apply_merges,
+    apply_transfers,
+    follow_memberships,
+    void_merges,
+)
+from services.training.members.privacy import SECTIONS, find_seats, history_of
+from services.training.members.restorations import erase_restorations
+from services.training.members.seats import erase_participants
+from services.training.obligations.elected_posts import store_posts
+from services.training.obligations.offers import erase_offer_details
+from services.training.obligations.schemas import JoinedSourceData
+from services.training.obligations.use_cases import open_obligations, recompute_leader_education
+
+
+class MemberEntrypoints(Service):
+    @internal("person:export")
+    def internal_export_person(self, body: PersonRequest) -> PersonExport:
+        """Get everything that this service stores about a person."""
+        with self.database.read_only() as session:
+            return PersonExport(sections=read_sections(session, SECTIONS, body))
+
+    @internal("person:export")
+    def internal_get_history(self, body: PersonRequest) -> History:
+        """Get this service's part of a person's history."""
+        with self.database.read_only() as session:
+            return History(entries=history_of(session, body.ids))
+
+    @internal("person:export")
+    def internal_find_seats(self, body: SeatsRequest) -> Seats:
+        """Find the members whose names the organisers of a course session may read."""
+        with self.database.read_only() as session:
+            return find_seats(session, body)
+
+    @subscribe("membership.member_joined.v1")
+    def open_obligations(self, session: Session, events: list[Event[JoinedSourceData]]) -> None:
+        open_obligations(session, events)
+        follow_memberships(session, events)
+
+    @subscribe("membership.member_left.v1")
+    def cancel_obligations(self, session: Session, events: list[Event[LeftData]]) -> None:
+        apply_leaves(session, events)
+
+    @subscribe("membership.member_transferred.v1")
+    def move_obligations(
+        self, session: Session, events: list[Event[changes.TransferredData]]
+    ) -> None:
+        apply_transfers(session, events)
+
+    @subscribe("membership.member_merged.v1")
+    def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
+        apply_merges(session, events)
+
+    @subscribe("membership.merge_voided.v1")
+    def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
+        void_merges(session, events)
+
+    @subscribe("membership.assignment_started.v1", StartedData)
+    @subscribe("membership.assignment_ended.v1", EndedData)
+    @subscribe("membership.assignment_voided.v1")
+    def follow_posts(self, session: Session, events: list[Event[AssignmentData]]) -> None:
+        recompute_leader_education(session, store_posts(session, events))
+
+    @subscribe("membership.member_erased.v1")
+    def erase_members(self, session: Session, events: list[Event[changes.ErasedData]]) -> None:
+        """Erase the members' personal data, keeping only ids, dates and kinds of training."""
+        members = {event.data.member_id for event in events}
+        erase_participants(session, members)
+        erase_offer_details(session, members)
+        delete_calendars(session, members)
+        erase_restorations(session, members)

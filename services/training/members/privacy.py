@@ -1,0 +1,125 @@
+"""A person's export and history, and whose names the organisers of a session may read."""
+
+from collections.abc import Collection
+from datetime import timedelta
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.privacy.schemas import HistoryEntry, Seats, SeatsRequest
+from infra.privacy.sections import Section
+from services.training.courses.models import Course, CourseSession
+from services.training.enrolments.calendars import ParticipantCalendar
+from services.training.enrolments.models import Enrolment
+from services.training.obligations.elected_posts import ElectedPost
+from services.training.obligations.memberships import Leave, MemberDeparture, Transfer
+from services.training.obligations.models import Obligation
+from services.training.obligations.records import Completion, Offer
+
+SECTIONS = {
+    "obligations": Section(
+        select(
+            Obligation.opened_on,
+            Obligation.kind,
+            Obligation.unit,
+            Obligation.due_on,
+            Obligation.offered_on,
+            Obligation.completed_on,
+            Obligation.status,
+        ),
+        Obligation.member_id,
+    ),
+    "offers": Section(
+        select(Offer.offered_on, Offer.kind, Offer.via, Offer.withdrawn_at), Offer.member_id
+    ),
+    "enrolments": Section(
+        select(Enrolment.enrolled_at, Course.title, CourseSession.starts_on, Enrolment.state)
+        .join_from(Enrolment, CourseSession)
+        .join(Course, Course.id == CourseSession.course_id),
+        Enrolment.member_id,
+    ),
+    # Officers see grades only as averages of at least five.
+    "grades": Section(
+        select(CourseSession.starts_on, Course.title, Enrolment.grade)
+        .join_from(Enrolment, CourseSession)
+        .join(Course, Course.id == CourseSession.course_id)
+        .where(Enrolment.grade.is_not(None)),
+        Enrolment.member_id,
+        is_secret=True,
+    ),
+    "completions": Section(
+        select(
+            Completion.completed_on, Course.title, Completion.unit, Completion.voided_at
+        ).join_from(Completion, Course, Course.id == Completion.course_id),
+        Completion.member_id,
+    ),
+    "own_calendar": Section(select(ParticipantCalendar.made_at), ParticipantCalendar.member_id),
+    "posts": Section(
+        select(ElectedPost.started_on, ElectedPost.ended_on, ElectedPost.unit),
+        ElectedPost.member_id,
+        ElectedPost.holder_id,
+    ),
+    "transfers": Section(select(Transfer.moved_on, Transfer.to_unit), Transfer.member_id),
+    "leaves": Section(select(Leave.left_on), Leave.member_id),
+    "departures": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
+}
+
+
+def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
+    """Return the person's offers, enrolments and completions, which follow the member's unit."""
+    offers = select(Offer.offered_on, Offer.kind).where(
+        Offer.member_id.in_(ids), Offer.withdrawn_at.is_(None)
+    )
+    enrolments = (
+        select(Enrolment.enrolled_at, Enrolment.state, Enrolment.session_id, Course.title)
+        .join_from(Enrolment, CourseSession)
+        .join(Course, Course.id == CourseSession.course_id)
+        .where(Enrolment.member_id.in_(ids), Enrolment.state != "withdrawn")
+    )
+    completions = (
+        select(Completion.completed_on, Completion.session_id, Course.title)
+        .join_from(Completion, Course, Course.id == Completion.course_id)
+        .where(Completion.member_id.in_(ids), Completion.voided_at.is_(None))
+    )
+    return [
+        *(
+            HistoryEntry(on=on, kind="offered", word=kind)
+            for on, kind in session.execute(offers.order_by(Offer.id))
+        ),
+        *(
+            HistoryEntry(on=clock.day_of(at), kind=state, title=title, about_id=about_id)
+            for at, state, about_id, title in session.execute(enrolments.order_by(Enrolment.id))
+        ),
+        *(
+            HistoryEntry(on=on, kind="completed", title=title, about_id=about_id)
+            for on, about_id, title in session.execute(completions.order_by(Completion.id))
+        ),
+    ]
+
+
+NAMED_FOR = timedelta(days=90)
+"""Counted from the session's last day. In a course that is always open, from the enrolment."""
+
+
+def find_seats(session: Session, request: SeatsRequest) -> Seats:
+    held = session.get(CourseSession, request.session_id)
+    if held is None:
+        return Seats(unit=None, members=[])
+    query = select(Enrolment).where(
+        Enrolment.session_id == held.id,
+        Enrolment.member_id.in_(request.members),
+        Enrolment.state == "enrolled",
+    )
+    members = [
+        each.member_id
+        for each in session.scalars(query)
+        if each.member_id is not None and _is_recent(held, each)
+    ]
+    return Seats(unit=held.unit, members=members)
+
+
+def _is_recent(held: CourseSession, enrolment: Enrolment) -> bool:
+    last = enrolment.enrolled_at if held.always_open else held.ends_at
+    return clock.today() - (clock.day_of(last) if last else held.starts_on) <= NAMED_FOR

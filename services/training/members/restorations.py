@@ -1,0 +1,88 @@
+"""Tracks what changed when a member left or was merged, so that it can be undone."""
+
+from collections.abc import Collection
+from uuid import UUID
+
+from sqlalchemy import delete, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, insert_ignore
+from services.training.courses.models import CourseSession
+from services.training.enrolments.models import Enrolment
+from services.training.enrolments.use_cases import fill_free_places
+from services.training.members.seats import release_places
+from services.training.obligations.records import Completion, MovedRecord, Offer
+
+RECORDS = (Offer, Completion, Enrolment)
+
+
+class ReleasedPlace(Base):
+    """An enrolment that was withdrawn because the member left."""
+
+    __tablename__ = "released_place"
+
+    enrolment_id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID] = mapped_column(index=True)
+
+
+def release_and_store_places(session: Session, members: Collection[UUID]) -> None:
+    """Withdraw these members from course sessions that have not ended.
+
+    The withdrawn enrolments are recorded, so that `restore_places` can restore them.
+    """
+    held = select(Enrolment.id, Enrolment.member_id).where(
+        Enrolment.member_id.in_(members), Enrolment.state != "withdrawn"
+    )
+    before = session.execute(held).all()
+    release_places(session, members)
+    after = set(session.execute(held)) if before else set()
+    rows = [{"enrolment_id": each.id, "member_id": each.member_id} for each in {*before} - after]
+    insert_ignore(session, ReleasedPlace, rows, "enrolment_id")
+
+
+def restore_places(session: Session, members: Collection[UUID]) -> None:
+    """Restore the enrolments that were withdrawn when these members left.
+
+    The members must already be locked. If a course session is now full, the member goes to the
+    front of its waiting list.
+    """
+    released = select(ReleasedPlace.enrolment_id).where(ReleasedPlace.member_id.in_(members))
+    enrolments = session.scalars(select(Enrolment).where(Enrolment.id.in_(released))).all()
+    if not enrolments:
+        return
+    of_enrolments = CourseSession.id.in_({each.session_id for each in enrolments})
+    query = select(CourseSession).where(of_enrolments).order_by(CourseSession.id)
+    for course_session in session.scalars(query.with_for_update()).all():
+        if course_session.status == "planned" and not course_session.is_over:
+            restored = [
+                each
+                for each in enrolments
+                if (each.session_id, each.state) == (course_session.id, "withdrawn")
+            ]
+            for each in restored:
+                each.state = "waiting"
+            fill_free_places(session, course_session, restored)
+    delete_released_places(session, members)
+
+
+def delete_released_places(session: Session, members: Collection[UUID]) -> None:
+    session.execute(delete(ReleasedPlace).where(ReleasedPlace.member_id.in_(members)))
+
+
+def erase_restorations(session: Session, members: Collection[UUID]) -> None:
+    """Delete the notes for undoing, which would tie anonymised enrolments to the members again."""
+    delete_released_places(session, members)
+    session.execute(delete(MovedRecord).where(MovedRecord.member_id.in_(members)))
+
+
+def return_records(session: Session, member_id: UUID, into_id: UUID) -> None:
+    """Undo a merge by giving `member_id` their training records back.
+
+    `into_id` is the surviving member, who received the records in the merge.
+    """
+    of_member = MovedRecord.member_id == member_id
+    records = select(MovedRecord.record_id).where(of_member)
+    for model in RECORDS:
+        moved = update(model).where(model.id.in_(records), model.member_id == into_id)
+        session.execute(moved.values(member_id=member_id))
+    session.execute(delete(MovedRecord).where(of_member))

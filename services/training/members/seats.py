@@ -1,0 +1,96 @@
+"""Updates enrolments when members leave, are merged or are erased."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from uuid import UUID
+
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
+
+from services.training.courses.models import CourseSession
+from services.training.enrolments import queries, use_cases
+from services.training.enrolments.completions import reassign_completions
+from services.training.enrolments.models import STATES, Enrolment
+from services.training.obligations.memberships import former_members
+from services.training.obligations.records import has_completions
+
+
+def release_places(session: Session, members: Collection[UUID]) -> None:
+    """Withdraw these members from course sessions that have not ended.
+
+    The members must already be locked.
+    """
+    _withdraw(session, _lock_sessions(session, members), members)
+
+
+def erase_participants(session: Session, members: Collection[UUID]) -> None:
+    """Anonymise these members' enrolments.
+
+    The members are first withdrawn from course sessions that have not ended.
+    """
+    release_places(session, members)
+    enrolments = update(Enrolment).where(Enrolment.member_id.in_(members))
+    session.execute(enrolments.values(member_id=None))
+
+
+def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
+    """Move enrolments and completions from duplicate members to the surviving members.
+
+    If a duplicate and the surviving member have enrolments in the same course session, only one
+    enrolment is kept. The state decides which: "enrolled" is preferred, then "waiting", then
+    "withdrawn". If the states are equal, the earlier enrolment is kept.
+    """
+    members = {*current_ids, *current_ids.values()}
+    course_sessions = _lock_sessions(session, members)
+    by_person: defaultdict[tuple[UUID, UUID], list[Enrolment]] = defaultdict(list)
+    for enrolment in queries.enrolments_of_members(session, course_sessions, members):
+        if enrolment.member_id is not None:
+            current_id = current_ids.get(enrolment.member_id, enrolment.member_id)
+            by_person[enrolment.session_id, current_id].append(enrolment)
+    freed = set()
+    for (session_id, _), enrolments in by_person.items():
+        enrolments.sort(key=lambda each: (STATES.index(each.state), each.number))
+        for duplicate in enrolments[1:]:
+            duplicate.member_id, duplicate.state = None, "withdrawn"
+            freed.add(session_id)
+    # Flush the cleared duplicates first, because a member can have only one enrolment per session.
+    session.flush()
+    for (_, current_id), enrolments in by_person.items():
+        enrolments[0].member_id = current_id
+    for course_session in course_sessions:
+        if course_session.id in freed and course_session.status == "planned":
+            use_cases.fill_free_places(session, course_session)
+    reassign_completions(session, current_ids)
+    _withdraw(session, course_sessions, former_members(session, set(current_ids.values())))
+
+
+def _withdraw(
+    session: Session, course_sessions: Iterable[CourseSession], members: Collection[UUID]
+) -> None:
+    """Withdraw members from course sessions that have not ended.
+
+    A member who already completed the course in that session stays enrolled.
+    """
+    open_sessions = {
+        each.id: each for each in course_sessions if not each.is_over and each.status == "planned"
+    }
+    freed = set()
+    for enrolment in queries.enrolments_of_members(session, open_sessions.values(), members):
+        has_completed = has_completions(session, enrolment.session_id, enrolment.member_id)
+        if enrolment.state != "withdrawn" and not has_completed:
+            enrolment.state = "withdrawn"
+            freed.add(enrolment.session_id)
+    for session_id in sorted(freed):
+        use_cases.fill_free_places(session, open_sessions[session_id])
+
+
+def _lock_sessions(session: Session, members: Collection[UUID]) -> Sequence[CourseSession]:
+    """Lock the course sessions in which these members were ever enrolled, in id order."""
+    enrolled = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
+    query = (
+        select(CourseSession)
+        .where(CourseSession.id.in_(enrolled))
+        .order_by(CourseSession.id)
+        .execution_options(populate_existing=True)
+    )
+    return session.scalars(query.with_for_update()).all()

@@ -1,0 +1,94 @@
+"""The elected posts that members hold."""
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base
+from infra.database.queries import rows_by_id
+from infra.events.event import Event
+from infra.organisation.assignments import AssignmentData, AssignmentTerm
+from services.training.obligations.memberships import lock_members, resolve_merged_ids
+
+ELECTED_ROLE = "elected_post"
+
+
+class ElectedPost(AssignmentTerm, Base):
+    """A member's term in an elected post.
+
+    `holder_id` is the member id given in the assignment event. `member_id` is the same id, unless
+    that member was merged into another. In that case it is the surviving member's id.
+    """
+
+    __tablename__ = "post_seen"
+
+    assignment_id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID]
+    unit: Mapped[str] = mapped_column(String(64))
+    holder_id: Mapped[UUID | None]
+
+
+@dataclass(frozen=True, slots=True)
+class ElectedOffice:
+    """A summary of all elected posts that one member holds or has held.
+
+    `since` is the start date of the member's first post. `current` is true if the member still
+    holds a post. `unit` is the unit of the oldest post still held. If all posts have ended, it is
+    the unit of the most recent post.
+    """
+
+    since: date
+    unit: str
+    current: bool
+
+
+def store_posts(
+    session: Session, events: Iterable[Event[AssignmentData]]
+) -> dict[UUID, Event[AssignmentData]]:
+    """Store the elected posts from these assignment events.
+
+    Returns a map from member id to that member's last event about an elected post. If a member was
+    merged into another, the surviving member gets the posts.
+    """
+    elected = [event for event in events if event.data.role == ELECTED_ROLE]
+    members = {event.data.member_id for event in elected}
+    lock_members(session, members)
+    current_ids = resolve_merged_ids(session, members)
+    lock_members(session, set(current_ids.values()) - members)
+    posts = rows_by_id(session, ElectedPost, {event.data.assignment_id for event in elected})
+    for event in elected:
+        post_id, member_id = event.data.assignment_id, event.data.member_id
+        if post_id not in posts:
+            posts[post_id] = ElectedPost(
+                assignment_id=post_id,
+                member_id=current_ids[member_id],
+                unit=event.data.unit,
+                revision=0,
+            )
+            session.add(posts[post_id])
+        if posts[post_id].apply(event):
+            posts[post_id].holder_id = member_id
+            posts[post_id].member_id = current_ids[member_id]
+    session.flush()
+    return {current_ids[event.data.member_id]: event for event in elected}
+
+
+def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, ElectedOffice]:
+    """Return a summary of elected posts for each member who holds or has held one."""
+    query = (
+        select(ElectedPost)
+        .where(ElectedPost.member_id.in_(members))
+        .order_by(ElectedPost.started_on, ElectedPost.assignment_id)
+        .execution_options(populate_existing=True)
+    )
+    offices: dict[UUID, ElectedOffice] = {}
+    for post in session.scalars(query):
+        office = offices.get(post.member_id)
+        if post.started_on is not None and (office is None or not office.current):
+            since = office.since if office else post.started_on
+            offices[post.member_id] = ElectedOffice(since, post.unit, current=post.ended_on is None)
+    return offices

@@ -1,0 +1,160 @@
+import sys
+from dataclasses import dataclass
+from functools import partial
+from typing import Annotated, Any
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.idempotent_create import Outcome
+from infra.database.paging import Page
+from infra.events.event import Event
+from infra.http import Created, Raw, batch, exports, route
+from infra.http.batch import Batch, BatchItems, LoadedItems
+from infra.service import Service, subscribe
+from infra.service.job import job
+from infra.validation.batch_results import BatchResponse
+from services.training.obligations import offers, overdue, queries, schemas, use_cases
+from services.training.obligations.mailed_offers import MailedOfferData, store_mailed_offers
+from services.training.obligations.models import Obligation
+from services.training.obligations.records import Offer
+
+OPENING_BATCH_SIZE = 500
+"""Obligations per transaction. Short transactions reduce the wait for other requests."""
+
+
+OVERDUE_BATCH_SIZE = 1000
+"""Obligations per transaction. A batch takes about 30 ms of PostgreSQL CPU time."""
+
+SQLITE_OVERDUE_BATCH_SIZE = 500
+
+
+@dataclass(frozen=True, kw_only=True)
+class OffersBatch(Batch):
+    """Up to 1,000 offers. Each item is validated separately."""
+
+    items: Annotated[list[Any], BatchItems(offers.OfferRequest)]
+
+
+class ObligationEntrypoints(Service):
+    @route("GET", "/obligations", "training:read")
+    def list_obligations(self, query: schemas.ObligationsQuery) -> Page[schemas.ObligationResponse]:
+        """List the obligations of a unit and its descendants, earliest deadline first."""
+        with self.read_only_in(query.unit) as (session, tree):
+            page = queries.list_obligations(session, tree, query)
+            return Page(queries.describe_obligations(session, page.items), page.next)
+
+    @route("GET", "/obligations.csv", "training:read")
+    def export_obligations(self, query: schemas.ObligationsExportQuery) -> Raw:
+        """Export the obligations of a unit and its descendants as CSV."""
+        read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
+        return exports.as_csv(queries.EXPORT_COLUMNS, read)
+
+    @route("GET", "/obligations.xlsx", "training:read")
+    def export_obligation_workbook(self, query: schemas.ObligationsExportQuery) -> Raw:
+        """Export the obligations of a unit and its descendants as an Excel file."""
+        read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
+        return exports.as_workbook(queries.EXPORT_COLUMNS, read)
+
+    @route("GET", "/obligations/summary", "training:read")
+    def get_obligation_summary(self, query: schemas.SummaryQuery) -> schemas.SummaryResponse:
+        """Count the obligations of a unit and its descendants by status."""
+        with self.read_only_in(query.unit) as (session, tree):
+            return queries.summarise(session, tree, query, clock.today())
+
+    @route("GET", "/obligations/summaries", "training:read")
+    def list_obligation_summaries(
+        self, query: schemas.SummaryQuery
+    ) -> Page[schemas.SummaryResponse]:
+        """Count obligations by status for each direct child unit, and for the unit itself."""
+        with self.read_only_in(query.unit) as (session, tree):
+            return Page(queries.summarise_parts(session, tree, query, clock.today()), None)
+
+    @route("POST", "/obligations/open", "training:write")
+    def open_introductions(self, body: schemas.OpeningRequest) -> schemas.OpeningResponse:
+        """Require a digital introduction for members who joined before a given day.
+
+        This creates training obligations that are due in one month. Each batch is committed
+        separately, so repeating an interrupted request resumes the work.
+        """
+        opened, limit = 0, body.most or sys.maxsize
+        while True:
+            size = min(OPENING_BATCH_SIZE, limit - opened)
+            with self.transaction_in(body.unit) as (session, tree):
+                batch = use_cases.open_introductions(session, tree, body, size)
+            opened += batch.changed
+            if batch.selected < size or opened == limit:
+                return schemas.OpeningResponse(opened=opened)
+
+    @route("POST", "/offers", "training:offer", response=offers.OfferResponse)
+    def record_offer(self, body: offers.OfferRequest) -> Created[Offer]:
+        """Record a conversation in which a member was offered a course session.
+
+        The first offer of each kind of training fulfils the matching obligation.
+        """
+        with self.database.transaction() as session:
+            reaches = partial(self.caller.reaches, self.units.tree(session))
+            return Created(*offers.record_offer(session, reaches, body))
+
+    @route("POST", "/offers/batch", "training:write")
+    def record_offers(self, body: OffersBatch) -> BatchResponse:
+        """Record up to 1,000 training offers, and return a result for each."""
+        return batch.store_items(offers.OfferRequest, body.items, self._store_offers)
+
+    @route(
+        "POST", "/offers/<uuid:offer_id>/withdraw", "training:offer", response=offers.OfferResponse
+    )
+    def withdraw_offer(self, offer_id: UUID, body: offers.WithdrawalRequest) -> Offer:
+        """Withdraw a training offer.
+
+        The training obligation reopens, unless another offer or a completed course fulfils it.
+        """
+        with self.database.transaction() as session:
+            reaches = partial(self.caller.reaches, self.units.tree(session))
+            offer, _ = offers.withdraw_offer(session, reaches, offer_id)
+        return offer
+
+    @route(
+        "POST",
+        "/members/<uuid:member_id>/offers/withdraw",
+        "training:offer",
+        response=offers.KindWithdrawalResponse,
+    )
+    def withdraw_member_offers(
+        self, member_id: UUID, body: offers.KindWithdrawalRequest
+    ) -> Obligation:
+        """Withdraw every offer that fulfils a member's latest obligation of one kind."""
+        with self.database.transaction() as session:
+            reaches = partial(self.caller.reaches, self.units.tree(session))
+            return offers.withdraw_offers(session, reaches, member_id, body.kind)
+
+    @subscribe("mail.course_offered.v1")
+    def record_mailed_offers(self, session: Session, events: list[Event[MailedOfferData]]) -> None:
+        store_mailed_offers(session, events)
+
+    @subscribe("mail.course_offer_bounced.v1")
+    def withdraw_bounced_offers(
+        self, session: Session, events: list[Event[MailedOfferData]]
+    ) -> None:
+        store_mailed_offers(session, events, bounced=True)
+
+    @job(60)
+    def mark_overdue(self) -> bool:
+        size = self._batch_size()
+        with self.database.transaction() as session:
+            return overdue.mark_overdue(session, clock.today(), size) == size
+
+    @job(60)
+    def announce_deadlines(self) -> bool:
+        size = self._batch_size()
+        with self.database.transaction() as session:
+            return overdue.announce_deadlines(session, clock.today(), size) == size
+
+    def _batch_size(self) -> int:
+        return SQLITE_OVERDUE_BATCH_SIZE if self.database.is_sqlite else OVERDUE_BATCH_SIZE
+
+    def _store_offers(self, part: LoadedItems[offers.OfferRequest]) -> list[Outcome[Offer]]:
+        with self.database.transaction() as session:
+            reaches = partial(self.caller.reaches, self.units.tree(session))
+            return offers.record_offers(session, reaches, part.good)

@@ -1,0 +1,75 @@
+"""Counts the invitations that mail has sent as training offers."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import insert_ignore
+from infra.events.event import Event
+from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
+from services.training.obligations.memberships import lock_members, resolve_merged_ids
+from services.training.obligations.records import Offer, store_records
+from services.training.obligations.use_cases import recompute_members
+
+
+@dataclass(frozen=True, kw_only=True)
+class MailedOfferData:
+    offer_id: UUID
+    member_id: UUID
+    session_id: UUID
+    offered_on: date
+
+
+def store_mailed_offers(
+    session: Session, events: Sequence[Event[MailedOfferData]], *, bounced: bool = False
+) -> None:
+    """Store the offers, as withdrawn if their messages bounced.
+
+    An offer is stored even if the member is not owed it, because the join may arrive later. It
+    has no effect unless its day is within a membership or post for which the training is owed.
+    """
+    kinds = _owed_kinds(session, {event.data.session_id for event in events})
+    events = [event for event in events if event.data.session_id in kinds]
+    if not events:
+        return
+    members = {event.data.member_id for event in events}
+    lock_members(session, members)
+    current_ids = resolve_merged_ids(session, members)
+    lock_members(session, set(current_ids.values()) - members)
+    insert_ignore(session, Offer, [_offer(event.data, kinds) for event in events])
+    if bounced:
+        ids = {event.data.offer_id for event in events}
+        standing = update(Offer).where(Offer.id.in_(ids), Offer.withdrawn_at.is_(None))
+        session.execute(standing.values(withdrawn_at=clock.now()))
+    if merged := {old: new for old, new in current_ids.items() if old != new}:
+        store_records(session, merged, Offer)
+        for old, new in merged.items():
+            session.execute(update(Offer).where(Offer.member_id == old).values(member_id=new))
+    recompute_members(session, {current_ids[event.data.member_id]: event for event in events})
+
+
+def _owed_kinds(session: Session, session_ids: Collection[UUID]) -> dict[UUID, str]:
+    """Map each course session to its kind, if that is a kind that members can be owed."""
+    query = (
+        select(CourseSession.id, Course.kind)
+        .join(Course, Course.id == CourseSession.course_id)
+        .where(CourseSession.id.in_(session_ids), Course.kind.in_(OBLIGATION_KINDS))
+    )
+    return dict(session.execute(query).all())
+
+
+def _offer(data: MailedOfferData, kinds: dict[UUID, str]) -> Offer:
+    return Offer(
+        id=data.offer_id,
+        member_id=data.member_id,
+        session_id=data.session_id,
+        kind=kinds[data.session_id],
+        offered_on=data.offered_on,
+        via="mail",
+        recorded_at=clock.now(),
+    )

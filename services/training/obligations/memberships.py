@@ -1,0 +1,163 @@
+"""Member data from membership events, stored because events may arrive out of order.
+
+An event with a higher revision supersedes the member's data from earlier revisions.
+Lock members before locking course sessions or obligations.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, String, exists, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, upsert_all
+from infra.events.event import Event
+from infra.organisation.departures import Departure, MemberData, departed
+from infra.organisation.merges import Merge, MergeData, follow_merges
+
+
+class KnownMember(Base):
+    """One row per member, used as a lock when changing their training obligations.
+
+    `revision` is the highest revision among the member's events.
+    """
+
+    __tablename__ = "trainee"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    revision: Mapped[int] = mapped_column(server_default="0")
+
+
+class MemberDeparture(Departure, Base):
+    __tablename__ = "trainee_departure"
+
+
+class Leave(Base):
+    __tablename__ = "leave_seen"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    left_on: Mapped[date] = mapped_column(primary_key=True)
+    revision: Mapped[int] = mapped_column(server_default="0")
+
+
+class MergedMember(Merge, Base):
+    """A member who was merged into another."""
+
+    __tablename__ = "double_seen"
+
+
+class Transfer(Base):
+    """A member's transfer to another unit.
+
+    Transfers on the same day are ordered by `event_id`, because event ids increase over time.
+    """
+
+    __tablename__ = "move_seen"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    moved_on: Mapped[date] = mapped_column(primary_key=True)
+    event_id: Mapped[UUID] = mapped_column(primary_key=True)
+    to_unit: Mapped[str] = mapped_column(String(64))
+    revision: Mapped[int] = mapped_column(server_default="0")
+
+
+def revisions_of(session: Session, members: Collection[UUID]) -> dict[UUID, int]:
+    query = select(KnownMember.member_id, KnownMember.revision)
+    return dict(session.execute(query.where(KnownMember.member_id.in_(members))).all())
+
+
+def is_void(model: Any) -> ColumnElement[bool]:
+    """Return an SQL condition that matches outdated rows.
+
+    A row is outdated if its `revision` is lower than the member's latest revision.
+    """
+    return exists().where(
+        KnownMember.member_id == model.member_id, KnownMember.revision > model.revision
+    )
+
+
+def former_members(session: Session, members: Collection[UUID]) -> set[UUID]:
+    return departed(session, MemberDeparture, members)
+
+
+def leave_days(session: Session, members: Collection[UUID]) -> defaultdict[UUID, list[date]]:
+    days: defaultdict[UUID, list[date]] = defaultdict(list)
+    query = select(Leave).where(Leave.member_id.in_(members), ~is_void(Leave))
+    for leave in session.scalars(query):
+        days[leave.member_id].append(leave.left_on)
+    return days
+
+
+def transfers_of(session: Session, members: Collection[UUID]) -> defaultdict[UUID, list[Transfer]]:
+    """The transfers of each member, oldest first."""
+    query = (
+        select(Transfer)
+        .where(Transfer.member_id.in_(members), ~is_void(Transfer))
+        .order_by(Transfer.moved_on, Transfer.event_id)
+    )
+    transfers: defaultdict[UUID, list[Transfer]] = defaultdict(list)
+    for transfer in session.scalars(query):
+        transfers[transfer.member_id].append(transfer)
+    return transfers
+
+
+def merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID | None]:
+    """Map each merged member to the member they were merged into.
+
+    Members who are not merged are left out.
+    """
+    is_merged = MergedMember.into_id.is_distinct_from(MergedMember.member_id)
+    query = select(MergedMember).where(MergedMember.member_id.in_(members), is_merged)
+    return {merged.member_id: merged.into_id for merged in session.scalars(query)}
+
+
+def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
+    """Map each member id to the id of the surviving member after all merges.
+
+    An unmerged member maps to their own id. A cycle of merges does not cause an endless loop.
+    """
+    ends = follow_merges(session, MergedMember, members)
+    return {member_id: end.last_id for member_id, end in ends.items()}
+
+
+def lock_members(session: Session, members: Collection[UUID]) -> None:
+    """Lock these members until the commit, creating rows for unknown members.
+
+    Without the lock, two replicas could handle events about the same member concurrently and miss
+    each other's changes.
+    """
+    rows = [{"member_id": member_id} for member_id in members]
+    upsert_all(session, KnownMember, rows, "member_id")
+
+
+def store_revisions(session: Session, events: Iterable[Event[MemberData | MergeData]]) -> None:
+    """Store the highest event revision seen for each member.
+
+    Data from lower revisions is then ignored. The members must already be locked.
+    """
+    for event in events:
+        revision = event.data.revision
+        if revision:
+            known = KnownMember.member_id == event.data.member_id
+            raised = update(KnownMember).where(known, KnownMember.revision < revision)
+            session.execute(raised.values(revision=revision))
+
+
+def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
+    """Lock these members until the commit, and return their ids after any merges.
+
+    Members unknown to the training service are not locked.
+    """
+    current_ids = resolve_merged_ids(session, members)
+    query = (
+        select(KnownMember.member_id)
+        .where(KnownMember.member_id.in_({*current_ids, *current_ids.values()}))
+        .order_by(KnownMember.member_id)
+    )
+    session.execute(query.with_for_update())
+    # Resolve again, because another transaction may have merged members while this one waited for
+    # the locks.
+    return resolve_merged_ids(session, members)

@@ -1,0 +1,285 @@
+"""Records and withdraws training offers.
+
+The first offer of each kind of training fulfils the member's matching obligation.
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime, timedelta
+from functools import partial
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.chunks import in_chunks
+from infra.database import insert_ignore
+from infra.database.idempotent_create import Outcome, create_all
+from infra.database.queries import get_row, rows_by_id
+from infra.errors import Conflict, Forbidden, NotFound, invalid
+from infra.ids import new_id
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.fields import NewId, Text, Word
+from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
+from services.training.obligations.deadlines import LEADERS
+from services.training.obligations.memberships import lock_known_members
+from services.training.obligations.models import (
+    LOCK_ORDER,
+    OPEN_STATUSES,
+    MemberState,
+    Obligation,
+    member_states,
+)
+from services.training.obligations.queries import Reaches, check_reach
+from services.training.obligations.records import Offer
+from services.training.obligations.use_cases import (
+    lock_obligations,
+    recompute_obligations,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OfferRequest:
+    """A conversation in which a member was offered a course session. `via` says how it was held.
+
+    For a course that is always open, `session_id` is the id of the course.
+    """
+
+    id: NewId = field(default_factory=new_id)
+    member_id: UUID
+    session_id: UUID
+    offered_on: date
+    via: Annotated[str | None, Text(high=64)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OfferResponse(OfferRequest):
+    """An offer. `kind` is that of the course. `obligation_id` is null if Samtal mailed it."""
+
+    kind: Annotated[str, Word(*OBLIGATION_KINDS)]
+    obligation_id: UUID | None
+    withdrawn_at: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class WithdrawalRequest:
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class KindWithdrawalRequest:
+    kind: Annotated[str, Word(*OBLIGATION_KINDS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class KindWithdrawalResponse(KindWithdrawalRequest):
+    """`offered_on` is null, unless a completed course still fulfils the obligation."""
+
+    offered_on: date | None
+
+
+OFFERS_PER_PART = 100
+
+OfferedSessions = dict[UUID, tuple[CourseSession, str]]
+"""Sessions by id, each with the kind of its course."""
+
+
+def record_offer(session: Session, reaches: Reaches, request: OfferRequest) -> tuple[Offer, bool]:
+    return record_offers(session, reaches, [request])[0].result()
+
+
+def record_offers(
+    session: Session, reaches: Reaches, requests: Sequence[OfferRequest]
+) -> list[Outcome[Offer]]:
+    """Record several training offers, and return their outcomes in request order.
+
+    An invalid request does not affect the others. An offer to a merged duplicate is recorded for
+    the surviving member.
+    """
+    current_ids = lock_known_members(session, {each.member_id for each in requests})
+    members = set(current_ids.values())
+    obligations, states = lock_obligations(session, members), member_states(session, members)
+    offered = _sessions_with_kinds(session, {each.session_id for each in requests})
+    chosen: dict[UUID, Obligation] = {}
+
+    def check(request: OfferRequest) -> None:
+        owed, state = obligations[request.member_id], states[request.member_id]
+        kind = _check_session(request, offered, reaches)
+        chosen.setdefault(request.id, _choose_obligation(request, kind, owed, state, reaches))
+
+    def insert(requests: list[OfferRequest]) -> dict[UUID, Offer]:
+        offers = [_new_offer(chosen[request.id], request) for request in requests]
+        return _insert(session, offers, chosen.values())
+
+    def is_replay(offer: Offer, request: OfferRequest) -> bool:
+        owed = _obligations_of_offer(offer, obligations[request.member_id])
+        return offer.created_by(request) and any(reaches(each.unit) for each in owed)
+
+    return create_all(
+        [replace(each, member_id=current_ids[each.member_id]) for each in requests],
+        check=check,
+        insert=insert,
+        stored=partial(rows_by_id, session, Offer),
+        is_replay=is_replay,
+    )
+
+
+def offer_seats(
+    session: Session, members: Collection[UUID], course_session: CourseSession
+) -> Collection[Offer]:
+    """Record and return an offer for each of these seated members who is owed such a course."""
+    kind = get_row(session, Course, course_session.course_id).kind
+    owed = (
+        select(Obligation)
+        .where(Obligation.member_id.in_(members), Obligation.kind == kind)
+        .where(Obligation.status.in_(OPEN_STATUSES))
+        .order_by(*LOCK_ORDER)
+    )
+    obligations = session.scalars(owed.with_for_update()).all()
+    seat = partial(
+        OfferRequest, session_id=course_session.id, offered_on=clock.today(), via="enrolment"
+    )
+    stored: list[Offer] = []
+    for part in in_chunks(obligations, OFFERS_PER_PART):
+        offers = [_new_offer(each, seat(member_id=each.member_id)) for each in part]
+        stored += _insert(session, offers, part).values()
+    return stored
+
+
+def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[Offer, bool]:
+    """Withdraw a training offer.
+
+    Returns (offer, True), or (offer, False) if the offer was already withdrawn.
+    """
+    offer = get_row(session, Offer, offer_id)
+    member_id = lock_known_members(session, [offer.member_id])[offer.member_id]
+    obligations = _obligations_of_offer(offer, lock_obligations(session, [member_id])[member_id])
+    check_reach(reaches, obligations)
+    # Another request may have withdrawn the offer while this one waited for the lock.
+    session.refresh(offer)
+    if offer.withdrawn_at is not None:
+        return offer, False
+    offer.withdrawn_at = clock.now()
+    session.flush()
+    recompute_obligations(session, obligations)
+    return offer, True
+
+
+def withdraw_offers(session: Session, reaches: Reaches, member_id: UUID, kind: str) -> Obligation:
+    """Withdraw the offers for the member's latest obligation of a kind, and return it."""
+    member_id = lock_known_members(session, [member_id])[member_id]
+    obligations = lock_obligations(session, [member_id])[member_id]
+    if obligations:
+        # Otherwise the error would tell another unit whether the member holds an elected post.
+        check_reach(reaches, obligations)
+    owed = [each for each in obligations if each.kind == kind]
+    if not owed:
+        raise NotFound("This kind of training is not owed to the member.")
+    latest = owed[-1]
+    check_reach(reaches, [latest])
+    query = select(Offer).where(
+        Offer.member_id == member_id, Offer.kind == kind, Offer.withdrawn_at.is_(None)
+    )
+    for offer in session.scalars(query).all():
+        if latest in _obligations_of_offer(offer, owed):
+            offer.withdrawn_at = clock.now()
+    session.flush()
+    recompute_obligations(session, owed)
+    return latest
+
+
+def erase_offer_details(session: Session, members: Collection[UUID]) -> None:
+    has_details = Offer.member_id.in_(members) & Offer.via.is_not(None)
+    session.execute(update(Offer).where(has_details).values(via=None))
+
+
+def _sessions_with_kinds(session: Session, ids: Collection[UUID]) -> OfferedSessions:
+    query = select(CourseSession, Course.kind).join(Course, Course.id == CourseSession.course_id)
+    rows = session.execute(query.where(CourseSession.id.in_(ids)))
+    return {course_session.id: (course_session, kind) for course_session, kind in rows}
+
+
+def _check_session(request: OfferRequest, offered: OfferedSessions, reaches: Reaches) -> str:
+    """Check that the member could take the session on the day of the offer. Returns its kind."""
+    check_not_future("offered_on", request.offered_on)
+    if request.session_id not in offered:
+        raise invalid("session_id", "There is no such session. Use one from /upcoming-sessions.")
+    course_session, kind = offered[request.session_id]
+    if not (course_session.open or reaches(course_session.unit)):
+        raise Forbidden("The session is only for another unit. Offer one that is open.")
+    if course_session.status == "cancelled":
+        raise invalid("session_id", "The session was cancelled. Offer another one.")
+    if not course_session.always_open and course_session.starts_on < request.offered_on:
+        raise invalid("session_id", "The session began before the offer. Offer a later one.")
+    return kind
+
+
+def _choose_obligation(
+    request: OfferRequest,
+    kind: str,
+    obligations: Sequence[Obligation],
+    state: MemberState,
+    reaches: Reaches,
+) -> Obligation:
+    """Return the member's obligation that the training offer applies to.
+
+    Only obligations in units that the caller's token covers are considered.
+    """
+    if not obligations:
+        raise invalid("member_id", "No training is owed to this member. Check the id.")
+    check_reach(reaches, obligations)
+    reachable = [each for each in obligations if reaches(each.unit)]
+    of_kind = [each for each in reachable if each.kind == kind]
+    if not of_kind:
+        raise invalid(
+            "session_id",
+            "This kind of training is not owed to the member. `GET /obligations` lists what is.",
+        )
+    opened_on = of_kind[0].opened_on
+    check_not_before("offered_on", request.offered_on, opened_on, "the training became owed")
+    current = [
+        each
+        for each in of_kind
+        if each.opened_on <= request.offered_on and not each.has_ended(state)
+    ]
+    if not current:
+        if kind == LEADERS:
+            raise Conflict("The member no longer holds an elected post.")
+        raise Conflict("The member has left.")
+    return current[-1]
+
+
+def _obligations_of_offer(offer: Offer, obligations: Sequence[Obligation]) -> list[Obligation]:
+    """Return the obligations that this training offer could have fulfilled.
+
+    Normally this is only the obligation that the offer refers to. After a member merge, that
+    obligation may not be in the list. All obligations for the same kind of training are then
+    returned. A mailed offer refers to none, and counts for those that were open by its day.
+    """
+    of_kind = [each for each in obligations if each.kind == offer.kind]
+    if offer.obligation_id is None:
+        return [each for each in of_kind if each.opened_on <= offer.offered_on]
+    return [each for each in of_kind if each.id == offer.obligation_id] or of_kind
+
+
+def _new_offer(obligation: Obligation, request: OfferRequest) -> Offer:
+    return Offer(**vars(request), obligation_id=obligation.id, kind=obligation.kind)
+
+
+def _insert(
+    session: Session, offers: Sequence[Offer], obligations: Collection[Obligation]
+) -> dict[UUID, Offer]:
+    """Insert and return the new training offers, and recompute the obligations.
+
+    Offers whose ids already exist are skipped.
+    """
+    now = clock.now()
+    for index, offer in enumerate(offers):
+        # Give each offer a distinct timestamp to preserve the batch order. The earliest offer is
+        # the one that fulfils the obligation.
+        offer.recorded_at = now + index * timedelta.resolution
+    new = insert_ignore(session, Offer, offers)
+    recompute_obligations(session, obligations)
+    return {offer.id: offer for offer in offers if offer.id in new}

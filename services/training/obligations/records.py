@@ -1,0 +1,136 @@
+"""Members' training records: training offers received and courses completed."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping
+from datetime import date, datetime
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, Instant, insert_ignore
+from infra.database.idempotent_create import Replayable
+from services.training.courses.models import Course
+
+REQUEST_FIELDS = ("member_id", "session_id", "offered_on", "via")
+
+
+class Offer(Replayable):
+    """A record that a member was offered a course session.
+
+    `via` says how the offer was made. A mailed offer has no `obligation_id`, because its event can
+    arrive before the member's join.
+    """
+
+    __tablename__ = "offer"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    obligation_id: Mapped[UUID | None]
+    member_id: Mapped[UUID]
+    session_id: Mapped[UUID]
+    kind: Mapped[str] = mapped_column(String(40))
+    offered_on: Mapped[date]
+    via: Mapped[str | None] = mapped_column(String(64))
+    recorded_at: Mapped[datetime] = mapped_column(Instant)
+    withdrawn_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    def created_by(self, request: object) -> bool:
+        """Whether `request` has the values that the offer was created with."""
+        return all(getattr(self, name) == getattr(request, name) for name in REQUEST_FIELDS)
+
+
+class Completion(Replayable):
+    """A record that a member completed a course.
+
+    A member has at most one completion per course and year. A mistaken completion is voided and no
+    longer counts. `unit` is the unit that it counts for.
+    """
+
+    __tablename__ = "completion"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID]
+    course_id: Mapped[UUID]
+    session_id: Mapped[UUID]
+    unit: Mapped[str] = mapped_column(String(64))
+    completed_on: Mapped[date]
+    voided_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+class MovedRecord(Base):
+    """A training offer, completion or enrolment that a merge moved away from a member."""
+
+    __tablename__ = "moved_record"
+
+    record_id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID] = mapped_column(primary_key=True, index=True)
+
+
+def offer_days(
+    session: Session, members: Collection[UUID], *, mailed: bool = False
+) -> defaultdict[UUID, defaultdict[str, list[date]]]:
+    """Return the dates of each member's mailed offers, or of the others, by kind of training.
+
+    Dates are in the order the offers were recorded. Withdrawn offers are left out.
+    """
+    query = (
+        select(Offer.member_id, Offer.kind, Offer.offered_on)
+        .where(Offer.member_id.in_(members), Offer.withdrawn_at.is_(None))
+        .where(Offer.obligation_id.is_(None) if mailed else Offer.obligation_id.is_not(None))
+        .order_by(Offer.recorded_at, Offer.id)
+    )
+    days: defaultdict[UUID, defaultdict[str, list[date]]] = defaultdict(lambda: defaultdict(list))
+    for member_id, kind, day in session.execute(query):
+        days[member_id][kind].append(day)
+    return days
+
+
+def completed_courses(session: Session, members: Collection[UUID]) -> defaultdict[UUID, set[UUID]]:
+    """Return the ids of the courses that each member completed."""
+    courses: defaultdict[UUID, set[UUID]] = defaultdict(set)
+    for completion in session.scalars(select(Completion).where(*_count_for(members))):
+        courses[completion.member_id].add(completion.course_id)
+    return courses
+
+
+def completion_days(
+    session: Session, members: Collection[UUID]
+) -> defaultdict[UUID, defaultdict[str, list[date]]]:
+    """Return each member's course completion dates by kind of course, oldest first."""
+    query = (
+        select(Completion.member_id, Course.kind, Completion.completed_on)
+        .join(Course, Course.id == Completion.course_id)
+        .where(*_count_for(members))
+        .order_by(Completion.completed_on)
+    )
+    days: defaultdict[UUID, defaultdict[str, list[date]]] = defaultdict(lambda: defaultdict(list))
+    for member_id, kind, day in session.execute(query):
+        days[member_id][kind].append(day)
+    return days
+
+
+def has_completions(session: Session, session_id: UUID, member_id: UUID | None = None) -> bool:
+    """Return whether the course session has any completions.
+
+    If `member_id` is given, only that member's completions count.
+    """
+    query = select(Completion.id).where(
+        Completion.session_id == session_id, Completion.voided_at.is_(None)
+    )
+    if member_id is not None:
+        query = query.where(Completion.member_id == member_id)
+    return session.scalars(query.limit(1)).first() is not None
+
+
+def _count_for(members: Collection[UUID]) -> tuple[ColumnElement[bool], ...]:
+    return Completion.member_id.in_(members), Completion.voided_at.is_(None)
+
+
+def store_records(session: Session, current_ids: Mapping[UUID, UUID], *models: Any) -> None:
+    """Save who owns each row of these tables before a merge."""
+    for model in models:
+        query = select(model.id.label("record_id"), model.member_id)
+        merged = [member for member, current in current_ids.items() if member != current]
+        rows = [row._asdict() for row in session.execute(query.where(model.member_id.in_(merged)))]
+        insert_ignore(session, MovedRecord, rows, "record_id")

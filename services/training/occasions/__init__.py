@@ -1,1 +1,0 @@
-"""What mail asks about course sessions."""

@@ -1,1 +1,0 @@
-"""Training offers. Offering a course to a member fulfils a training obligation."""

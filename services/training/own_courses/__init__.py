@@ -1,1 +1,0 @@
-"""The courses on a member's own pages: enrol, withdraw and grade."""

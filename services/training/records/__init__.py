@@ -1,1 +1,0 @@
-"""Members' training records: training offers received and courses completed."""

@@ -1,1 +1,0 @@
-"""Scheduled sessions of courses."""

@@ -1,0 +1,142 @@
+"""Tests that the counters match a simple recount, regardless of event order."""
+
+from collections import defaultdict
+from datetime import date
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+from hypothesis import given
+from hypothesis import strategies as st
+from sqlalchemy.orm import Session
+
+from infra.database import Database
+from infra.events.event import Event
+from infra.organisation.units import UnitData, VersionCache
+from services.metrics.counting.counters import (
+    Increment,
+    add_increments,
+    load_history,
+    reversed_increments,
+)
+from services.metrics.counting.queries import values_in_year
+from tests.metrics.counting.histories import (
+    DAYS,
+    UNITS,
+    apply_unit_events,
+    histories,
+    model_path,
+    unit_event,
+)
+from tests.support.databases import new_database
+from tests.support.example_counts import tried
+
+YEARS = (2024, 2025, 2026)
+
+
+def recount(
+    facts: list[Increment], history: list[Event[UnitData]]
+) -> dict[tuple[str, str, int], int]:
+    totals: dict[tuple[str, str, int], int] = defaultdict(int)
+    for unit, measure, day, amount in facts:
+        if measure == "members":
+            for year in YEARS:
+                end = date(year, 12, 31)
+                if day <= end:
+                    for ancestor in model_path(history, unit, end):
+                        totals[ancestor, measure, year] += amount
+        else:
+            for ancestor in model_path(history, unit, day):
+                totals[ancestor, measure, day.year] += amount
+    return {key: value for key, value in totals.items() if value}
+
+
+def stored_counters(session: Session) -> dict[tuple[str, str, int], int]:
+    return {
+        (unit, measure, year): value
+        for year in YEARS
+        for unit, measures in values_in_year(session, UNITS, year).items()
+        for measure, value in measures.items()
+        if value
+    }
+
+
+@tried(60)
+@given(histories(), st.integers(1, 7))
+def test_counters_are_independent_of_event_order_and_batch_size(
+    history: tuple[list[Any], list[Any]], batch: int
+) -> None:
+    facts, arrivals = history
+    with TemporaryDirectory() as folder:
+        database = new_database(f"sqlite:///{Path(folder)}/metrics.db", "metrics")
+        known = VersionCache(load_history)
+        for start in range(0, len(arrivals), batch):
+            part = arrivals[start : start + batch]
+            with database.transaction() as session:
+                add_increments(
+                    session,
+                    known.get(session, lock=True),
+                    [x for x in part if isinstance(x, Increment)],
+                )
+                events = [x for x in part if isinstance(x, Event)]
+                if events:
+                    apply_unit_events(session, events)
+        with database.read_only() as session:
+            totals = stored_counters(session)
+        database.close()
+    assert totals == recount(facts, [x for x in arrivals if isinstance(x, Event)])
+
+
+def test_earlier_counts_are_added_to_ancestors_when_unit_registers(
+    database: Database,
+) -> None:
+    known = VersionCache(load_history)
+    fact = Increment("1001", "conversations.door", date(2026, 5, 1), 7)
+    with database.transaction() as session:
+        add_increments(session, known.get(session, lock=True), [fact])
+    with database.transaction() as session:
+        apply_unit_events(session, [unit_event("1001", 1, "north", DAYS[0])])
+    with database.transaction() as session:
+        apply_unit_events(
+            session, [unit_event("north", 1, "SE", DAYS[0]), unit_event("SE", 1, None, DAYS[0])]
+        )
+        totals = values_in_year(session, UNITS, 2026)
+    assert {unit: dict(m) for unit, m in totals.items() if m} == {
+        unit: {"conversations.door": 7} for unit in ("1001", "north", "SE")
+    }
+
+
+def test_moved_branch_takes_its_members_but_not_past_conversations(database: Database) -> None:
+    known = VersionCache(load_history)
+    with database.transaction() as session:
+        apply_unit_events(
+            session,
+            [
+                unit_event("SE", 1, None, DAYS[0]),
+                unit_event("north", 1, "SE", DAYS[0]),
+                unit_event("south", 1, "SE", DAYS[0]),
+                unit_event("1001", 1, "north", DAYS[0]),
+            ],
+        )
+    facts = [
+        Increment("1001", "members", date(2026, 1, 5), 10),
+        Increment("1001", "conversations.door", date(2026, 1, 5), 4),
+        Increment("1001", "conversations.door", date(2026, 6, 5), 3),
+    ]
+    with database.transaction() as session:
+        add_increments(session, known.get(session, lock=True), facts)
+    with database.transaction() as session:
+        apply_unit_events(session, [unit_event("1001", 2, "south", date(2026, 3, 1))])
+        totals = values_in_year(session, UNITS, 2026)
+    assert totals["north"]["members"] == 0
+    assert totals["south"]["members"] == 10
+    assert totals["north"]["conversations.door"] == 4
+    assert totals["south"]["conversations.door"] == 3
+    assert (totals["SE"]["members"], totals["SE"]["conversations.door"]) == (10, 7)
+
+
+def test_reversed_increment_has_opposite_amount() -> None:
+    increment = Increment("1280", "conversations.door", DAYS[0], 3)
+    assert reversed_increments([increment]) == [
+        Increment("1280", "conversations.door", DAYS[0], -3)
+    ]

@@ -1,0 +1,117 @@
+"""Tests counting and rebuilding with several years of events in a partitioned feed."""
+
+from collections.abc import Iterator
+from contextlib import ExitStack
+from datetime import date
+from uuid import uuid4
+
+import pytest
+
+from infra.database import Database
+from infra.events import outbox, partitions
+from infra.events.feed import LocalFeed
+from infra.events.feed_reader import FeedReader
+from infra.events.inbox import Handled
+from infra.events.lag_report import LagReport
+from services.campaign.conversations.events import ConversationLogged
+from services.metrics.counting.counters import DayCounter, YearCounter
+from services.metrics.rebuilds.use_cases import Rebuilds
+from tests.metrics.factories import run_inline, unit_data
+from tests.metrics.feeds import Metrics, rows
+from tests.servers import PostgresServer
+from tests.support import bulk_data
+from tests.support.bulk_data import Years
+from tests.support.databases import new_database
+
+COUNT = 80_000
+YEARS = Years(
+    COUNT,
+    {"1001": "north", "1002": "north", "1003": "north", "2001": "south", "2002": "south"},
+    date(2026, 1, 5),
+)
+COUNTERS = (DayCounter, YearCounter)
+
+
+@pytest.fixture
+def stack() -> Iterator[ExitStack]:
+    with ExitStack() as exit_stack:
+        yield exit_stack
+
+
+def create_database(server: PostgresServer, service: str, stack: ExitStack) -> tuple[str, Database]:
+    """Create an empty, migrated database for a service and return (name, database)."""
+    name = f"{service}_{uuid4().hex[:12]}"
+    server.create_databases([name])
+    url = server.url(name).replace("postgresql://", "postgresql+psycopg2://")
+    database = new_database(url, service)
+    stack.callback(database.close)
+    return name, database
+
+
+def feed_reader(metrics: Metrics, campaign: Database) -> FeedReader:
+    """Register the units and return a feed reader that reads the campaign database."""
+    for code in ("SE", "north", "south", *YEARS.units):
+        above = None if code == "SE" else YEARS.units.get(code, "SE")
+        metrics.feeds["membership"].publish("unit_registered", unit_data(code, above))
+    metrics.deliver()
+    metrics.feeds["campaign"] = LocalFeed(campaign)  # type: ignore[assignment]
+    return FeedReader(metrics.subscription, metrics.feeds)
+
+
+def report(campaign: Database, count: int) -> None:
+    with campaign.transaction() as session:
+        for code in YEARS.units:
+            fact = ConversationLogged(
+                conversation_id=uuid4(),
+                unit=code,
+                arena="door",
+                online=False,
+                held_on=YEARS.last,
+                count=count,
+            )
+            outbox.append(session, fact)
+    with campaign.transaction() as session:
+        outbox.sequence(session)
+
+
+@pytest.mark.long
+def test_counters_can_be_built_and_rebuilt_from_partitioned_feed(
+    databases: PostgresServer, stack: ExitStack, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(partitions, "PARTITION_POSITIONS", COUNT // 16)
+    monkeypatch.setattr("services.metrics.rebuilds.replay.BATCH_PAUSE_SECONDS", 0.0)
+    name, campaign = create_database(databases, "campaign", stack)
+    bulk_data.fill_campaign(databases, name, YEARS)
+    partitioned = "SELECT count(*) FROM pg_partition_tree('feed') WHERE isleaf"
+    assert databases.execute(partitioned, database=name) == "17"
+    epoch = databases.execute("SELECT epoch FROM feed_head", database=name)
+    copy_name, copy = create_database(databases, "metrics", stack)
+    bulk_data.fill_metrics(databases, copy_name, YEARS, epoch)
+    metrics = Metrics(create_database(databases, "metrics", stack)[1])
+    pump = feed_reader(metrics, campaign)
+
+    pump.run("campaign", lambda: True)
+    counted = rows(metrics.database, *COUNTERS)
+    assert counted == rows(copy, *COUNTERS), "SQL and the handlers count alike"
+    marks = rows(metrics.database, Handled)["handled"]
+    assert [row for row in marks if row[1] == "campaign"] == rows(copy, Handled)["handled"]
+    assert max(v for u, *_, v in counted["year_counter"] if u == "SE") > 0
+
+    for number in range(3):
+        report(campaign, 1 + number)
+    pump.run("campaign", lambda: True)
+    assert LocalFeed(campaign).read(COUNT, 100).head == COUNT + 15
+    source = LagReport(metrics.subscription, metrics.feeds).report().sources[0]
+    assert (source.source, source.position, source.behind_events) == (
+        "campaign",
+        COUNT + 15,
+        0,
+    )
+    before = rows(metrics.database)
+    assert rows(metrics.database, *COUNTERS) != counted
+
+    rebuilds = Rebuilds(metrics.database, metrics.plan, run_inline)
+    rebuilds.begin(uuid4())
+    status = rebuilds.status()
+    assert (status.state, status.error) == ("done", None)
+    assert rows(metrics.database) == before

@@ -1,0 +1,148 @@
+"""Tests the values at which a goal's status changes, such as from behind to on pace."""
+
+from datetime import date
+
+import pytest
+
+from infra.organisation.tree import Tree
+from services.metrics.goals.pace import elapsed_days, pace_of_goal
+from services.metrics.goals.programme import GOALS, is_election_year, leaving_ceiling, party_target
+from services.metrics.goals.targets.models import EffectiveTargets
+
+RECRUITED = GOALS["members_recruited"]
+TOTAL = GOALS["members_total"]
+LEFT = GOALS["members_left"]
+OFFERED = GOALS["digital_introduction_offered"]
+NEXT_YEAR = date(2026, 1, 1)
+MIDDLE = date(2025, 7, 2)
+
+
+@pytest.mark.parametrize(
+    ("value", "today", "status"),
+    [
+        (9_999, NEXT_YEAR, "missed"),
+        (10_000, NEXT_YEAR, "met"),
+        (9_999, date(2025, 12, 31), "behind"),
+        (10_000, date(2025, 1, 1), "met"),
+        (5_014, MIDDLE, "on_pace"),
+        (5_013, MIDDLE, "behind"),
+    ],
+)
+def test_recruitment_goal_is_met_when_value_equals_target(
+    value: int, today: date, status: str
+) -> None:
+    assert pace_of_goal(RECRUITED, value, 10_000, 2025, today).status == status
+
+
+@pytest.mark.parametrize(
+    ("value", "today", "status"),
+    [
+        (100_000, MIDDLE, "behind"),
+        (100_001, MIDDLE, "met"),
+        (100_000, NEXT_YEAR, "missed"),
+        (100_001, NEXT_YEAR, "met"),
+    ],
+)
+def test_membership_goal_is_met_only_above_target(value: int, today: date, status: str) -> None:
+    assert pace_of_goal(TOTAL, value, 100_000, 2025, today).status == status
+
+
+@pytest.mark.parametrize(
+    ("value", "today", "status"),
+    [
+        (0, MIDDLE, "on_pace"),
+        (402, MIDDLE, "behind"),
+        (801, MIDDLE, "missed"),
+        (800, MIDDLE, "behind"),
+        (800, NEXT_YEAR, "met"),
+        (801, NEXT_YEAR, "missed"),
+    ],
+)
+def test_goal_with_upper_limit_cannot_be_met_before_year_ends(
+    value: int, today: date, status: str
+) -> None:
+    assert pace_of_goal(LEFT, value, 800, 2025, today).status == status
+
+
+def test_small_target_is_on_pace_early_in_year() -> None:
+    assert pace_of_goal(RECRUITED, 0, 150, 2025, date(2025, 1, 2)).status == "on_pace"
+    assert pace_of_goal(RECRUITED, 0, 1, 2025, date(2025, 12, 1)).status == "behind"
+
+
+def test_goal_without_target_is_not_rated() -> None:
+    assert pace_of_goal(LEFT, 5, None, 2025, MIDDLE).status == "no_baseline"
+    assert pace_of_goal(GOALS["conversations"], 5, None, 2026, MIDDLE).status == "no_target"
+
+
+def test_percentage_goal_below_target_is_missed_once_year_ends() -> None:
+    assert pace_of_goal(OFFERED, 0.99, 1.0, 2025, MIDDLE).status == "behind"
+    assert pace_of_goal(OFFERED, 1.0, 1.0, 2025, MIDDLE).status == "met"
+    assert pace_of_goal(OFFERED, 0.99, 1.0, 2025, NEXT_YEAR).status == "missed"
+
+
+def test_percentage_goal_without_value_is_not_rated() -> None:
+    for today in (MIDDLE, NEXT_YEAR):
+        pace = pace_of_goal(OFFERED, None, 1.0, 2025, today)
+        assert (pace.status, pace.gap) == ("no_target", None)
+
+
+def test_goal_value_includes_only_its_own_measures() -> None:
+    measures = {"members": 5, "members_young": 3, "left.unpaid": 2, "left.unpaid_twice": 1}
+    assert TOTAL.value(measures) == 5
+    assert LEFT.value(measures) == 2
+    assert RECRUITED.value({"recruited.union": 1, "recruited.digital": 2, "recruit": 9}) == 3
+
+
+def test_pace_calculation_includes_gap_and_forecast() -> None:
+    pace = pace_of_goal(RECRUITED, 4_000, 10_000, 2025, MIDDLE)
+    assert pace.expected == 5_013.7
+    assert pace.gap == 1_013.7
+    assert pace.rate_needed == round(6_000 / 182, 2)
+    assert pace.forecast == round(4_000 / 183 * 365, 1)
+
+
+@pytest.mark.parametrize(
+    ("year", "today", "days"),
+    [
+        (2024, date(2024, 12, 31), (366, 366)),
+        (2025, date(2025, 1, 1), (1, 365)),
+        (2025, date(2024, 12, 31), (0, 365)),
+        (2025, date(2027, 1, 1), (365, 365)),
+    ],
+)
+def test_elapsed_days_includes_today(year: int, today: date, days: tuple[int, int]) -> None:
+    assert elapsed_days(year, today) == days
+
+
+def test_election_year_has_no_conversation_target() -> None:
+    conversations = GOALS["conversations"]
+    assert [year for year in range(2017, 2031) if is_election_year(year)] == [
+        2018,
+        2022,
+        2026,
+        2030,
+    ]
+    assert party_target(conversations, 2025) == 200_000
+    assert party_target(conversations, 2026) is None
+
+
+def test_district_has_no_default_recruitment_target() -> None:
+    targets = EffectiveTargets(Tree(()), 2025, [], [], {}, {})
+    assert targets.target(RECRUITED, "SE") == 10_000
+    assert targets.target(RECRUITED, "skane") is None
+    assert targets.target(OFFERED, "1280") == 1.0
+    assert targets.baseline(RECRUITED, "SE") == 9_237
+    assert targets.baseline(TOTAL, "SE") == 95_000
+    assert targets.target(LEFT, "SE") is None
+
+
+def test_limit_on_leavers_is_20_percent_below_baseline() -> None:
+    assert leaving_ceiling(1_000) == 800
+    assert leaving_ceiling(1_001) == 800
+
+
+@pytest.mark.parametrize("key", GOALS)
+def test_goal_with_zero_target_is_not_rated(key: str) -> None:
+    for value, today in ((0, MIDDLE), (1, MIDDLE), (0, NEXT_YEAR), (1, NEXT_YEAR)):
+        pace = pace_of_goal(GOALS[key], value, 0, 2025, today)
+        assert (pace.status, pace.expected, pace.gap) == ("no_target", None, None)

@@ -1,0 +1,140 @@
+"""Tests what the follow-up report says, above all about what is missing."""
+
+from datetime import date
+from uuid import uuid4
+
+from infra.organisation.units import load_tree
+from services.metrics.counting.panel_answers import PanelCount
+from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import GOALS
+from services.metrics.goals.targets.use_cases import set_target
+from services.metrics.reports.follow_up import write_report
+from services.metrics.reports.schemas import Report, ReportGoal
+from tests.metrics.factories import ONCE, TODAY, deliver, fulfilled, increment, registered
+from tests.metrics.feeds import Metrics
+
+MARCH, OCTOBER = date(2025, 3, 10), date(2025, 10, 10)
+
+
+def count(metrics: Metrics, *increments: tuple[str, str, date, int]) -> None:
+    with metrics.database.transaction() as session:
+        for each in increments:
+            increment(session, *each)
+
+
+def report_of(metrics: Metrics, unit: str, year: int = 2025) -> Report:
+    with metrics.database.read_only() as session:
+        return write_report(session, load_tree(session), unit, Period(year, TODAY))
+
+
+def goals_of(report: Report) -> dict[str, ReportGoal]:
+    return {goal.key: goal for goal in report.goals}
+
+
+def test_unreported_figures_are_null_and_never_missed(metrics: Metrics) -> None:
+    count(
+        metrics,
+        ("1001-a", "activities.social", MARCH, 2),
+        ("1002", "members", MARCH, 5),
+        ("1002", "member_education.due", MARCH, 4),
+    )
+    with metrics.database.transaction() as session:
+        for key in ("conversations", "members_recruited"):
+            set_target(session, GOALS[key], 2025, "north", 100, local=False, by="anna")
+    report = report_of(metrics, "north")
+    results = {key: (goal.value, goal.status) for key, goal in goals_of(report).items()}
+    assert results["conversations"] == results["member_education_offered"] == (None, "not_reported")
+    assert results["members_recruited"] == (0, "missed")
+    assert results["digital_introduction_offered"] == (None, "no_target")
+    assert report.figures["guests"] is None
+    assert [month.local_activities for month in report.months] == [None, None, 2, *[None] * 9]
+    assert [(unit.unit, unit.local_activities) for unit in report.units] == [
+        ("1001", 2),
+        ("1002", None),
+    ]
+
+
+def test_report_marks_targets_that_their_parts_exceed(metrics: Metrics) -> None:
+    with metrics.database.transaction() as session:
+        for key, whole in {"conversations": 9, "members_recruited": 10}.items():
+            for unit, target in {"north": whole, "1001": 6, "1002": 4}.items():
+                set_target(session, GOALS[key], 2025, unit, target, local=False, by="anna")
+    goals = report_of(metrics, "north").goals
+    assert [goal.key for goal in goals if goal.parts_exceed_target] == ["conversations"]
+
+
+def test_coverage_counts_each_open_branch_once(metrics: Metrics) -> None:
+    count(
+        metrics,
+        ("1001-a", "activities.social", MARCH, 2),
+        ("1001", "conversations.door", MARCH, 9),
+        ("1002", "conversations.door", MARCH, 3),
+        ("1002", "conversations.door", MARCH, -3),
+    )
+    deliver(metrics, registered("1002", 2, open=False, valid_from="2026-02-01"))
+    assert vars(report_of(metrics, "SE").coverage) == {
+        "branches": 2,
+        "anything": 1,
+        "conversations": 1,
+        "local_activities": 1,
+        "courses_completed": 0,
+    }
+    assert report_of(metrics, "SE", 2026).coverage.branches == 1
+
+
+def test_imported_register_gives_earlier_years_no_report(metrics: Metrics) -> None:
+    joined = date(2024, 5, 1)
+    count(
+        metrics,
+        ("1001", "members", joined, 7),
+        ("1001", "recruited.import", joined, 7),
+        ("1001", "member_education.due", joined, 7),
+        ("1001", "first_task.30", joined, 1),
+        ("1001", "commitments.branch", joined, 1),
+    )
+    empty = report_of(metrics, "1001", 2024)
+    assert (empty.has_data, empty.years, empty.months) == (False, [], [])
+    assert {(goal.value, goal.status) for goal in empty.goals} == {(None, "not_reported")}
+    this_year = report_of(metrics, "1001", 2026)
+    assert [(year.last_day, year.members_total) for year in this_year.years] == [(TODAY, 7)]
+    assert len(this_year.months) == TODAY.month
+    assert not report_of(metrics, "1001", 2027).has_data
+    assert not report_of(metrics, "south", 2026).has_data
+
+
+def test_moved_branch_is_explained_in_both_districts(metrics: Metrics) -> None:
+    deliver(metrics, registered("1001", 2, parent="south", valid_from="2025-06-01"))
+    days = ((date(2024, 3, 1), 1), (MARCH, 3), (OCTOBER, 5))
+    count(metrics, *(("1001", "conversations.door", day, amount) for day, amount in days))
+    for unit, conversations in (("north", 3), ("south", 5), ("1001", 8), ("SE", 8)):
+        report = report_of(metrics, unit)
+        assert goals_of(report)["conversations"].value == conversations
+        assert [tuple(vars(move).values()) for move in report.moves] == [
+            ("1001", "1001", date(2025, 6, 1), "north", "south")
+        ]
+    assert report_of(metrics, "1002").moves == []
+    before = report_of(metrics, "north", 2024)
+    assert (before.moves, [unit.unit for unit in before.units]) == ([], ["1001", "1002"])
+    assert goals_of(before)["programme_officers"].target == 2
+
+
+def test_commitments_are_counted_by_level_at_year_end(metrics: Metrics) -> None:
+    deliver(metrics, fulfilled("1001", ONCE, MARCH), fulfilled("1002", ONCE, TODAY))
+    count(metrics, ("1001", "conversations.door", MARCH, 1))
+    (commitment,) = (each for each in report_of(metrics, "north").commitments if each.key == ONCE)
+    (local,) = (each for each in commitment.levels if each.level == "branch")
+    assert (local.fulfilled, local.units) == (1, 3)
+
+
+def test_panel_shows_years_last_wave_without_small_groups(metrics: Metrics) -> None:
+    count(metrics, ("1001", "conversations.door", MARCH, 1))
+    with metrics.database.transaction() as session:
+        for day, good in ((MARCH, 10), (OCTOBER, 30), (TODAY, 40)):
+            wave = {"goal": "voice_matters", "wave_id": uuid4(), "closed_on": day}
+            session.add(PanelCount(unit="SE", answers=40, good=good, shown=True, **wave))
+            session.add(PanelCount(unit="north", answers=4, good=3, shown=False, **wave))
+    party, small = (goals_of(report_of(metrics, unit))["voice_matters"] for unit in ("SE", "north"))
+    assert party.wave is not None
+    assert (party.value, party.baseline, party.wave.closed_on) == (0.75, 0.25, OCTOBER)
+    assert small.wave is not None
+    assert (small.value, small.split, small.wave.answers) == (None, {}, None)

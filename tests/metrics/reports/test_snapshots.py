@@ -1,0 +1,96 @@
+"""Tests that snapshots freeze the follow-up report and cannot be changed."""
+
+import json
+from hashlib import sha256
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import text
+from sqlalchemy.exc import DBAPIError
+
+from infra.clock import today
+from infra.organisation.units import load_tree
+from services.metrics.goals.pace import Period
+from services.metrics.reports.follow_up import write_report
+from services.metrics.reports.schemas import SnapshotRequest
+from services.metrics.reports.snapshots import get_snapshot, store_snapshot
+from tests.conftest import System
+from tests.metrics.factories import TODAY, fetch_goal, increment
+from tests.metrics.feeds import Metrics
+
+
+def post_snapshot(system: System, status: int = 201, **changes: Any) -> dict[str, Any]:
+    """Request a snapshot of Malmö in 2023, check the status code and return the response body."""
+    body = {"unit": "1280", "year": 2023, **changes}
+    response = system.call("POST", "metrics", "/snapshots", body)
+    assert response.status_code == status, response.text
+    snapshot: dict[str, Any] = response.json()
+    return snapshot
+
+
+def log_conversations(system: System) -> int:
+    """Report more conversations in Malmö, and return the board's value for 2023."""
+    report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2023-05-01"}
+    assert system.call("POST", "campaign", "/conversations", {**report, "count": 7}).ok
+    system.settle()
+    return int(fetch_goal(system, "conversations", "1280", 2023)["value"])
+
+
+def checksum_of(content: object) -> str:
+    plain = json.dumps(content, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
+    return sha256(plain.encode()).hexdigest()
+
+
+def test_snapshot_is_unaffected_by_later_events(system: System) -> None:
+    before = log_conversations(system)
+    first = post_snapshot(system)
+    assert first["checksum"] == checksum_of(first["content"])
+    draft = system.call("GET", "metrics", "/report?unit=1280&year=2023").json()
+    assert first["content"] == {**draft, "lagging": first["content"]["lagging"]}
+    after = log_conversations(system)
+    assert post_snapshot(system, 200, id=first["id"]) == first
+    assert system.call("GET", "metrics", f"/snapshots/{first['id']}").json() == first
+    second = post_snapshot(system)
+    values = [each["content"]["years"][-1]["conversations"] for each in (first, second)]
+    assert values == [before, after] == [before, before + 7]
+    listed = system.call("GET", "metrics", "/snapshots?unit=1280").json()["items"]
+    assert [each["id"] for each in listed[:2]] == [second["id"], first["id"]]
+    post_snapshot(system, 409, id=first["id"], unit="skane")
+
+
+def test_snapshot_includes_leavers_even_if_creator_cannot_see_them(system: System) -> None:
+    body = {"id": str(uuid4()), "year": 2023, "unit": "1280"}
+    token = system.token("metrics:targets", "1280")
+    first, replay = (system.call("POST", "metrics", "/snapshots", body, token) for _ in range(2))
+    assert (first.status_code, replay.status_code) == (201, 200)
+    assert first.json() == replay.json()
+    assert "members_left" not in first.text
+    assert first.json()["checksum"] == checksum_of(first.json()["content"])
+    path = f"/snapshots/{body['id']}"
+    whole = system.call("GET", "metrics", path)
+    assert "members_left" in whole.text
+    for unit, expected in (("1280", whole), ("1281", first)):
+        officer = system.token("metrics:read membership:read", unit)
+        assert system.call("GET", "metrics", path, token=officer).json() == expected.json()
+
+
+def test_year_that_has_not_begun_cannot_be_frozen(system: System) -> None:
+    assert set(post_snapshot(system, 422, year=today().year + 1)["errors"]) == {"year"}
+
+
+def test_database_rejects_changes_to_snapshots(metrics: Metrics, postgresql: Metrics) -> None:
+    for database in (metrics.database, postgresql.database):
+        request = SnapshotRequest(year=TODAY.year)
+        with database.transaction() as session:
+            increment(session, "1001", "conversations.door", TODAY, 3)
+            report = write_report(session, load_tree(session), "SE", Period(TODAY.year, TODAY))
+            store_snapshot(session, request, report, "somebody")
+        for statement in ("UPDATE snapshot SET content = '{}'", "DELETE FROM snapshot"):
+            with pytest.raises(DBAPIError, match="never changed"), database.transaction() as other:
+                other.execute(text(statement))
+        with database.read_only() as session:
+            stored = json.loads(get_snapshot(session, request.id).content)
+        assert stored["months"][-1]["conversations"] == 3
+    with pytest.raises(DBAPIError, match="never changed"), database.transaction() as session:
+        session.execute(text("TRUNCATE snapshot"))

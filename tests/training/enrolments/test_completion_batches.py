@@ -1,0 +1,102 @@
+"""Tests for recording completions in batches, with or without prior enrolment."""
+
+from datetime import date
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.organisation.tree import Tree
+from services.training.courses.models import CourseSession
+from services.training.enrolments.completions import SessionCompletionRequest, complete_courses
+from tests.support.typed_requests import request_of
+from tests.training.factories import (
+    EDUCATION,
+    MEMBER,
+    NOW,
+    OTHER,
+    course,
+    deliver,
+    enrol,
+    joined,
+    left,
+    obligation_statuses,
+    plan_day,
+)
+
+STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
+GONE, ELSEWHERE = uuid4(), uuid4()
+
+
+@pytest.fixture
+def unbooked_session(
+    session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch
+) -> CourseSession:
+    monkeypatch.setattr(clock, "now", lambda: NOW)
+    joins = [joined(date(2026, 1, 31), each) for each in (MEMBER, OTHER, GONE)]
+    deliver(session, [*joins, joined(date(2026, 1, 31), ELSEWHERE, unit="0180")])
+    deliver(session, [left(date(2026, 2, 1), GONE)])
+    return plan_day(session, tree, course(session, tree), STARTS)
+
+
+def test_batch_returns_one_result_per_completion(
+    session: Session, unbooked_session: CourseSession
+) -> None:
+    def request(**changes: Any) -> SessionCompletionRequest:
+        values = {"session_id": unbooked_session.id, "member_id": MEMBER, "completed_on": ENDS}
+        return request_of(SessionCompletionRequest, values | changes)
+
+    requests = [
+        request(),
+        request(session_id=uuid4()),
+        request(member_id=GONE),
+        request(member_id=ELSEWHERE),
+        request(member_id=uuid4()),
+        request(member_id=OTHER, completed_on=date(2026, 2, 9)),
+        request(member_id=OTHER),
+        request(),
+        request(completed_on=date(2026, 2, 21)),
+    ]
+    outcomes = complete_courses(session, lambda unit: unit == "1280", requests)
+
+    assert [sorted(each.problem.errors) if each.problem else each.status for each in outcomes] == [
+        "created",
+        ["session_id"],
+        ["member_id"],
+        ["member_id"],
+        ["member_id"],
+        ["completed_on"],
+        "created",
+        "exists",
+        [],
+    ]
+    assert obligation_statuses(session)[EDUCATION] == "met"
+
+
+def test_enrolled_member_of_another_unit_can_complete_course(
+    session: Session, unbooked_session: CourseSession
+) -> None:
+    enrol(session, unbooked_session, ELSEWHERE)
+    values = {"session_id": unbooked_session.id, "member_id": ELSEWHERE, "completed_on": ENDS}
+    request = request_of(SessionCompletionRequest, values)
+    (outcome,) = complete_courses(session, lambda unit: unit == "1280", [request])
+    assert outcome.status == "created"
+
+
+def test_completion_without_enrolment_still_requires_prerequisites(
+    session: Session, tree: Tree, unbooked_session: CourseSession
+) -> None:
+    advanced = plan_day(session, tree, course(session, tree, unbooked_session.course_id), STARTS)
+
+    def complete(session_id: UUID) -> str:
+        values = {"session_id": session_id, "member_id": MEMBER, "completed_on": ENDS}
+        request = request_of(SessionCompletionRequest, values)
+        return complete_courses(session, lambda _: True, [request])[0].status
+
+    assert [complete(each.id) for each in (advanced, unbooked_session, advanced)] == [
+        "rejected",
+        "created",
+        "created",
+    ]

@@ -1,0 +1,76 @@
+"""Tests for voiding a mistaken completion and undoing its effects."""
+
+from datetime import date
+from uuid import UUID
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Tree
+from services.training.courses.models import CourseSession
+from services.training.enrolments.completions import void_completion
+from tests.training.factories import (
+    EDUCATION,
+    MEMBER,
+    OTHER,
+    course,
+    deliver,
+    enrol,
+    joined,
+    merged,
+    obligation_statuses,
+    plan_day,
+    published,
+    record_completion,
+)
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
+
+STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
+
+
+@pytest.fixture
+def attended_session(session: Session, tree: Tree) -> CourseSession:
+    deliver(session, [joined(date(2026, 1, 31), each) for each in (MEMBER, OTHER)])
+    course_session = plan_day(session, tree, course(session, tree), STARTS)
+    enrol(session, course_session, MEMBER, OTHER)
+    return course_session
+
+
+def void(session: Session, completion_id: UUID, unit: str = "1280") -> None:
+    void_completion(session, lambda each: each == unit, completion_id)
+
+
+def test_voiding_completion_reopens_obligation(
+    session: Session, attended_session: CourseSession
+) -> None:
+    completion, _ = record_completion(session, attended_session, MEMBER, ENDS)
+    assert obligation_statuses(session)[EDUCATION] == "met"
+    completed = published(session)[-2][1]
+
+    for _ in range(2):
+        void(session, completion.id)
+
+    assert obligation_statuses(session)[EDUCATION] == "open"
+    assert published(session)[-2:][0] == ("course_completion_voided", completed)
+    assert published(session)[-1][0] == "obligation_reopened"
+
+
+def test_course_can_be_completed_again_after_void(
+    session: Session, attended_session: CourseSession
+) -> None:
+    wrong, _ = record_completion(session, attended_session, MEMBER, ENDS)
+    void(session, wrong.id)
+    right, new = record_completion(session, attended_session, MEMBER, date(2026, 2, 21))
+    assert new
+    assert right.id != wrong.id
+
+
+def test_obligation_is_reopened_when_completion_is_voided_after_merge(
+    session: Session, attended_session: CourseSession
+) -> None:
+    completion, _ = record_completion(session, attended_session, MEMBER, ENDS)
+    deliver(session, [merged()])
+    assert obligation_statuses(session, OTHER)[EDUCATION] == "met"
+    void(session, completion.id)
+    assert obligation_statuses(session, OTHER)[EDUCATION] == "open"

@@ -1,0 +1,210 @@
+"""Tests for recording course completions, and for the obligations they meet."""
+
+from datetime import date, timedelta
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.errors import Conflict, Invalid
+from infra.organisation.tree import Tree
+from services.training.courses.models import Course, CourseSession
+from services.training.courses.sessions import SessionChange, change_session
+from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment
+from services.training.obligations.models import Obligation
+from services.training.obligations.queries import DUE_ORDER, describe_obligations
+from tests.support.typed_requests import request_of
+from tests.training.factories import (
+    EDUCATION,
+    INTRODUCTION,
+    MEMBER,
+    NOW,
+    OTHER,
+    deliver,
+    enrol,
+    get_obligation,
+    joined,
+    left,
+    merged,
+    obligation_statuses,
+    offer_training,
+    plan,
+    plan_day,
+    published,
+    record_completion,
+)
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
+
+STARTS = date(2026, 2, 10)
+ENDS = date(2026, 2, 20)
+JOINED = date(2026, 1, 31)
+KEY = UUID(int=7)
+
+
+@pytest.fixture
+def booked_session(session: Session, tree: Tree, basic_course: Course) -> CourseSession:
+    """A course session with one enrolled member."""
+    deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
+    course_session = plan_day(session, tree, basic_course, STARTS)
+    enrol(session, course_session, MEMBER)
+    return course_session
+
+
+def completions_published(session: Session) -> list[str]:
+    return [name for name, _ in published(session) if name == "course_completed"]
+
+
+def test_completion_event_includes_organising_unit(
+    session: Session, basic_course: Course, booked_session: CourseSession
+) -> None:
+    assert record_completion(session, booked_session, MEMBER, ENDS)[1]
+    assert published(session)[-2] == (
+        "course_completed",
+        {
+            "session_id": str(booked_session.id),
+            "course_id": str(basic_course.id),
+            "kind": EDUCATION,
+            "member_id": str(MEMBER),
+            "unit": "1280",
+            "completed_on": "2026-02-20",
+        },
+    )
+
+
+@pytest.mark.parametrize("key", [None, KEY])
+def test_repeated_completion_is_idempotent(
+    session: Session, booked_session: CourseSession, key: UUID | None
+) -> None:
+    first, _ = record_completion(session, booked_session, MEMBER, ENDS, key)
+    second, new = record_completion(session, booked_session, MEMBER, ENDS, key)
+    assert (second.id, new) == (first.id, False)
+    assert len(completions_published(session)) == 1
+
+
+def test_member_cannot_complete_same_course_in_second_session(
+    session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
+) -> None:
+    record_completion(session, booked_session, MEMBER, ENDS)
+    later = plan_day(session, tree, basic_course, date(2026, 3, 1))
+    enrol(session, later, MEMBER)
+    with pytest.raises(Conflict):
+        record_completion(session, later, MEMBER, date(2026, 3, 2))
+    assert len(completions_published(session)) == 1
+
+
+def test_id_cannot_be_reused_for_different_completion(
+    session: Session, booked_session: CourseSession
+) -> None:
+    enrol(session, booked_session, OTHER)
+    record_completion(session, booked_session, MEMBER, ENDS, KEY)
+    with pytest.raises(Conflict):
+        record_completion(session, booked_session, OTHER, ENDS, KEY)
+
+
+def test_completing_course_fulfils_obligation_without_prior_offer(
+    session: Session, booked_session: CourseSession
+) -> None:
+    record_completion(session, booked_session, MEMBER, ENDS)
+    assert obligation_statuses(session) == {INTRODUCTION: "open", EDUCATION: "met"}
+    assert get_obligation(session, EDUCATION).offered_on == ENDS
+    assert [name for name, _ in published(session)][-2:] == ["course_completed", "obligation_met"]
+
+
+def test_obligation_shows_unit_where_course_was_completed(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    deliver(session, [joined(JOINED, unit="0180")])
+    elsewhere = plan_day(session, tree, basic_course, STARTS)
+    enrol(session, elsewhere, MEMBER)
+    record_completion(session, elsewhere, MEMBER, ENDS)
+
+    described = describe_obligations(
+        session, session.scalars(select(Obligation).order_by(*DUE_ORDER)).all()
+    )
+    assert {(each.kind, each.unit, each.completed_in) for each in described} == {
+        (INTRODUCTION, "0180", None),
+        (EDUCATION, "0180", "1280"),
+    }
+
+
+@pytest.mark.parametrize("offered_first", [True, False])
+def test_offer_date_takes_precedence_over_completion_date(
+    session: Session, booked_session: CourseSession, offered_first: bool
+) -> None:
+    day = date(2026, 3, 1)
+    if offered_first:
+        offer_training(session, day)
+    record_completion(session, booked_session, MEMBER, ENDS)
+    if not offered_first:
+        offer_training(session, day)
+    assert get_obligation(session, EDUCATION).offered_on == day
+    name, last = published(session)[-1]
+    assert (name, last["offered_on"]) == ("obligation_met", "2026-03-01")
+    assert last["completed_on"] == str(ENDS)
+
+
+def test_obligation_stays_cancelled_if_former_member_completes_course(
+    session: Session, booked_session: CourseSession
+) -> None:
+    deliver(session, [left(date(2026, 2, 15))])
+    record_completion(session, booked_session, MEMBER, ENDS)
+    assert obligation_statuses(session)[EDUCATION] == "cancelled"
+    assert published(session)[-1][0] == "course_completed"
+
+
+@pytest.mark.parametrize("day", [date(2026, 2, 9), date(2026, 6, 2)], ids=["too early", "future"])
+def test_completion_dated_before_session_or_in_future_is_rejected(
+    session: Session, booked_session: CourseSession, day: date
+) -> None:
+    with pytest.raises(Invalid) as refused:
+        record_completion(session, booked_session, MEMBER, day)
+    assert list(refused.value.errors) == ["completed_on"]
+    assert completions_published(session) == []
+
+
+def test_only_enrolled_members_can_complete_course(
+    session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
+) -> None:
+    full = plan_day(session, tree, basic_course, STARTS, capacity=1)
+    enrol(session, full, MEMBER, OTHER)
+    withdraw_enrolment(session, booked_session, MEMBER)
+    for where, who in ((booked_session, MEMBER), (booked_session, uuid4()), (full, OTHER)):
+        with pytest.raises(Invalid) as refused:
+            record_completion(session, where, who, ENDS)
+        assert list(refused.value.errors) == ["member_id"]
+    assert completions_published(session) == []
+
+
+def test_cancelled_or_unstarted_session_rejects_completions(
+    session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
+) -> None:
+    in_an_hour = NOW + timedelta(hours=1)
+    times = {"starts_at": in_an_hour, "ends_at": in_an_hour + timedelta(hours=1)}
+    today = plan(session, tree, basic_course, **times)
+    enrol(session, today, MEMBER)
+    cancel_session(session, booked_session, "illness")
+    for where in (booked_session, today):
+        with pytest.raises(Conflict):
+            record_completion(session, where, MEMBER, NOW.date())
+    assert completions_published(session) == []
+
+
+def test_session_with_completions_cannot_be_postponed(
+    session: Session, tree: Tree, booked_session: CourseSession
+) -> None:
+    record_completion(session, booked_session, MEMBER, ENDS)
+    later = {"starts_at": NOW + timedelta(days=1), "ends_at": NOW + timedelta(days=2)}
+    change_session(session, tree, booked_session, request_of(SessionChange, later))
+    with pytest.raises(Conflict):
+        fit_capacity(session, booked_session)
+
+
+def test_completion_after_merge_is_credited_to_surviving_member(
+    session: Session, booked_session: CourseSession
+) -> None:
+    deliver(session, [merged()])
+    completion, new = record_completion(session, booked_session, MEMBER, ENDS)
+    assert (completion.member_id, new) == (OTHER, True)
+    assert record_completion(session, booked_session, OTHER, ENDS)[1] is False

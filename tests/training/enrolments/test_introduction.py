@@ -1,0 +1,103 @@
+"""The digital introduction that comes with Samtal."""
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, Forbidden
+from infra.organisation.tree import Tree
+from services.training.courses.catalogue import CourseChange, change_course
+from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
+from services.training.enrolments.introduction import (
+    BUILT_IN,
+    IntroductionRequest,
+    create_introduction,
+    read_own,
+    replace_texts,
+    set_completed,
+)
+from services.training.enrolments.invitations import details_of, digital_introduction
+from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
+from tests.training.factories import (
+    INTRODUCTION,
+    MEMBER,
+    course,
+    deliver,
+    get_obligation,
+    joined,
+    left,
+    published,
+    transferred,
+)
+
+TODAY = clock.today()
+
+
+def test_completion_counts_once_and_can_be_undone(session: Session) -> None:
+    deliver(session, [joined(TODAY)])
+    days = [set_completed(session, MEMBER, True).completed_on for _ in range(2)]
+    assert days == [TODAY, TODAY]
+    assert [name for name, _ in published(session)].count("course_completed") == 1
+    assert get_obligation(session, INTRODUCTION).status == "met"
+
+    assert set_completed(session, MEMBER, False).completed_on is None
+    assert get_obligation(session, INTRODUCTION).status == "open"
+    assert set_completed(session, MEMBER, True).completed_on == TODAY
+
+
+def test_undo_counts_for_the_unit_of_the_completion(session: Session) -> None:
+    deliver(session, [joined(TODAY)])
+    set_completed(session, MEMBER, True)
+    deliver(session, [transferred(TODAY, "0114")])
+    set_completed(session, MEMBER, False)
+    set_completed(session, MEMBER, True)
+    units = [data["unit"] for name, data in published(session) if name.startswith("course_compl")]
+    assert units == ["1280", "1280", "0114"]
+
+
+def test_withdrawn_enrolment_does_not_block_completion(session: Session) -> None:
+    deliver(session, [joined(TODAY)])
+    create_introduction(session)
+    always_open = session.get_one(CourseSession, INTRODUCTION_ID)
+    enrol_members(session, always_open, [MEMBER])
+    withdraw_enrolment(session, always_open, MEMBER)
+    assert set_completed(session, MEMBER, True).completed_on == TODAY
+
+
+def test_only_known_current_member_completes(session: Session) -> None:
+    with pytest.raises(Conflict, match="Try again"):
+        set_completed(session, MEMBER, True)
+    deliver(session, [joined(TODAY), left(TODAY)])
+    with pytest.raises(Forbidden):
+        set_completed(session, MEMBER, True)
+
+
+def test_each_language_falls_back_to_the_built_in_text(session: Session) -> None:
+    replace_texts(session, IntroductionRequest(sv="Först", en="First"))
+    replace_texts(session, IntroductionRequest(sv="Sedan", en=None))
+    own = read_own(session, MEMBER)
+    assert (own.sv, own.en) == ("Sedan", BUILT_IN["en"])
+
+
+def test_closed_introduction_stays_closed(session: Session) -> None:
+    create_introduction(session)
+    change_course(
+        session, session.get_one(Course, INTRODUCTION_ID), CourseChange(always_open=False)
+    )
+    create_introduction(session)
+    assert not read_own(session, MEMBER).is_open
+    deliver(session, [joined(TODAY)])
+    with pytest.raises(Conflict):
+        set_completed(session, MEMBER, True)
+
+
+def test_welcome_prefers_the_partys_own_introduction(session: Session, tree: Tree) -> None:
+    def welcome_link() -> str | None:
+        introduction = digital_introduction(session, tree, "1280")
+        return details_of(session, tree, introduction).link if introduction else None
+
+    create_introduction(session)
+    assert welcome_link() == "/me/introduction"
+    own = course(session, tree, kind=INTRODUCTION, always_open=True, unit="SE")
+    change_course(session, own, CourseChange(link="https://example.se/intro"))
+    assert welcome_link() == "https://example.se/intro"

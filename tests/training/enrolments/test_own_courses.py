@@ -1,0 +1,121 @@
+"""A member's own courses."""
+
+from uuid import UUID
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.errors import Conflict, Forbidden, NotFound
+from infra.organisation.tree import Tree
+from services.training.courses.models import Course
+from services.training.enrolments.own_courses import (
+    OwnSession,
+    enrol_self,
+    grade_own,
+    own_courses,
+    withdraw_self,
+)
+from tests.training.factories import (
+    LONG_AGO,
+    NOW,
+    course,
+    deliver,
+    enrol,
+    enrolment_states,
+    join,
+    left,
+    people,
+    plan,
+    plan_day,
+    record_completion,
+)
+
+pytestmark = pytest.mark.usefixtures("fixed_now", "_members")
+
+ANNA, BO = people(2)
+LINK = "https://example.se/rum"
+HELD_ON = LONG_AGO.replace(year=2023)
+
+
+@pytest.fixture
+def _members(session: Session) -> None:
+    join(session, ANNA, BO)
+
+
+def shown(session: Session, tree: Tree, member_id: UUID) -> dict[UUID, OwnSession]:
+    return {each.id: each for each in own_courses(session, tree, member_id, "1280").sessions}
+
+
+def test_link_is_shown_only_with_a_seat(session: Session, tree: Tree, basic_course: Course) -> None:
+    def seen(member_id: UUID) -> tuple[str | None, str | None, int | None]:
+        own = shown(session, tree, member_id)[remote.id]
+        return own.state, own.link, own.free_seats
+
+    remote = plan(session, tree, basic_course, mode="remote", link=LINK, capacity=1)
+    assert seen(ANNA) == (None, None, 1)
+    for member_id in (ANNA, BO):
+        enrol_self(session, tree, member_id, remote.id)
+    assert (seen(ANNA), seen(BO)) == (("enrolled", LINK, 0), ("waiting", None, 0))
+    withdraw_self(session, ANNA, remote.id)
+    assert (seen(ANNA), seen(BO)) == ((None, None, 0), ("enrolled", LINK, 0))
+
+
+def test_closed_session_is_only_for_members_below_its_unit(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    districts, neighbours = (
+        plan(session, tree, basic_course, unit=unit, open=False) for unit in ("skane", "1281")
+    )
+    assert set(shown(session, tree, ANNA)) == {districts.id}
+    assert enrol_self(session, tree, ANNA, districts.id).state == "enrolled"
+    with pytest.raises(NotFound):
+        enrol_self(session, tree, ANNA, neighbours.id)
+    with pytest.raises(NotFound):
+        withdraw_self(session, BO, districts.id)
+    assert enrolment_states(session, districts) == {ANNA: "enrolled"}
+
+
+def test_next_session_is_nearest_with_free_seat(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    def next_id() -> UUID | None:
+        return own_courses(session, tree, ANNA, "1280").next_session_id
+
+    plan(session, tree, course(session, tree, kind="academy"))
+    plan(session, tree, basic_course, mode="remote", link=LINK)
+    lund = plan(session, tree, basic_course, unit="1281")
+    home = plan(session, tree, basic_course, capacity=1)
+    assert next_id() == home.id
+    enrol(session, home, BO)
+    assert (next_id(), shown(session, tree, ANNA)[lund.id].km) == (lund.id, 16)
+    record_completion(session, plan_day(session, tree, basic_course, HELD_ON), ANNA, HELD_ON)
+    assert next_id() is None
+
+
+def test_member_cannot_enrol_late_or_unprepared(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    past = plan_day(session, tree, basic_course, HELD_ON)
+    advanced = plan(session, tree, course(session, tree, basic_course.id))
+    assert shown(session, tree, ANNA)[advanced.id].required == ["Grundkurs"]
+    for each in (past, advanced):
+        with pytest.raises(Conflict):
+            enrol_self(session, tree, ANNA, each.id)
+
+
+def test_former_member_is_refused(session: Session, tree: Tree, basic_course: Course) -> None:
+    deliver(session, [left(NOW.date(), ANNA)])
+    with pytest.raises(Forbidden):
+        enrol_self(session, tree, ANNA, plan(session, tree, basic_course).id)
+
+
+def test_completion_can_be_graded_once(session: Session, tree: Tree, basic_course: Course) -> None:
+    def can_grade() -> list[bool]:
+        return [each.can_grade for each in own_courses(session, tree, ANNA, "1280").completed]
+
+    past = plan_day(session, tree, basic_course, HELD_ON)
+    enrol(session, past, ANNA)
+    record_completion(session, past, ANNA, HELD_ON)
+    assert can_grade() == [True]
+    grade_own(session, ANNA, past.id, 4)
+    assert can_grade() == [False]

@@ -1,0 +1,145 @@
+"""Tests training obligations when a member is transferred, elected or merged."""
+
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from services.training.obligations.overdue import announce_deadlines, mark_overdue
+from services.training.obligations.use_cases import lock_obligations
+from tests.training.factories import (
+    EDUCATION,
+    MEMBER,
+    OTHER,
+    deliver,
+    elected,
+    envelopes,
+    get_obligation,
+    joined,
+    left,
+    merged,
+    obligation_statuses,
+    offer_training,
+    published,
+    resigned,
+    transferred,
+)
+
+JOINED = date(2026, 1, 31)
+POST = UUID("33333333-3333-4333-8333-333333333333")
+ANOTHER_POST = UUID("44444444-4444-4444-8444-444444444444")
+LEADERS = "leader_education"
+
+
+def test_transfer_moves_obligation_and_publishes_event(session: Session) -> None:
+    deliver(session, [joined(JOINED)])
+    move = transferred(date(2026, 2, 3), "0180")
+    deliver(session, [move])
+
+    assert get_obligation(session, EDUCATION).unit == "0180"
+    name, data = published(session, EDUCATION)[-1]
+    assert (name, data["unit"], data["version"]) == ("obligation_moved", "0180", 2)
+    assert data["status"] == "open"
+    assert list(envelopes(session))[-1]["causationid"] == str(move.id)
+
+
+def test_transfer_publishes_no_event_for_cancelled_obligations(session: Session) -> None:
+    deliver(session, [joined(JOINED), joined(JOINED, OTHER), left(date(2026, 2, 1), OTHER)])
+    offer_training(session, date(2026, 2, 1))
+    before = len(published(session))
+    deliver(session, [transferred(date(2026, 2, 3), "0180")])
+    deliver(session, [transferred(date(2026, 1, 31), "0180", OTHER)])
+
+    assert get_obligation(session, EDUCATION).unit == "0180"
+    assert get_obligation(session, EDUCATION).status == "met"
+    assert [name for name, _ in published(session)[before:]] == ["obligation_moved"] * 2
+
+
+def test_delayed_transfer_event_does_not_affect_newer_membership(session: Session) -> None:
+    deliver(session, [joined(JOINED), left(date(2026, 2, 10))])
+    deliver(session, [joined(date(2026, 5, 1), previous_left_on=date(2026, 2, 10), unit="1281")])
+    deliver(session, [transferred(date(2026, 2, 5), "0180")])
+
+    obligations = lock_obligations(session, [MEMBER])[MEMBER]
+    assert [(each.unit, each.status) for each in obligations] == [
+        ("0180", "cancelled"),
+        ("0180", "cancelled"),
+        ("1281", "open"),
+        ("1281", "open"),
+    ]
+
+
+def test_same_day_transfers_are_ordered_by_event_id(session: Session) -> None:
+    # Both transfers have the same day and feed position, which can happen after a database restore.
+    # Only the event id can order them.
+    day = date(2026, 2, 3)
+    deliver(session, [joined(JOINED), transferred(day, "0180", number=8)])
+    deliver(session, [transferred(day, "1281", number=7)])
+
+    assert get_obligation(session, EDUCATION).unit == "0180"
+
+
+def test_member_elected_twice_gets_one_leader_education_obligation(
+    session: Session,
+) -> None:
+    deliver(session, [elected(date(2026, 2, 1), POST), elected(date(2026, 3, 1), ANOTHER_POST)])
+
+    owed = get_obligation(session, LEADERS)
+    assert (owed.opened_on, owed.due_on, owed.status) == (date(2026, 2, 1), None, "open")
+    assert [name for name, _ in published(session)] == ["obligation_opened"]
+    assert mark_overdue(session, date(2036, 1, 1), 500) == 0
+    assert announce_deadlines(session, date(2036, 1, 1), 500) == 0
+
+
+def test_non_elected_role_needs_no_leader_education(session: Session) -> None:
+    deliver(session, [elected(date(2026, 2, 1), POST, role="welcome_officer")])
+
+    assert obligation_statuses(session) == {}
+
+
+def test_leader_education_stays_open_only_while_member_holds_office(
+    session: Session,
+) -> None:
+    deliver(session, [elected(date(2026, 2, 1), POST), elected(date(2026, 2, 1), ANOTHER_POST)])
+    deliver(session, [resigned(date(2026, 4, 1), POST)])
+    assert obligation_statuses(session) == {LEADERS: "open"}
+    deliver(session, [resigned(date(2026, 5, 1), ANOTHER_POST)])
+    assert obligation_statuses(session) == {LEADERS: "cancelled"}
+    third = UUID("55555555-5555-4555-8555-555555555555")
+    deliver(session, [elected(date(2026, 9, 1), third, unit="skane")])
+
+    assert obligation_statuses(session) == {LEADERS: "open"}
+    name, data = published(session)[-1]
+    assert (name, data["unit"], data["version"]) == ("obligation_reopened", "skane", 3)
+
+
+def test_out_of_order_resignation_still_cancels_leader_education(session: Session) -> None:
+    deliver(session, [resigned(date(2026, 4, 1), POST)])
+    assert obligation_statuses(session) == {}
+    deliver(session, [elected(date(2026, 2, 1), POST)])
+
+    assert obligation_statuses(session) == {LEADERS: "cancelled"}
+
+
+def test_fulfilled_leader_education_is_not_reopened_on_reelection(session: Session) -> None:
+    deliver(session, [elected(date(2026, 2, 1), POST)])
+    offer_training(session, date(2026, 3, 1), LEADERS)
+    deliver(session, [resigned(date(2026, 4, 1), POST), elected(date(2026, 5, 1), ANOTHER_POST)])
+
+    assert obligation_statuses(session) == {LEADERS: "met"}
+
+
+def test_leaving_party_does_not_cancel_leader_education(session: Session) -> None:
+    deliver(session, [left(date(2026, 6, 1)), elected(date(2026, 2, 1), POST)])
+
+    assert obligation_statuses(session) == {LEADERS: "open"}
+
+
+def test_merge_moves_leader_education_to_surviving_member(session: Session) -> None:
+    deliver(session, [elected(date(2026, 2, 1), POST)])
+    deliver(session, [merged()])
+
+    assert obligation_statuses(session) == {LEADERS: "cancelled"}
+    assert obligation_statuses(session, OTHER) == {LEADERS: "open"}
+    deliver(session, [resigned(date(2026, 7, 1), POST)])
+    assert obligation_statuses(session, OTHER) == {LEADERS: "cancelled"}

@@ -174,23 +174,6 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  campaign.area_expiring.v1:
-    address: area_expiring
-    title: campaign.area_expiring.v1
-    description: Exchange `campaign.events`, routing key `area_expiring`.
-    messages:
-      event:
-        $ref: '#/components/messages/campaign.area_expiring.v1'
-    bindings:
-      amqp:
-        is: routingKey
-        exchange:
-          name: campaign.events
-          type: topic
-          durable: true
-          autoDelete: false
-          vhost: /
-        bindingVersion: 0.3.0
   campaign.area_released.v1:
     address: area_released
     title: campaign.area_released.v1
@@ -453,23 +436,6 @@ channels:
     messages:
       event:
         $ref: '#/components/messages/campaign.visits_voided.v1'
-    bindings:
-      amqp:
-        is: routingKey
-        exchange:
-          name: campaign.events
-          type: topic
-          durable: true
-          autoDelete: false
-          vhost: /
-        bindingVersion: 0.3.0
-  campaign.volunteers_counted.v1:
-    address: volunteers_counted
-    title: campaign.volunteers_counted.v1
-    description: Exchange `campaign.events`, routing key `volunteers_counted`.
-    messages:
-      event:
-        $ref: '#/components/messages/campaign.volunteers_counted.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1550,19 +1516,6 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  campaign.publishes.campaign.area_expiring.v1:
-    action: send
-    channel:
-      $ref: '#/channels/campaign.area_expiring.v1'
-    messages:
-    - $ref: '#/channels/campaign.area_expiring.v1/messages/event'
-    tags:
-    - name: campaign
-    bindings:
-      amqp:
-        deliveryMode: 2
-        mandatory: true
-        bindingVersion: 0.3.0
   campaign.publishes.campaign.area_released.v1:
     action: send
     channel:
@@ -1764,19 +1717,6 @@ operations:
       $ref: '#/channels/campaign.visits_voided.v1'
     messages:
     - $ref: '#/channels/campaign.visits_voided.v1/messages/event'
-    tags:
-    - name: campaign
-    bindings:
-      amqp:
-        deliveryMode: 2
-        mandatory: true
-        bindingVersion: 0.3.0
-  campaign.publishes.campaign.volunteers_counted.v1:
-    action: send
-    channel:
-      $ref: '#/channels/campaign.volunteers_counted.v1'
-    messages:
-    - $ref: '#/channels/campaign.volunteers_counted.v1/messages/event'
     tags:
     - name: campaign
     bindings:
@@ -3959,46 +3899,6 @@ components:
             until: '2026-05-01T16:20:31.482913Z'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    campaign.area_expiring.v1:
-      name: campaign.area_expiring.v1
-      title: area_expiring
-      summary: An area assignment will expire within 24 hours. Published once per assignment.
-      contentType: application/json
-      payload:
-        allOf:
-        - $ref: '#/components/schemas/envelope'
-        - type: object
-          properties:
-            source:
-              const: /campaign
-            type:
-              const: campaign.area_expiring.v1
-            dataschema:
-              const: urn:samtal:campaign.area_expiring.v1
-            data:
-              $ref: '#/components/schemas/campaign.area_expiring.v1'
-      examples:
-      - payload:
-          specversion: '1.0'
-          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          source: /campaign
-          type: campaign.area_expiring.v1
-          subject: area/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-          time: '2026-05-01T16:20:31.482913Z'
-          datacontenttype: application/json
-          dataschema: urn:samtal:campaign.area_expiring.v1
-          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
-          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
-          data:
-            area_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            unit: '1280'
-            assignment_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            mode: visits
-            round: 1
-            until: '2026-05-01T16:20:31.482913Z'
-          position: 9007199254740991
-          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.area_released.v1:
       name: campaign.area_released.v1
       title: area_released
@@ -4614,44 +4514,6 @@ components:
             declined: 0
             return_later: 0
             conversation: 0
-          position: 9007199254740991
-          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    campaign.volunteers_counted.v1:
-      name: campaign.volunteers_counted.v1
-      title: volunteers_counted
-      summary: The number of volunteers who logged conversations in an ISO week.
-      contentType: application/json
-      payload:
-        allOf:
-        - $ref: '#/components/schemas/envelope'
-        - type: object
-          properties:
-            source:
-              const: /campaign
-            type:
-              const: campaign.volunteers_counted.v1
-            dataschema:
-              const: urn:samtal:campaign.volunteers_counted.v1
-            data:
-              $ref: '#/components/schemas/campaign.volunteers_counted.v1'
-      examples:
-      - payload:
-          specversion: '1.0'
-          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          source: /campaign
-          type: campaign.volunteers_counted.v1
-          subject: unit/1280
-          time: '2026-05-01T16:20:31.482913Z'
-          datacontenttype: application/json
-          dataschema: urn:samtal:campaign.volunteers_counted.v1
-          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
-          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
-          data:
-            unit: '1280'
-            week: 2026-W47
-            volunteers: 0
-            version: 1
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.year_counted.v1:
@@ -7344,50 +7206,6 @@ components:
       - mode
       - round
       - until
-    campaign.area_expiring.v1:
-      title: campaign.area_expiring.v1
-      description: An area assignment will expire within 24 hours. Published once per assignment. `until`
-        is the expiry time.
-      x-subject: area/{area_id}
-      type: object
-      properties:
-        area_id:
-          type: string
-          format: uuid
-        unit:
-          type: string
-          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
-          minLength: 1
-          maxLength: 64
-          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
-          examples:
-          - '1280'
-          - SE
-          - stockholms-lan
-          - 1280-rosengard
-        assignment_id:
-          type: string
-          format: uuid
-        mode:
-          type: string
-          enum:
-          - visits
-          - tally
-          description: This list may grow within the version. Accept values that you do not know.
-        round:
-          type: integer
-          minimum: 1
-          maximum: 9007199254740991
-        until:
-          type: string
-          format: date-time
-      required:
-      - area_id
-      - unit
-      - assignment_id
-      - mode
-      - round
-      - until
     campaign.area_released.v1:
       title: campaign.area_released.v1
       description: An assignment was released early or has expired, and the area is free.
@@ -7964,43 +7782,6 @@ components:
       - declined
       - return_later
       - conversation
-    campaign.volunteers_counted.v1:
-      title: campaign.volunteers_counted.v1
-      description: The number of volunteers who logged conversations in an ISO week. The count covers
-        a unit and the units below it. It is published for the party, districts and branches after the
-        week ends. It is published again if reports are later added or voided.
-      x-subject: unit/{unit}
-      type: object
-      properties:
-        unit:
-          type: string
-          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
-          minLength: 1
-          maxLength: 64
-          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
-          examples:
-          - '1280'
-          - SE
-          - stockholms-lan
-          - 1280-rosengard
-        week:
-          type: string
-          pattern: ^[0-9]{4}-W[0-9]{2}$
-          examples:
-          - 2026-W47
-        volunteers:
-          type: integer
-          minimum: 0
-          maximum: 9007199254740991
-        version:
-          type: integer
-          minimum: 1
-          maximum: 9007199254740991
-      required:
-      - unit
-      - week
-      - volunteers
-      - version
     campaign.year_counted.v1:
       title: campaign.year_counted.v1
       description: The number of distinct volunteers and workplaces in a year's conversation reports.

@@ -39,6 +39,16 @@ def check_reachable(caller: Caller, tree: Tree, row: Any) -> None:
     caller.must_reach(tree, row.unit)
 
 
+def check_related(caller: Caller, tree: Tree, row: Any) -> None:
+    """Also allow a row of a unit above the caller's."""
+    if not tree.within(caller.unit, row.unit):
+        caller.must_reach(tree, row.unit)
+
+
+UNLOCKED = object()
+"""Marks a row that a writing route only reads, or locks itself after other rows."""
+
+
 @dataclass(frozen=True)
 class PathRow:
     """A row that a path variable names. `check` raises Forbidden if the caller may not have it."""
@@ -46,8 +56,10 @@ class PathRow:
     variable: str
     model: type[Base]
     check: Callable[[Caller, Tree, Any], None] = check_reachable
+    lockable: bool = True
 
     def load(self, session: Session, request: Mapping[str, Any], *, lock: bool) -> Base:
+        lock = lock and self.lockable
         if lock:
             self.model.before_lock(session)
         return get_row(session, self.model, request[self.variable], lock=lock)
@@ -135,10 +147,11 @@ def _find_rows(method: Callable[..., Any], variables: Collection[str]) -> dict[s
     hints, rows = get_type_hints(method, include_extras=True), {}
     del hints["return"]
     for name, hint in hints.items():
-        model, *check = get_args(hint) if get_origin(hint) is Annotated else (hint,)
+        model, *marks = get_args(hint) if get_origin(hint) is Annotated else (hint,)
         if isinstance(model, type) and issubclass(model, Base):
             matching = [each for each in variables if f"{name}_id".endswith(each)]
             if len(matching) != 1:
                 raise TypeError(f"The path of {method.__name__} needs one variable {name}_id.")
-            rows[name] = PathRow(matching[0], model, *check)
+            check = next(filter(callable, marks), check_reachable)
+            rows[name] = PathRow(matching[0], model, check, lockable=UNLOCKED not in marks)
     return rows

@@ -27,8 +27,8 @@ from services.training.courses.sessions import SessionRequest, plan_session
 from services.training.enrolments.completions import CompletionRequest, complete_course
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members
+from services.training.known_members import lock_known_members
 from services.training.members.changes import ErasedData, TransferredData
-from services.training.obligations.memberships import lock_known_members
 from services.training.obligations.models import Obligation
 from services.training.obligations.offers import OfferRequest, record_offer
 from services.training.obligations.records import Completion

@@ -15,7 +15,7 @@ from infra.organisation.tree import ROOT, Tree
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import calendar_entry
 from services.training.enrolments.models import Enrolment
-from services.training.obligations.memberships import former_members, merged_ids, resolve_merged_ids
+from services.training.known_members import former_members, merged_ids, resolve_merged_ids
 from services.training.obligations.queries import units_of_members
 
 

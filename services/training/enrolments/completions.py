@@ -26,8 +26,8 @@ from services.training.courses.models import Course, CourseKind, CourseSession
 from services.training.enrolments.queries import enrolment_of
 from services.training.enrolments.use_cases import find_obstacles
 from services.training.events import TrainingFact
+from services.training.known_members import lock_known_members, resolve_merged_ids
 from services.training.obligations.deadlines import INTRODUCTION
-from services.training.obligations.memberships import lock_known_members, resolve_merged_ids
 from services.training.obligations.queries import Reaches, units_of_members
 from services.training.obligations.records import Completion
 from services.training.obligations.use_cases import recompute_members

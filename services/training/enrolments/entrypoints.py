@@ -56,7 +56,7 @@ from services.training.enrolments.introduction import (
 from services.training.enrolments.invitations import UpcomingSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import list_member_courses
-from services.training.obligations.memberships import lock_known_members
+from services.training.known_members import lock_known_members
 from services.training.obligations.offers import withdraw_offer
 from services.training.obligations.queries import units_of_members
 from services.training.obligations.records import Completion

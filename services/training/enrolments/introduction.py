@@ -21,8 +21,8 @@ from services.training.enrolments.completions import (
     complete_course,
     void_completion,
 )
+from services.training.known_members import former_members, lock_known_members
 from services.training.obligations.deadlines import INTRODUCTION
-from services.training.obligations.memberships import former_members, lock_known_members
 from services.training.obligations.queries import units_of_members
 from services.training.obligations.records import Completion, completion_days
 

@@ -27,8 +27,8 @@ from services.training.enrolments.queries import enrolment_of
 from services.training.enrolments.reviews import grade_session
 from services.training.enrolments.schemas import SessionReviewRequest
 from services.training.enrolments.use_cases import enrol_members, find_obstacles, withdraw_enrolment
+from services.training.known_members import former_members, lock_known_members
 from services.training.obligations.deadlines import EDUCATION, INTRODUCTION
-from services.training.obligations.memberships import former_members, lock_known_members
 from services.training.obligations.queries import units_of_members
 from services.training.obligations.records import Completion, completed_courses, completion_days
 

@@ -18,7 +18,7 @@ from services.training.courses.models import CourseSession
 from services.training.enrolments import queries
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.schemas import SessionReviewRequest
-from services.training.obligations.memberships import resolve_merged_ids
+from services.training.known_members import resolve_merged_ids
 
 
 class Grade(NamedTuple):

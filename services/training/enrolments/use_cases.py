@@ -20,7 +20,7 @@ from services.training.courses.sessions import SessionCancelled
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolment_of, enrolments_of_members
 from services.training.events import TrainingFact
-from services.training.obligations.memberships import resolve_merged_ids
+from services.training.known_members import resolve_merged_ids
 from services.training.obligations.offers import offer_seats
 from services.training.obligations.queries import last_membership_ends
 from services.training.obligations.records import completed_courses, has_completions

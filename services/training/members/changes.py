@@ -14,6 +14,15 @@ from infra.organisation.departures import JoinedData, LeftData, MemberData, stor
 from infra.organisation.merges import MergeData, store_merges
 from infra.validation.fields import UnitCode
 from services.training.enrolments.calendars import delete_calendars
+from services.training.known_members import (
+    Leave,
+    MemberDeparture,
+    MergedMember,
+    Transfer,
+    lock_members,
+    resolve_merged_ids,
+    store_revisions,
+)
 from services.training.members.restorations import (
     RECORDS,
     delete_released_places,
@@ -23,15 +32,6 @@ from services.training.members.restorations import (
 )
 from services.training.members.seats import reassign_enrolments
 from services.training.obligations.elected_posts import ElectedPost
-from services.training.obligations.memberships import (
-    Leave,
-    MemberDeparture,
-    MergedMember,
-    Transfer,
-    lock_members,
-    resolve_merged_ids,
-    store_revisions,
-)
 from services.training.obligations.records import Offer, store_records
 from services.training.obligations.use_cases import recompute_leader_education, recompute_members
 

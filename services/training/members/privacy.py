@@ -13,8 +13,8 @@ from infra.privacy.sections import Section
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.calendars import ParticipantCalendar
 from services.training.enrolments.models import Enrolment
+from services.training.known_members import Leave, MemberDeparture, Transfer
 from services.training.obligations.elected_posts import ElectedPost
-from services.training.obligations.memberships import Leave, MemberDeparture, Transfer
 from services.training.obligations.models import Obligation
 from services.training.obligations.records import Completion, Offer
 

@@ -11,7 +11,7 @@ from services.training.courses.models import CourseSession
 from services.training.enrolments import queries, use_cases
 from services.training.enrolments.completions import reassign_completions
 from services.training.enrolments.models import STATES, Enrolment
-from services.training.obligations.memberships import former_members
+from services.training.known_members import former_members
 from services.training.obligations.records import has_completions
 
 

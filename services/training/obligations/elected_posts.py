@@ -12,7 +12,7 @@ from infra.database import Base
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
 from infra.organisation.assignments import AssignmentData, AssignmentTerm
-from services.training.obligations.memberships import lock_members, resolve_merged_ids
+from services.training.known_members import lock_members, resolve_merged_ids
 
 ELECTED_ROLE = "elected_post"
 

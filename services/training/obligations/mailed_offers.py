@@ -12,7 +12,7 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.events.event import Event
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
-from services.training.obligations.memberships import lock_members, resolve_merged_ids
+from services.training.known_members import lock_members, resolve_merged_ids
 from services.training.obligations.records import Offer, store_records
 from services.training.obligations.use_cases import recompute_members
 

@@ -10,6 +10,13 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
 from infra.validation.schema import from_attributes
+from services.training.known_members import (
+    Transfer,
+    leave_days,
+    merged_ids,
+    revisions_of,
+    transfers_of,
+)
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.elected_posts import ElectedOffice, elected_offices
 from services.training.obligations.events import (
@@ -19,13 +26,6 @@ from services.training.obligations.events import (
     ObligationMoved,
     ObligationOverdue,
     ObligationReopened,
-)
-from services.training.obligations.memberships import (
-    Transfer,
-    leave_days,
-    merged_ids,
-    revisions_of,
-    transfers_of,
 )
 from services.training.obligations.records import completion_days, offer_days
 

@@ -23,8 +23,8 @@ from infra.ids import new_id
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import NewId, Text, Word
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
+from services.training.known_members import lock_known_members
 from services.training.obligations.deadlines import LEADERS
-from services.training.obligations.memberships import lock_known_members
 from services.training.obligations.models import (
     LOCK_ORDER,
     OPEN_STATUSES,

@@ -12,14 +12,14 @@ from infra.errors import Forbidden
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseSession
-from services.training.obligations.deadlines import LEADERS
-from services.training.obligations.events import STATUSES
-from services.training.obligations.memberships import (
+from services.training.known_members import (
     MemberDeparture,
     is_void,
     leave_days,
     merged_ids,
 )
+from services.training.obligations.deadlines import LEADERS
+from services.training.obligations.events import STATUSES
 from services.training.obligations.models import DUE_SOON, OPEN_STATUSES, Obligation, membership_end
 from services.training.obligations.records import Completion
 from services.training.obligations.schemas import (

@@ -17,6 +17,7 @@ from infra.events import outbox
 from infra.events.event import Event, Fact
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_future
+from services.training.known_members import lock_members, store_revisions
 from services.training.obligations.deadlines import (
     EDUCATION,
     INTRODUCTION,
@@ -26,7 +27,6 @@ from services.training.obligations.deadlines import (
 )
 from services.training.obligations.elected_posts import elected_offices
 from services.training.obligations.events import ObligationOpened
-from services.training.obligations.memberships import lock_members, store_revisions
 from services.training.obligations.models import LOCK_ORDER, Obligation, member_states
 from services.training.obligations.schemas import JoinedSourceData, OpeningRequest
 

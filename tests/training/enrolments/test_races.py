@@ -17,7 +17,7 @@ from services.training.courses.catalogue import require_courses
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.own_courses import enrol_self
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
-from services.training.obligations.memberships import lock_known_members
+from services.training.known_members import lock_known_members
 from tests.support.concurrency import during
 from tests.training.factories import (
     NOW,

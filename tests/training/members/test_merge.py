@@ -13,7 +13,7 @@ from infra import clock
 from infra.database import Database
 from infra.events.outbox import OutboxRow
 from infra.organisation.tree import Tree
-from services.training.obligations.memberships import (
+from services.training.known_members import (
     KnownMember,
     Leave,
     MergedMember,

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
+from services.training.known_members import KnownMember, Leave, MergedMember, Transfer
 from services.training.obligations.elected_posts import ElectedPost
-from services.training.obligations.memberships import KnownMember, Leave, MergedMember, Transfer
 from services.training.obligations.models import Obligation
 from services.training.obligations.records import Offer
 from tests.support.example_counts import tried

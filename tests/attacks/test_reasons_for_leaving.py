@@ -116,7 +116,7 @@ def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
         *("/goals", "/goals.csv", "/report", "/weak-units"),
         *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/series")),
         *(f"/snapshots/{snapshot_id(unit)}" for unit in ("SE", DISTRICT, BRANCH)),
-        *("/goals.xlsx", "/goals/members_left/series.csv", "/goals/members_left/series.xlsx"),
+        *("/goals.xlsx", "/goals/members_left/series.csv"),
     }
 
 

@@ -83,7 +83,6 @@ FROM_ANY_UNIT = {
     "GET /goals/{key}/breakdown",
     "GET /goals/{key}/series",
     "GET /goals/{key}/series.csv",
-    "GET /goals/{key}/series.xlsx",
     "GET /goals/{key}/waves",
     "GET /report",
     "GET /snapshots",

@@ -20,7 +20,6 @@ TIMERS = {
     "membership.segment_counted.v1",
     "metrics.goal_status_changed.v1",
     "training.obligation_overdue.v1",
-    "training.obligation_due_soon.v1",
     # A background job publishes these two events shortly after the change that causes them.
     "membership.commitment_fulfilled.v1",
     "membership.commitment_reopened.v1",

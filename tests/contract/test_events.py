@@ -319,7 +319,6 @@ EVENTS: dict[str, Body] = {
     "training.obligation_met.v1": OBLIGATION,
     "training.obligation_overdue.v1": OBLIGATION,
     "training.obligation_cancelled.v1": OBLIGATION,
-    "training.obligation_due_soon.v1": {**OBLIGATION, "days": int},
     "training.obligation_reopened.v1": OBLIGATION,
     "training.obligation_moved.v1": OBLIGATION,
     "training.enrolment_recorded.v1": {**ENROLMENT, "waiting": bool},
@@ -364,7 +363,6 @@ IN_THEIR_TIME = {
 """Event types published by scheduled jobs that may not run during these tests."""
 
 ONCE_A_MINUTE = {
-    "training.obligation_due_soon.v1",
     "training.obligation_overdue.v1",
 }
 

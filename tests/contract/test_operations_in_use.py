@@ -46,8 +46,6 @@ BEING_REMOVED = {
     "membership GET /funnel",
     "membership GET /members/{}/access-log",
     "membership GET /segments",
-    "metrics GET /goals/{}/series.xlsx",
-    "training GET /obligations.xlsx",
 }
 
 ANY = "*"

@@ -28,7 +28,7 @@ def service(database: Database, monkeypatch: pytest.MonkeyPatch) -> Any:
 
 
 def watch_deadlines(service: Any) -> None:
-    while service.mark_overdue() or service.announce_deadlines():
+    while service.mark_overdue():
         pass
 
 

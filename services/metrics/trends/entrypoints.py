@@ -2,7 +2,7 @@ from datetime import date
 
 from infra import clock
 from infra.formats import csv
-from infra.http import Raw, exports, route
+from infra.http import Raw, route
 from infra.service import Service
 from services.metrics.goals import leavers
 from services.metrics.goals.board import GoalReader
@@ -30,11 +30,6 @@ class TrendEntrypoints(Service):
     def export_goal_series(self, key: str, query: schemas.SeriesQuery) -> Raw:
         """Export a time series of one goal for a unit as CSV."""
         return Raw(csv.lines(series_table(self.get_goal_series(key, query))), csv.CONTENT_TYPE)
-
-    @route("GET", "/goals/<key>/series.xlsx", "metrics:read")
-    def export_goal_series_workbook(self, key: str, query: schemas.SeriesQuery) -> Raw:
-        """Export a time series of one goal for a unit as an Excel file."""
-        return exports.table_as_workbook(series_table(self.get_goal_series(key, query)))
 
     @route("GET", "/goals/<key>/waves", "metrics:read")
     def get_goal_waves(self, key: str, query: schemas.WavesQuery) -> schemas.WavesResponse:

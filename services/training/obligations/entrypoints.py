@@ -51,12 +51,6 @@ class ObligationEntrypoints(Service):
         read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/obligations.xlsx", "training:read")
-    def export_obligation_workbook(self, query: schemas.ObligationsExportQuery) -> Raw:
-        """Export the obligations of a unit and its descendants as an Excel file."""
-        read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
-        return exports.as_workbook(queries.EXPORT_COLUMNS, read)
-
     @route("GET", "/obligations/summary", "training:read")
     def get_obligation_summary(self, query: schemas.SummaryQuery) -> schemas.SummaryResponse:
         """Count the obligations of a unit and its descendants by status."""
@@ -141,18 +135,9 @@ class ObligationEntrypoints(Service):
 
     @job(60)
     def mark_overdue(self) -> bool:
-        size = self._batch_size()
+        size = SQLITE_OVERDUE_BATCH_SIZE if self.database.is_sqlite else OVERDUE_BATCH_SIZE
         with self.database.transaction() as session:
             return overdue.mark_overdue(session, clock.today(), size) == size
-
-    @job(60)
-    def announce_deadlines(self) -> bool:
-        size = self._batch_size()
-        with self.database.transaction() as session:
-            return overdue.announce_deadlines(session, clock.today(), size) == size
-
-    def _batch_size(self) -> int:
-        return SQLITE_OVERDUE_BATCH_SIZE if self.database.is_sqlite else OVERDUE_BATCH_SIZE
 
     def _store_offers(self, part: LoadedItems[offers.OfferRequest]) -> list[Outcome[Offer]]:
         with self.database.transaction() as session:

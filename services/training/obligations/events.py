@@ -3,14 +3,13 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Count, UnitCode, Version, Word
+from infra.validation.fields import UnitCode, Version, Word
 from services.training.courses.models import OBLIGATION_KINDS
 from services.training.events import TrainingFact
 
 STATUSES = ("open", "met", "met_late", "overdue", "cancelled")
 Status = Annotated[str, Word(*STATUSES)]
 ObligationKind = Annotated[str, Word(*OBLIGATION_KINDS)]
-Days = Annotated[int, Count(7, 30)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,16 +57,6 @@ class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
 
     The member left the party, no longer holds an elected post, or was merged into another member.
     """
-
-
-@dataclass(frozen=True, kw_only=True)
-class ObligationDueSoon(ObligationFact, subject="obligation/{obligation_id}"):
-    """A reminder that a training obligation is due within `days` days (30 or 7).
-
-    Each reminder is published once and does not change the obligation's state.
-    """
-
-    days: Days = 30
 
 
 @dataclass(frozen=True, kw_only=True)

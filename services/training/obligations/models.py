@@ -71,7 +71,6 @@ def member_states(session: Session, members: Collection[UUID]) -> dict[UUID, Mem
 
 OPEN_STATUSES = ("open", "overdue")
 DUE_SOON = timedelta(days=30)
-DUE_VERY_SOON = timedelta(days=7)
 EVENT_OF_STATUS: Mapping[str, type[ObligationFact]] = {
     "open": ObligationReopened,
     "met": ObligationMet,
@@ -107,9 +106,6 @@ class Obligation(Base):
     status: Mapped[str] = mapped_column(String(20))
     version: Mapped[int]
     revision: Mapped[int] = mapped_column(server_default="0")
-    # The dates of the two reminders. Each is set to null once its reminder is published.
-    remind_on: Mapped[date | None]
-    remind_last_on: Mapped[date | None]
     # Sort obligations without a deadline last. A placeholder date is needed because a cursor cannot
     # compare with null.
     due_order: Mapped[date] = mapped_column(
@@ -158,15 +154,9 @@ class Obligation(Base):
         """Build an event from the obligation's current values."""
         return from_attributes(event_cls, self, obligation_id=self.id)
 
-    def plan_reminders(self) -> None:
-        deadline = self.due_on if self.status == "open" else None
-        self.remind_on = deadline and deadline - DUE_SOON
-        self.remind_last_on = deadline and deadline - DUE_VERY_SOON
-
     def _change_status(self, status: str) -> type[ObligationFact]:
         self.status = status
         self.version += 1
-        self.plan_reminders()
         return EVENT_OF_STATUS[status]
 
     def _status_for(self, member: MemberState) -> str:

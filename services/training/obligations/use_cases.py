@@ -230,7 +230,7 @@ def _new_obligation(
     due_on: date | None = None,
     revision: int = 0,
 ) -> Obligation:
-    obligation = Obligation(
+    return Obligation(
         # Derive the id from the membership, so that a redelivered event creates no duplicate.
         # Include `previous_left_on`, because a member can leave and rejoin on the day they joined.
         id=uuid5(ID_NAMESPACE, f"{member_id}/{kind}/{opened_on}/{previous_left_on}"),
@@ -245,5 +245,3 @@ def _new_obligation(
         version=1,
         revision=revision,
     )
-    obligation.plan_reminders()
-    return obligation

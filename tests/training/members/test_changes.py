@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from services.training.obligations.overdue import announce_deadlines, mark_overdue
+from services.training.obligations.overdue import mark_overdue
 from services.training.obligations.use_cases import lock_obligations
 from tests.training.factories import (
     EDUCATION,
@@ -88,7 +88,6 @@ def test_member_elected_twice_gets_one_leader_education_obligation(
     assert (owed.opened_on, owed.due_on, owed.status) == (date(2026, 2, 1), None, "open")
     assert [name for name, _ in published(session)] == ["obligation_opened"]
     assert mark_overdue(session, date(2036, 1, 1), 500) == 0
-    assert announce_deadlines(session, date(2036, 1, 1), 500) == 0
 
 
 def test_non_elected_role_needs_no_leader_education(session: Session) -> None:

@@ -140,25 +140,11 @@ def upgrade() -> None:
             nullable=False,
         ),
         sa.Column("opened_in", sa.String(64), nullable=False),
-        sa.Column("remind_on", sa.Date),
-        sa.Column("remind_last_on", sa.Date),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
     )
     op.create_index("obligation_by_member", "obligation", ["member_id"])
     op.create_index("obligation_by_due", "obligation", ["due_order", "id"])
     op.create_index("obligation_by_status", "obligation", ["status", "due_order", "id"])
-    op.create_index(
-        "obligation_by_remind_on",
-        "obligation",
-        ["remind_on", "id"],
-        **where("remind_on IS NOT NULL"),
-    )
-    op.create_index(
-        "obligation_by_remind_last_on",
-        "obligation",
-        ["remind_last_on", "id"],
-        **where("remind_last_on IS NOT NULL"),
-    )
     op.create_index(
         "obligation_by_deadline", "obligation", ["due_order", "id"], **where("status = 'open'")
     )

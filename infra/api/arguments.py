@@ -28,9 +28,7 @@ UNCONVERTED = (
     # -
     "services.membership.",
     # -
-    "services.metrics.",
     # -
-    "services.training.",
 )
 """The services whose routes still check their ids and units themselves."""
 

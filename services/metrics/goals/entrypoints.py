@@ -11,7 +11,7 @@ from infra.database.paging import Page
 from infra.errors import Forbidden, invalid
 from infra.http import Raw, exports, route
 from infra.organisation.commitments import CATALOGUE
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service import Provider
 from infra.service.job import job
@@ -21,6 +21,7 @@ from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers, statuses
 from services.metrics.goals.board import GoalReader, SlowInputs
 from services.metrics.goals.board_cache import FAST_CHANGING, SLOW_CHANGING, BoardCache
+from services.metrics.goals.leavers import ANY_UNIT
 from services.metrics.goals.pace import Period, requested_period
 from services.metrics.goals.programme import get_goal
 from services.metrics.goals.schemas import (
@@ -54,7 +55,7 @@ from services.metrics.trends.forecasts import forecast_goal
 
 EXPORTED_GOAL = ("key", "value", "target", "local_target", "status", "expected", "baseline")
 EXPORTED_COLUMNS = ("unit", "name", "kind", "parent", "year", *EXPORTED_GOAL)
-UNITS_PER_TRANSACTION = 20
+UNITS_PER_EXPORT_PAGE = 20
 
 
 class BoardCacheProvider(Provider):
@@ -71,32 +72,30 @@ TARGET_URL = "/targets/<key>/<int:year>/<unit>"
 MAIN_GOALS = ("members_recruited", "conversations", "local_activities")
 
 
-UNITS_PER_BATCH = 4
+UNITS_PER_STATUS_BATCH = 4
 """Each request waits for a batch, and a screen makes many requests. A unit takes about 4 ms."""
 
 
-VALUE = Gauge("samtal_goal_value", "This year's value of a goal", ["goal", "unit"])
-TARGET = Gauge("samtal_goal_target", "This year's target of a goal", ["goal", "unit"])
+VALUE_GAUGE = Gauge("samtal_goal_value", "This year's value of a goal", ["goal", "unit"])
+TARGET_GAUGE = Gauge("samtal_goal_target", "This year's target of a goal", ["goal", "unit"])
 
 
 class GoalEntrypoints(WithLag):
     boards = BoardCacheProvider()
 
-    @route("GET", "/goals", "metrics:read")
+    @route("GET", "/goals", "metrics:read", checks_itself=ANY_UNIT)
     def get_goals(self, query: BoardQuery) -> BoardResponse:
         """All goals of a unit in a year, or as of a past day."""
         return self._board(query.unit, requested_period(query.year, query.as_of))
 
-    @route("GET", "/goals/<key>", "metrics:read")
-    def get_goal(self, key: str, query: BoardQuery) -> OneGoalResponse:
+    @route("GET", "/goals/<key>", "metrics:read", checks_itself=ANY_UNIT)
+    def get_goal(self, tree: Tree, key: str, query: BoardQuery) -> OneGoalResponse:
         """One goal of a unit, with a year-end forecast.
 
         The forecast uses the seasonal pattern of earlier years, if available.
         """
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
-        with self.database.read_only() as session:
-            path = self.units.tree(session).path(query.unit)
-        leavers.check_read(self.caller, key, path)
+        leavers.check_read(self.caller, key, tree.path(query.unit))
         board = self._board(query.unit, period)
         board_goal = next((each for each in board.goals if each.key == key), None)
         if board_goal is None:
@@ -122,16 +121,16 @@ class GoalEntrypoints(WithLag):
             forecast_high=forecast.high,
         )
 
-    @route("GET", "/goals/<key>/breakdown", "metrics:read")
-    def get_goal_breakdown(self, key: str, query: BreakdownQuery) -> BreakdownResponse:
+    @route("GET", "/goals/<key>/breakdown", "metrics:read", checks_itself=ANY_UNIT)
+    def get_goal_breakdown(
+        self, session: Session, tree: Tree, key: str, query: BreakdownQuery
+    ) -> BreakdownResponse:
         """A goal's results per child unit, or per descendant unit at the given level."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
-        with self.database.read_only() as session:
-            tree = self.units.tree(session)
-            leavers.check_read(self.caller, key, tree.path(query.unit))
-            return GoalReader(session, tree, period).breakdown(goal, query.unit, query.level)
+        leavers.check_read(self.caller, key, tree.path(query.unit))
+        return GoalReader(session, tree, period).breakdown(goal, query.unit, query.level)
 
-    @route("GET", "/goals.csv", "metrics:read")
+    @route("GET", "/goals.csv", "metrics:read", checks_itself=ANY_UNIT)
     def export_goals(self, query: GoalsQuery) -> Raw:
         """The goals of a unit and of all units below it, as CSV.
 
@@ -139,122 +138,126 @@ class GoalEntrypoints(WithLag):
         """
         return exports.as_csv(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @route("GET", "/goals.xlsx", "metrics:read")
+    @route("GET", "/goals.xlsx", "metrics:read", checks_itself=ANY_UNIT)
     def export_goal_workbook(self, query: GoalsQuery) -> Raw:
         """The goals of a unit and of all units below it, as an Excel file."""
         return exports.as_workbook(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @route("GET", "/commitments/open", "metrics:read")
-    def list_open_commitments(self, query: BoardQuery) -> OpenCommitmentsResponse:
+    @route("GET", "/commitments/open", "metrics:read", checks_itself=ANY_UNIT)
+    def list_open_commitments(
+        self, session: Session, tree: Tree, query: BoardQuery
+    ) -> OpenCommitmentsResponse:
         """List a unit's own unfulfilled commitments."""
         period = requested_period(query.year, query.as_of)
-        with self.database.read_only() as session:
-            node = self.units.tree(session).check_known(query.unit)
-            keys = open_commitments(session, node.code, node.kind, period.as_of)
+        node = tree.check_known(query.unit)
+        keys = open_commitments(session, node.code, node.kind, period.as_of)
         return OpenCommitmentsResponse(
             unit=node.code,
             year=period.year,
             commitments=[from_attributes(OpenCommitment, CATALOGUE[key]) for key in keys],
         )
 
-    @route("GET", "/targets", "metrics:read")
-    def list_targets(self, query: GoalsQuery) -> TargetsResponse:
+    @route("GET", "/targets", "metrics:read", checks_itself=ANY_UNIT)
+    def list_targets(self, session: Session, tree: Tree, query: GoalsQuery) -> TargetsResponse:
         """Every goal's targets and baseline, for a unit and year."""
         period = requested_period(query.year)
-        with self.database.read_only() as session:
-            reader = GoalReader(session, self.units.tree(session), period)
-            reader.tree.check_known(query.unit)
-            children = map(reader.tree.check_known, reader.tree.children(query.unit))
-            return TargetsResponse(
-                unit=query.unit,
-                year=period.year,
-                register=queries.describe_register(reader, query.unit),
-                child_units=sum(child.open for child in children),
-                items=queries.list_targets(reader, query.unit),
-                next=None,
-            )
+        reader = GoalReader(session, tree, period)
+        tree.check_known(query.unit)
+        children = map(tree.check_known, tree.children(query.unit))
+        return TargetsResponse(
+            unit=query.unit,
+            year=period.year,
+            register=queries.describe_register(reader, query.unit),
+            child_units=sum(child.open for child in children),
+            items=queries.list_targets(reader, query.unit),
+            next=None,
+        )
 
     @route("PUT", TARGET_URL, "metrics:targets")
-    def set_target(self, key: str, year: int, unit: str, body: TargetRequest) -> TargetResponse:
+    def set_target(
+        self, session: Session, tree: Tree, key: str, year: int, unit: str, body: TargetRequest
+    ) -> TargetResponse:
         """Assign a target to a unit.
 
         With `local`, set the target that the unit chooses for itself instead.
         """
         goal, by = get_goal(key), self._author()
-        with self.database.transaction() as session:
-            reader = self._reader(session, year, unit, from_above=not body.local)
-            reader.tree.check_active_on(unit, date(year, 1, 1))
-            if not goal.is_followed_in(reader.tree.check_known(unit).kind):
-                raise invalid(
-                    "unit",
-                    "This kind of unit does not have this goal. `GET /goals` lists its goals.",
-                )
-            if body.local:
-                return use_cases.set_target(
-                    session, goal, year, unit, body.target, local=True, by=by
-                )
-            return breakdown.give_target(reader, goal, unit, body.target, force=body.force, by=by)
+        reader = _year_reader(session, tree, year)
+        if not body.local:
+            self._check_above(tree, unit)
+        tree.check_active_on(unit, date(year, 1, 1))
+        if not goal.is_followed_in(tree.check_known(unit).kind):
+            raise invalid(
+                "unit",
+                "This kind of unit does not have this goal. `GET /goals` lists its goals.",
+            )
+        if body.local:
+            return use_cases.set_target(session, goal, year, unit, body.target, local=True, by=by)
+        return breakdown.give_target(reader, goal, unit, body.target, force=body.force, by=by)
 
     @route("DELETE", TARGET_URL, "metrics:targets")
     def withdraw_target(
-        self, key: str, year: int, unit: str, query: WithdrawalQuery
+        self, session: Session, tree: Tree, key: str, year: int, unit: str, query: WithdrawalQuery
     ) -> TargetResponse:
         """Withdraw a target. The programme's default target, if any, then applies."""
         goal, local, by = get_goal(key), query.local, self._author()
-        with self.database.transaction() as session:
-            reader = self._reader(session, year, unit, from_above=not local)
-            return breakdown.withdraw_target(reader, goal, unit, local=local, by=by)
+        reader = _year_reader(session, tree, year)
+        if not local:
+            self._check_above(tree, unit)
+        return breakdown.withdraw_target(reader, goal, unit, local=local, by=by)
 
     @route("GET", f"{TARGET_URL}/break-down", "metrics:read")
-    def get_target_parts(self, key: str, year: int, unit: str) -> BreakDownResponse:
+    def get_target_parts(
+        self, session: Session, tree: Tree, key: str, year: int, unit: str
+    ) -> BreakDownResponse:
         """The parts of a unit's target that its child units have, and the remainder."""
         goal = get_goal(key)
-        with self.database.read_only() as session:
-            return breakdown.get_breakdown(self._reader(session, year, unit), goal, unit)
+        return breakdown.get_breakdown(_year_reader(session, tree, year), goal, unit)
 
     @route("POST", f"{TARGET_URL}/break-down", "metrics:targets")
     def break_target_down(
-        self, key: str, year: int, unit: str, body: BreakDownRequest
+        self, session: Session, tree: Tree, key: str, year: int, unit: str, body: BreakDownRequest
     ) -> BreakDownResponse:
         """Divide a unit's target among its child units, replacing their targets."""
         goal, by = get_goal(key), self._author()
-        with self.database.transaction() as session:
-            reader = self._reader(session, year, unit)
-            return breakdown.break_target_down(reader, goal, unit, body, by=by)
+        reader = _year_reader(session, tree, year)
+        return breakdown.break_target_down(reader, goal, unit, body, by=by)
 
     @route("PUT", f"{TARGET_URL}/break-down", "metrics:targets")
     def set_target_parts(
-        self, key: str, year: int, unit: str, body: PartsRequest
+        self, session: Session, tree: Tree, key: str, year: int, unit: str, body: PartsRequest
     ) -> BreakDownResponse:
         """Replace the targets of all child units at once, such as with an edited preview."""
         goal, by = get_goal(key), self._author()
-        with self.database.transaction() as session:
-            return breakdown.set_parts(self._reader(session, year, unit), goal, unit, body, by=by)
+        return breakdown.set_parts(_year_reader(session, tree, year), goal, unit, body, by=by)
 
     @route("GET", "/target-changes", "metrics:read")
-    def list_target_changes(self, query: ChangesQuery) -> HistoryResponse:
+    def list_target_changes(
+        self, session: Session, tree: Tree, query: ChangesQuery
+    ) -> HistoryResponse:
         """The changes of a unit's baselines and of its targets for one year, newest first."""
         year = requested_period(query.year).year
-        with self.database.read_only() as session:
-            return queries.list_changes(self._reader(session, year, query.unit), query)
+        return queries.list_changes(_year_reader(session, tree, year), query)
 
     @route("PUT", "/baselines/<key>", "metrics:targets")
-    def set_baseline(self, key: str, body: BaselineRequest) -> BaselineResponse:
+    def set_baseline(
+        self, session: Session, tree: Tree, key: str, body: BaselineRequest
+    ) -> BaselineResponse:
         """Set a goal's baseline (its value before the programme) and the baseline's source."""
         goal = get_goal(key)
-        with self.database.transaction() as session:
-            self._reader(session, clock.today().year, body.unit, from_above=True)
-            return use_cases.set_baseline(session, goal, body, by=self._author())
+        self._check_above(tree, body.unit)
+        return use_cases.set_baseline(session, goal, body, by=self._author())
 
     @route("DELETE", "/baselines/<key>/<unit>", "metrics:targets")
-    def withdraw_baseline(self, key: str, unit: str) -> BaselineResponse:
+    def withdraw_baseline(
+        self, session: Session, tree: Tree, key: str, unit: str
+    ) -> BaselineResponse:
         """Withdraw a baseline. The programme's or the first panel wave's, if any, then applies."""
         goal = get_goal(key)
-        with self.database.transaction() as session:
-            reader = self._reader(session, clock.today().year, unit, from_above=True)
-            use_cases.withdraw_baseline(session, goal, unit, by=self._author())
-            session.flush()
-            targets = reader.targets([unit], goal)
+        self._check_above(tree, unit)
+        use_cases.withdraw_baseline(session, goal, unit, by=self._author())
+        session.flush()
+        targets = _year_reader(session, tree, clock.today().year).targets([unit], goal)
         value, source = targets.baseline(goal, unit), targets.source(goal, unit)
         return BaselineResponse(key=goal.key, unit=unit, value=value, source=source)
 
@@ -262,7 +265,8 @@ class GoalEntrypoints(WithLag):
     def internal_get_week(self, body: WeekRequest) -> GoalPaces:
         """Get how far a unit has come with the main goals that have a target."""
         today = clock.today()
-        with self.read_only_in(body.unit) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, body.unit)
             reader = GoalReader(session, tree, Period(today.year, today))
             goals = [reader.goals([body.unit], get_goal(key))[body.unit][0] for key in MAIN_GOALS]
         return GoalPaces(
@@ -288,8 +292,8 @@ class GoalEntrypoints(WithLag):
         if self.lag_watch.lag.current:
             with self.database.read_only() as session:
                 units = statuses.watched_units(self.units.tree(session))
-            for batch in in_chunks(units, UNITS_PER_BATCH):
-                self._watch(batch)
+            for batch in in_chunks(units, UNITS_PER_STATUS_BATCH):
+                self._publish_statuses(batch)
         return False
 
     def invalidate_caches(self) -> None:
@@ -305,8 +309,8 @@ class GoalEntrypoints(WithLag):
         for unit in units:
             for goal in goals[unit]:
                 if goal.key != leavers.GOAL_KEY or unit == ROOT:
-                    _set(VALUE, goal.key, unit, goal.value)
-                    _set(TARGET, goal.key, unit, goal.target)
+                    _set_gauge(VALUE_GAUGE, goal.key, unit, goal.value)
+                    _set_gauge(TARGET_GAUGE, goal.key, unit, goal.target)
 
     def _board(self, unit: str, period: Period) -> BoardResponse:
         def read_inputs() -> SlowInputs:
@@ -337,7 +341,7 @@ class GoalEntrypoints(WithLag):
 
         def read(cursor: str | None) -> Page[list[Any]]:
             first = int(cursor or 0)
-            last = first + UNITS_PER_TRANSACTION
+            last = first + UNITS_PER_EXPORT_PAGE
             with self.database.read_only() as session:
                 goals = GoalReader(session, tree, period).goals(units[first:last])
             nodes = {unit: tree.check_known(unit) for unit in goals}
@@ -357,25 +361,13 @@ class GoalEntrypoints(WithLag):
         caller = self.caller
         return f"chair:{caller.unit}:{caller.logged_as}" if caller.person else caller.logged_as
 
-    def _reader(
-        self, session: Session, year: int, unit: str, *, from_above: bool = False
-    ) -> GoalReader:
-        """Check the caller's access to the unit and return a GoalReader for the year.
-
-        If `from_above` is set, the caller also needs access to the parent unit.
-        """
-        if not FIRST_YEAR <= year <= LAST_YEAR:
-            raise invalid("year", f"Must be from {FIRST_YEAR} to {LAST_YEAR}.")
-        tree = self.units.tree(session)
-        self.caller.must_reach(tree, unit)
-        above = tree.check_known(unit).parent or ROOT
-        if from_above and not self.caller.reaches(tree, above):
+    def _check_above(self, tree: Tree, unit: str) -> None:
+        if not self.caller.reaches(tree, tree.check_known(unit).parent or ROOT):
             raise Forbidden(
                 "Only the unit above can set this. Send `local` to set the unit's own target."
             )
-        return GoalReader(session, tree, Period(year, clock.today()))
 
-    def _watch(self, units: list[str]) -> None:
+    def _publish_statuses(self, units: list[str]) -> None:
         with self.database.read_only() as session:
             tree = self.units.tree(session)
             changes = statuses.find_changes(session, tree, units, clock.today())
@@ -384,7 +376,13 @@ class GoalEntrypoints(WithLag):
                 statuses.publish_changes(session, changes)
 
 
-def _set(gauge: Gauge, goal: str, unit: str, value: float | None) -> None:
+def _year_reader(session: Session, tree: Tree, year: int) -> GoalReader:
+    if not FIRST_YEAR <= year <= LAST_YEAR:
+        raise invalid("year", f"Must be from {FIRST_YEAR} to {LAST_YEAR}.")
+    return GoalReader(session, tree, Period(year, clock.today()))
+
+
+def _set_gauge(gauge: Gauge, goal: str, unit: str, value: float | None) -> None:
     if value is None:
         gauge.remove(goal, unit)
     else:

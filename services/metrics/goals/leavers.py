@@ -13,6 +13,9 @@ from infra.security.caller import Caller
 
 GOAL_KEY = "members_left"
 
+ANY_UNIT = ("unit",)
+"""For a route's `checks_itself`: apart from this goal, every unit may read every unit's figures."""
+
 
 def may_read(caller: Caller, key: str, path: Collection[str]) -> bool:
     """Return whether the caller may read the goal for a unit and its subtree.

@@ -1,12 +1,16 @@
 from dataclasses import replace
 from uuid import UUID
 
+from sqlalchemy.orm import Session
+
 from infra.database import repeatable_read
 from infra.database.paging import Page
 from infra.errors import invalid
 from infra.http import Created, route
+from infra.organisation.tree import Tree
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers
+from services.metrics.goals.leavers import ANY_UNIT
 from services.metrics.goals.pace import requested_period
 from services.metrics.goals.schemas import GoalsQuery
 from services.metrics.reports import schemas, snapshots
@@ -14,7 +18,7 @@ from services.metrics.reports.follow_up import write_report
 
 
 class ReportEntrypoints(WithLag):
-    @route("GET", "/report", "metrics:read")
+    @route("GET", "/report", "metrics:read", checks_itself=ANY_UNIT)
     def get_report(self, query: GoalsQuery) -> schemas.Report:
         """The follow-up report of a unit and year, as a snapshot would freeze it now."""
         period, lagging = requested_period(query.year), self.lag_watch.may_be_behind()
@@ -36,7 +40,6 @@ class ReportEntrypoints(WithLag):
         with self.database.read_only() as session:
             repeatable_read(session)
             tree = self.units.tree(session)
-            self.caller.must_reach(tree, body.unit)
             stored = snapshots.find_snapshot(session, body, by)
             if stored is not None:
                 return Created(snapshots.redact_snapshot(stored, self.caller, tree), new=False)
@@ -45,16 +48,18 @@ class ReportEntrypoints(WithLag):
             stored, new = snapshots.store_snapshot(session, body, report, by)
             return Created(snapshots.redact_snapshot(stored, self.caller, tree), new)
 
-    @route("GET", "/snapshots", "metrics:read")
-    def list_snapshots(self, query: schemas.SnapshotsQuery) -> Page[schemas.SnapshotSummary]:
+    @route("GET", "/snapshots", "metrics:read", checks_itself=ANY_UNIT)
+    def list_snapshots(
+        self, session: Session, tree: Tree, query: schemas.SnapshotsQuery
+    ) -> Page[schemas.SnapshotSummary]:
         """List a unit's own snapshots, newest first."""
-        with self.database.read_only() as session:
-            self.units.tree(session).check_known(query.unit)
-            return snapshots.list_snapshots(session, query)
+        tree.check_known(query.unit)
+        return snapshots.list_snapshots(session, query)
 
-    @route("GET", "/snapshots/<uuid:snapshot_id>", "metrics:read")
-    def get_snapshot(self, snapshot_id: UUID) -> schemas.SnapshotResponse:
+    @route("GET", "/snapshots/<uuid:snapshot_id>", "metrics:read", checks_itself=("snapshot_id",))
+    def get_snapshot(
+        self, session: Session, tree: Tree, snapshot_id: UUID
+    ) -> schemas.SnapshotResponse:
         """A frozen report. Goals that the caller may not read are omitted."""
-        with self.database.read_only() as session:
-            stored = snapshots.get_snapshot(session, snapshot_id)
-            return snapshots.redact_snapshot(stored, self.caller, self.units.tree(session))
+        stored = snapshots.get_snapshot(session, snapshot_id)
+        return snapshots.redact_snapshot(stored, self.caller, tree)

@@ -1,11 +1,15 @@
 from datetime import date
 
+from sqlalchemy.orm import Session
+
 from infra import clock
 from infra.formats import csv
 from infra.http import Raw, route
+from infra.organisation.tree import Tree
 from infra.service import Service
 from services.metrics.goals import leavers
 from services.metrics.goals.board import GoalReader
+from services.metrics.goals.leavers import ANY_UNIT
 from services.metrics.goals.pace import requested_period
 from services.metrics.goals.programme import get_goal
 from services.metrics.trends import schemas
@@ -15,38 +19,49 @@ from services.metrics.trends.units_behind import units_behind_target
 
 
 class TrendEntrypoints(Service):
-    @route("GET", "/goals/<key>/series", "metrics:read")
-    def get_goal_series(self, key: str, query: schemas.SeriesQuery) -> schemas.SeriesResponse:
+    @route("GET", "/goals/<key>/series", "metrics:read", checks_itself=ANY_UNIT)
+    def get_goal_series(
+        self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
+    ) -> schemas.SeriesResponse:
         """A time series of one goal for a unit."""
-        goal, today = get_goal(key), clock.today()
-        last = query.last or max(today, query.first or today)
-        span = (query.first or date(last.year, 1, 1), last, query.step)
-        with self.database.read_only() as session:
-            tree = self.units.tree(session)
-            leavers.check_read(self.caller, key, tree.path(query.unit))
-            return goal_series(session, tree, goal, query.unit, span, today)
+        return self._series(session, tree, key, query)
 
-    @route("GET", "/goals/<key>/series.csv", "metrics:read")
-    def export_goal_series(self, key: str, query: schemas.SeriesQuery) -> Raw:
+    @route("GET", "/goals/<key>/series.csv", "metrics:read", checks_itself=ANY_UNIT)
+    def export_goal_series(
+        self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
+    ) -> Raw:
         """Export a time series of one goal for a unit as CSV."""
-        return Raw(csv.lines(series_table(self.get_goal_series(key, query))), csv.CONTENT_TYPE)
+        return Raw(
+            csv.lines(series_table(self._series(session, tree, key, query))), csv.CONTENT_TYPE
+        )
 
-    @route("GET", "/goals/<key>/waves", "metrics:read")
-    def get_goal_waves(self, key: str, query: schemas.WavesQuery) -> schemas.WavesResponse:
+    @route("GET", "/goals/<key>/waves", "metrics:read", checks_itself=ANY_UNIT)
+    def get_goal_waves(
+        self, session: Session, tree: Tree, key: str, query: schemas.WavesQuery
+    ) -> schemas.WavesResponse:
         """A survey goal's results per wave, with confidence intervals.
 
         Results are available for the party and for districts.
         """
         goal = get_goal(key)
-        with self.database.read_only() as session:
-            return panel_waves(session, self.units.tree(session), goal, query.unit)
+        return panel_waves(session, tree, goal, query.unit)
 
-    @route("GET", "/weak-units", "metrics:read")
-    def list_units_behind_target(self, query: schemas.WeakUnitsQuery) -> schemas.WeakUnitsResponse:
+    @route("GET", "/weak-units", "metrics:read", checks_itself=ANY_UNIT)
+    def list_units_behind_target(
+        self, session: Session, tree: Tree, query: schemas.WeakUnitsQuery
+    ) -> schemas.WeakUnitsResponse:
         """The units that are furthest behind on a goal. Units without members are left out."""
         goal, period = get_goal(query.goal), requested_period(query.year)
         with_peers = leavers.may_compare(self.caller, goal.key)
-        with self.database.read_only() as session:
-            reader = GoalReader(session, self.units.tree(session), period)
-            leavers.check_read(self.caller, goal.key, reader.tree.path(query.unit))
-            return units_behind_target(reader, goal, query, with_peers=with_peers)
+        reader = GoalReader(session, tree, period)
+        leavers.check_read(self.caller, goal.key, tree.path(query.unit))
+        return units_behind_target(reader, goal, query, with_peers=with_peers)
+
+    def _series(
+        self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
+    ) -> schemas.SeriesResponse:
+        goal, today = get_goal(key), clock.today()
+        last = query.last or max(today, query.first or today)
+        span = (query.first or date(last.year, 1, 1), last, query.step)
+        leavers.check_read(self.caller, key, tree.path(query.unit))
+        return goal_series(session, tree, goal, query.unit, span, today)

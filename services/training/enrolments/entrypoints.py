@@ -24,7 +24,7 @@ from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, batch, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
 from infra.organisation.own_calendars import OwnCalendar, OwnCalendarQuery, OwnCalendarRequest
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service import Service
 from infra.service.job import job
@@ -70,81 +70,95 @@ class CompletionsBatch(Batch):
 
 
 class EnrolmentEntrypoints(Service):
-    @route("POST", "/sessions/<uuid:session_id>/enrolments", "training:write")
-    def enrol(self, session_id: UUID, body: schemas.EnrolRequest) -> schemas.EnrolledResponse:
+    """Members are locked before their session, so the routes that write load it themselves."""
+
+    @route(
+        "POST",
+        "/sessions/<uuid:session_id>/enrolments",
+        "training:write",
+        checks_itself=("session_id",),
+    )
+    def enrol(
+        self, session: Session, tree: Tree, session_id: UUID, body: schemas.EnrolRequest
+    ) -> schemas.EnrolledResponse:
         """Enrol members in a course session, all or nothing.
 
         If the session is full, members are put on the waiting list. Callers can enrol members of
         their own units, even in another unit's open session. To start a self-paced (always-open)
         course, send the course's id as `session_id`.
         """
-        with self.database.transaction() as session:
-            current_ids = lock_known_members(session, body.member_ids)
-            course_session = get_row(session, CourseSession, session_id, lock=True)
-            members = [current_ids[member_id] for member_id in body.member_ids]
-            self._authorise(session, course_session, members)
-            enrolments = use_cases.enrol_members(session, course_session, members)
+        current_ids = lock_known_members(session, body.member_ids)
+        course_session = get_row(session, CourseSession, session_id, lock=True)
+        members = [current_ids[member_id] for member_id in body.member_ids]
+        self._check_enroller(session, tree, course_session, members)
+        enrolments = use_cases.enrol_members(session, course_session, members)
         return schemas.EnrolledResponse(
             items=[from_attributes(schemas.EnrolmentResponse, each) for each in enrolments]
         )
 
     @route("GET", "/sessions/<uuid:session_id>/enrolments", "training:read")
     def list_enrolments(
-        self, session_id: UUID, query: schemas.EnrolmentsQuery
+        self, session: Session, course_session: CourseSession, query: schemas.EnrolmentsQuery
     ) -> Page[schemas.ListedEnrolment]:
         """List the enrolments in a course session, in order of enrolment."""
-        with self.database.read_only() as session:
-            course_session = self.get_reachable(session, CourseSession, session_id)
-            return queries.list_enrolments(session, course_session, query)
+        return queries.list_enrolments(session, course_session, query)
 
-    @route("GET", "/members/<uuid:member_id>/courses", "training:read")
-    def get_member_courses(self, member_id: UUID) -> schemas.MemberCoursesResponse:
+    @route(
+        "GET", "/members/<uuid:member_id>/courses", "training:read", checks_itself=("member_id",)
+    )
+    def get_member_courses(
+        self, session: Session, tree: Tree, member_id: UUID
+    ) -> schemas.MemberCoursesResponse:
         """List the courses that a member has completed, is enrolled in or waits for."""
-        with self.database.read_only() as session:
-            check_member_within(session, self.unit_tree(session), member_id, self.caller.unit)
-            return schemas.MemberCoursesResponse(courses=list_member_courses(session, member_id))
+        check_member_within(session, tree, member_id, self.caller.unit)
+        return schemas.MemberCoursesResponse(courses=list_member_courses(session, member_id))
 
     @route(
         "POST",
         "/sessions/<uuid:session_id>/enrolments/<uuid:member_id>/withdraw",
         "training:write",
         response=schemas.EnrolmentResponse,
+        checks_itself=("session_id", "member_id"),
     )
     def withdraw_enrolment(
-        self, session_id: UUID, member_id: UUID, body: schemas.WithdrawEnrolmentRequest
+        self,
+        session: Session,
+        tree: Tree,
+        session_id: UUID,
+        member_id: UUID,
+        body: schemas.WithdrawEnrolmentRequest,
     ) -> Enrolment:
         """Withdraw a member from a course session.
 
         The seat goes to the first member on the waiting list.
         """
-        with self.database.transaction() as session:
-            current_ids = lock_known_members(session, [member_id])
-            course_session = get_row(session, CourseSession, session_id, lock=True)
-            self._authorise(session, course_session, [current_ids[member_id]])
-            enrolment = use_cases.withdraw_enrolment(session, course_session, member_id)
-            if body.mistake and enrolment.offer_id is not None:
-                reaches = partial(self.caller.reaches, self.unit_tree(session))
-                withdraw_offer(session, reaches, enrolment.offer_id)
-            return enrolment
+        current_ids = lock_known_members(session, [member_id])
+        course_session = get_row(session, CourseSession, session_id, lock=True)
+        self._check_enroller(session, tree, course_session, [current_ids[member_id]])
+        enrolment = use_cases.withdraw_enrolment(session, course_session, member_id)
+        if body.mistake and enrolment.offer_id is not None:
+            reaches = partial(self.caller.reaches, tree)
+            withdraw_offer(session, reaches, enrolment.offer_id)
+        return enrolment
 
     @route(
         "POST",
         "/sessions/<uuid:session_id>/completions",
         "training:write",
         response=completions.CompletionResponse,
+        checks_itself=("session_id",),
     )
     def complete_course(
-        self, session_id: UUID, body: completions.CompletionRequest
+        self, session: Session, tree: Tree, session_id: UUID, body: completions.CompletionRequest
     ) -> Created[Completion]:
         """Record that a member completed a course in this course session.
 
         A member can complete a course at most once per year.
         """
-        with self.database.transaction() as session:
-            lock_known_members(session, [body.member_id])
-            course_session = get_row(session, CourseSession, session_id, lock=True)
-            reaches = partial(self.caller.reaches, self.units.tree(session))
-            return Created(*completions.complete_course(session, reaches, course_session, body))
+        lock_known_members(session, [body.member_id])
+        course_session = get_row(session, CourseSession, session_id, lock=True)
+        reaches = partial(self.caller.reaches, tree)
+        return Created(*completions.complete_course(session, reaches, course_session, body))
 
     @route("POST", "/completions/batch", "training:write")
     def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
@@ -156,141 +170,157 @@ class EnrolmentEntrypoints(Service):
         "/completions/<uuid:completion_id>/void",
         "training:write",
         response=completions.CompletionResponse,
+        checks_itself=("completion_id",),
     )
     def void_completion(
-        self, completion_id: UUID, body: completions.CompletionVoidRequest
+        self,
+        session: Session,
+        tree: Tree,
+        completion_id: UUID,
+        body: completions.CompletionVoidRequest,
     ) -> Completion:
         """Void a mistaken completion. This may reopen the member's training obligation."""
-        with self.database.transaction() as session:
-            reaches = partial(self.caller.reaches, self.units.tree(session))
-            return completions.void_completion(session, reaches, completion_id)
+        reaches = partial(self.caller.reaches, tree)
+        return completions.void_completion(session, reaches, completion_id)
 
     @route("GET", "/me/courses", "me")
-    def get_own_courses(self) -> own_courses.OwnCoursesResponse:
+    def get_own_courses(self, session: Session, tree: Tree) -> own_courses.OwnCoursesResponse:
         """Get the signed-in member's courses, and the sessions that they can enrol in."""
         member_id = self.caller.require_person().member_id
-        with self.database.read_only() as session:
-            unit, tree = own_courses.unit_of_member(session, member_id), self.unit_tree(session)
-            if unit is None or tree.get(unit) is None:
-                return own_courses.OwnCoursesResponse(
-                    sessions=[], completed=[], next_session_id=None
-                )
-            return own_courses.own_courses(session, tree, member_id, unit)
+        unit = own_courses.unit_of_member(session, member_id)
+        if unit is None or tree.get(unit) is None:
+            return own_courses.OwnCoursesResponse(sessions=[], completed=[], next_session_id=None)
+        return own_courses.list_own_courses(session, tree, member_id, unit)
 
     @route(
-        "POST", "/me/enrolments/<uuid:session_id>", "me", response=own_courses.OwnEnrolmentResponse
+        "POST",
+        "/me/enrolments/<uuid:session_id>",
+        "me",
+        response=own_courses.OwnEnrolmentResponse,
+        checks_itself=("session_id",),
     )
-    def enrol_self(self, session_id: UUID, body: own_courses.OwnEnrolmentRequest) -> Enrolment:
+    def enrol_self(
+        self, session: Session, tree: Tree, session_id: UUID, body: own_courses.OwnEnrolmentRequest
+    ) -> Enrolment:
         """Enrol the signed-in member in a session, or on its waiting list if it is full."""
         member_id = self.caller.require_person().member_id
-        with self.database.transaction() as session:
-            return own_courses.enrol_self(session, self.unit_tree(session), member_id, session_id)
+        return own_courses.enrol_self(session, tree, member_id, session_id)
 
     @route(
         "POST",
         "/me/enrolments/<uuid:session_id>/withdraw",
         "me",
         response=own_courses.OwnEnrolmentResponse,
+        checks_itself=("session_id",),
     )
-    def withdraw_self(self, session_id: UUID, body: own_courses.OwnEnrolmentRequest) -> Enrolment:
+    def withdraw_self(
+        self, session: Session, session_id: UUID, body: own_courses.OwnEnrolmentRequest
+    ) -> Enrolment:
         """Give up the signed-in member's seat, or their place on the waiting list."""
         member_id = self.caller.require_person().member_id
-        with self.database.transaction() as session:
-            return own_courses.withdraw_self(session, member_id, session_id)
+        return own_courses.withdraw_self(session, member_id, session_id)
 
     @route(
-        "POST", "/me/enrolments/<uuid:session_id>/grade", "me", response=own_courses.GradeResponse
+        "POST",
+        "/me/enrolments/<uuid:session_id>/grade",
+        "me",
+        response=own_courses.GradeResponse,
+        checks_itself=("session_id",),
     )
-    def grade_own_session(self, session_id: UUID, body: own_courses.GradeRequest) -> Enrolment:
+    def grade_own_session(
+        self, session: Session, session_id: UUID, body: own_courses.GradeRequest
+    ) -> Enrolment:
         """Grade a session that the signed-in member took part in. The first grade counts."""
         member_id = self.caller.require_person().member_id
-        with self.database.transaction() as session:
-            return own_courses.grade_own(session, member_id, session_id, body.grade)
+        return own_courses.grade_own(session, member_id, session_id, body.grade)
 
     @route("GET", "/introduction", "training:read")
-    def get_introduction(self) -> IntroductionResponse:
+    def get_introduction(self, session: Session, tree: Tree) -> IntroductionResponse:
         """Read the text of the digital introduction."""
-        with self.read_only_in(ROOT) as (session, _):
-            return read_texts(session)
+        self.caller.must_reach(tree, ROOT)
+        return read_texts(session)
 
     @route("PUT", "/introduction", "training:write")
-    def replace_introduction(self, body: IntroductionRequest) -> IntroductionResponse:
+    def replace_introduction(
+        self, session: Session, tree: Tree, body: IntroductionRequest
+    ) -> IntroductionResponse:
         """Replace the text of the digital introduction for the whole party."""
-        with self.transaction_in(ROOT) as (session, _):
-            replace_texts(session, body)
-            return read_texts(session)
+        self.caller.must_reach(tree, ROOT)
+        replace_texts(session, body)
+        return read_texts(session)
 
     @route("GET", "/me/introduction", "me")
-    def get_my_introduction(self) -> OwnIntroduction:
+    def get_my_introduction(self, session: Session) -> OwnIntroduction:
         """Read the digital introduction, as the member who has signed in."""
-        with self.database.read_only() as session:
-            return read_own(session, self.caller.require_person().member_id)
+        return read_own(session, self.caller.require_person().member_id)
 
     @route("PUT", "/me/introduction", "me")
-    def set_my_introduction(self, body: OwnIntroductionRequest) -> OwnIntroduction:
+    def set_my_introduction(
+        self, session: Session, body: OwnIntroductionRequest
+    ) -> OwnIntroduction:
         """Complete the digital introduction as the member who has signed in, or undo that."""
         member_id = self.caller.require_person().member_id
-        with self.database.transaction() as session:
-            return set_completed(session, member_id, body.is_completed)
+        return set_completed(session, member_id, body.is_completed)
 
     @route("GET", "/me/calendar", "me")
-    def get_own_calendar(self) -> OwnCalendar:
+    def get_own_calendar(self, session: Session) -> OwnCalendar:
         """Show whether the caller has an address for their courses."""
-        with self.database.read_only() as session:
-            return ParticipantCalendar.describe(session, self._calendar_owner(session))
+        return ParticipantCalendar.describe(session, self._calendar_owner(session))
 
     @route("POST", "/me/calendar", "me")
-    def create_own_calendar(self, body: OwnCalendarRequest) -> OwnCalendar:
+    def create_own_calendar(self, session: Session, body: OwnCalendarRequest) -> OwnCalendar:
         """Create an address for the caller's courses. The former address stops working."""
-        with self.database.transaction() as session:
-            return ParticipantCalendar.replace(session, self._calendar_owner(session), self.name)
+        return ParticipantCalendar.replace(session, self._calendar_owner(session), self.name)
 
     @route("DELETE", "/me/calendar", "me")
-    def delete_own_calendar(self) -> OwnCalendar:
+    def delete_own_calendar(self, session: Session) -> OwnCalendar:
         """Delete the address of the caller's courses."""
-        with self.database.transaction() as session:
-            calendars.delete_calendars(session, [self._calendar_owner(session)])
+        calendars.delete_calendars(session, [self._calendar_owner(session)])
         return OwnCalendar()
 
     @route("GET", "/me/calendar.ics", "me", keyed=True)
-    def export_own_calendar(self, query: OwnCalendarQuery) -> Raw:
+    def export_own_calendar(self, session: Session, tree: Tree, query: OwnCalendarQuery) -> Raw:
         """Get the course sessions in which a member has a seat, as iCalendar."""
-        with self.database.read_only() as session:
-            if query.key is None:
-                member_id = self._calendar_owner(session)
-            else:
-                member_id = calendars.owner_of_key(session, query.key)
-            entries = calendars.calendar_entries(session, self.units.tree(session), member_id)
+        if query.key is None:
+            member_id = self._calendar_owner(session)
+        else:
+            member_id = calendars.owner_of_key(session, query.key)
+        entries = calendars.calendar_entries(session, tree, member_id)
         return Raw.tagged(render("courses", "Mina kurser", clock.today(), entries), CONTENT_TYPE)
 
     @route("GET", "/upcoming-sessions", "training:offer")
-    def list_upcoming_sessions(self, query: UnitPageQuery) -> Page[UpcomingSession]:
+    def list_upcoming_sessions(
+        self, session: Session, tree: Tree, query: UnitPageQuery
+    ) -> Page[UpcomingSession]:
         """List the course sessions that a unit's members can be invited to, earliest first."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return invitations.list_upcoming(session, tree, query, self.caller.unit)
+        return invitations.list_upcoming(session, tree, query, self.caller.unit)
 
     @internal("training:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
         """Get a course session as it is now."""
-        with self.read_only_in(ROOT) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, ROOT)
             return invitations.details_of(session, tree, get_row(session, CourseSession, body.id))
 
     @internal("training:mail")
     def internal_list_participants(self, body: OccasionRequest) -> Participants:
         """List who has a seat in a course session, and who waits for one."""
-        with self.read_only_in(ROOT) as (session, _):
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
             return invitations.participants_of(session, get_row(session, CourseSession, body.id))
 
     @internal("training:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
         """List the planned course sessions of a day in which somebody has a seat."""
-        with self.read_only_in(ROOT) as (session, _):
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
             return OccasionIds(ids=invitations.ids_with_participants(session, body.day))
 
     @internal("training:mail")
     def internal_get_welcome_occasion(self, body: WelcomeRequest) -> WelcomeOccasion:
         """Get the digital introduction for a new member of a unit."""
-        with self.read_only_in(ROOT) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, ROOT)
             introduction = invitations.digital_introduction(session, tree, body.unit)
             return WelcomeOccasion(
                 occasion=invitations.details_of(session, tree, introduction)
@@ -301,7 +331,8 @@ class EnrolmentEntrypoints(Service):
     @internal("training:mail")
     def internal_get_week(self, body: WeekRequest) -> NearestSeats:
         """Get the nearest session of member education that has room for a unit's members."""
-        with self.read_only_in(body.unit) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, body.unit)
             return NearestSeats(seats=invitations.nearest_seats(session, tree, body.unit))
 
     @job(60)
@@ -311,15 +342,14 @@ class EnrolmentEntrypoints(Service):
             create_introduction(session)
         return False
 
-    def _authorise(
-        self, session: Session, course_session: CourseSession, members: list[UUID]
+    def _check_enroller(
+        self, session: Session, tree: Tree, course_session: CourseSession, members: list[UUID]
     ) -> None:
         """Raise Forbidden unless the caller's token covers the unit of every member.
 
         The token must also cover the course session's unit, unless that session is open to other
         units.
         """
-        tree = self.unit_tree(session)
         if not course_session.open:
             self.caller.must_reach(tree, course_session.unit)
         if self.caller.unit != ROOT:

@@ -89,7 +89,9 @@ class GradeResponse(GradeRequest):
     session_id: UUID
 
 
-def own_courses(session: Session, tree: Tree, member_id: UUID, unit: str) -> OwnCoursesResponse:
+def list_own_courses(
+    session: Session, tree: Tree, member_id: UUID, unit: str
+) -> OwnCoursesResponse:
     sessions = _own_sessions(session, tree, member_id, unit)
     is_educated = bool(completion_days(session, [member_id])[member_id][EDUCATION])
     return OwnCoursesResponse(

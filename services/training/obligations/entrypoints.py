@@ -12,6 +12,7 @@ from infra.database.paging import Page
 from infra.events.event import Event
 from infra.http import Created, Raw, batch, exports, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
+from infra.organisation.tree import Tree
 from infra.service import Service, subscribe
 from infra.service.job import job
 from infra.validation.batch_results import BatchResponse
@@ -39,11 +40,12 @@ class OffersBatch(Batch):
 
 class ObligationEntrypoints(Service):
     @route("GET", "/obligations", "training:read")
-    def list_obligations(self, query: schemas.ObligationsQuery) -> Page[schemas.ObligationResponse]:
+    def list_obligations(
+        self, session: Session, tree: Tree, query: schemas.ObligationsQuery
+    ) -> Page[schemas.ObligationResponse]:
         """List the obligations of a unit and its descendants, earliest deadline first."""
-        with self.read_only_in(query.unit) as (session, tree):
-            page = queries.list_obligations(session, tree, query)
-            return Page(queries.describe_obligations(session, page.items), page.next)
+        page = queries.list_obligations(session, tree, query)
+        return Page(queries.describe_obligations(session, page.items), page.next)
 
     @route("GET", "/obligations.csv", "training:read")
     def export_obligations(self, query: schemas.ObligationsExportQuery) -> Raw:
@@ -52,21 +54,23 @@ class ObligationEntrypoints(Service):
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/obligations/summary", "training:read")
-    def get_obligation_summary(self, query: schemas.SummaryQuery) -> schemas.SummaryResponse:
+    def get_obligation_summary(
+        self, session: Session, tree: Tree, query: schemas.SummaryQuery
+    ) -> schemas.SummaryResponse:
         """Count the obligations of a unit and its descendants by status."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return queries.summarise(session, tree, query, clock.today())
+        return queries.summarise(session, tree, query, clock.today())
 
     @route("GET", "/obligations/summaries", "training:read")
     def list_obligation_summaries(
-        self, query: schemas.SummaryQuery
+        self, session: Session, tree: Tree, query: schemas.SummaryQuery
     ) -> Page[schemas.SummaryResponse]:
         """Count obligations by status for each direct child unit, and for the unit itself."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return Page(queries.summarise_parts(session, tree, query, clock.today()), None)
+        return Page(queries.summarise_parts(session, tree, query, clock.today()), None)
 
     @route("POST", "/obligations/open", "training:write")
-    def open_introductions(self, body: schemas.OpeningRequest) -> schemas.OpeningResponse:
+    def open_introductions(
+        self, tree: Tree, body: schemas.OpeningRequest
+    ) -> schemas.OpeningResponse:
         """Require a digital introduction for members who joined before a given day.
 
         This creates training obligations that are due in one month. Each batch is committed
@@ -75,21 +79,22 @@ class ObligationEntrypoints(Service):
         opened, limit = 0, body.most or sys.maxsize
         while True:
             size = min(OPENING_BATCH_SIZE, limit - opened)
-            with self.transaction_in(body.unit) as (session, tree):
+            with self.database.transaction() as session:
                 batch = use_cases.open_introductions(session, tree, body, size)
             opened += batch.changed
             if batch.selected < size or opened == limit:
                 return schemas.OpeningResponse(opened=opened)
 
     @route("POST", "/offers", "training:offer", response=offers.OfferResponse)
-    def record_offer(self, body: offers.OfferRequest) -> Created[Offer]:
+    def record_offer(
+        self, session: Session, tree: Tree, body: offers.OfferRequest
+    ) -> Created[Offer]:
         """Record a conversation in which a member was offered a course session.
 
         The first offer of each kind of training fulfils the matching obligation.
         """
-        with self.database.transaction() as session:
-            reaches = partial(self.caller.reaches, self.units.tree(session))
-            return Created(*offers.record_offer(session, reaches, body))
+        reaches = partial(self.caller.reaches, tree)
+        return Created(*offers.record_offer(session, reaches, body))
 
     @route("POST", "/offers/batch", "training:write")
     def record_offers(self, body: OffersBatch) -> BatchResponse:
@@ -97,16 +102,21 @@ class ObligationEntrypoints(Service):
         return batch.store_items(offers.OfferRequest, body.items, self._store_offers)
 
     @route(
-        "POST", "/offers/<uuid:offer_id>/withdraw", "training:offer", response=offers.OfferResponse
+        "POST",
+        "/offers/<uuid:offer_id>/withdraw",
+        "training:offer",
+        response=offers.OfferResponse,
+        checks_itself=("offer_id",),
     )
-    def withdraw_offer(self, offer_id: UUID, body: offers.WithdrawalRequest) -> Offer:
+    def withdraw_offer(
+        self, session: Session, tree: Tree, offer_id: UUID, body: offers.WithdrawalRequest
+    ) -> Offer:
         """Withdraw a training offer.
 
         The training obligation reopens, unless another offer or a completed course fulfils it.
         """
-        with self.database.transaction() as session:
-            reaches = partial(self.caller.reaches, self.units.tree(session))
-            offer, _ = offers.withdraw_offer(session, reaches, offer_id)
+        reaches = partial(self.caller.reaches, tree)
+        offer, _ = offers.withdraw_offer(session, reaches, offer_id)
         return offer
 
     @route(
@@ -114,14 +124,14 @@ class ObligationEntrypoints(Service):
         "/members/<uuid:member_id>/offers/withdraw",
         "training:offer",
         response=offers.KindWithdrawalResponse,
+        checks_itself=("member_id",),
     )
     def withdraw_member_offers(
-        self, member_id: UUID, body: offers.KindWithdrawalRequest
+        self, session: Session, tree: Tree, member_id: UUID, body: offers.KindWithdrawalRequest
     ) -> Obligation:
         """Withdraw every offer that fulfils a member's latest obligation of one kind."""
-        with self.database.transaction() as session:
-            reaches = partial(self.caller.reaches, self.units.tree(session))
-            return offers.withdraw_offers(session, reaches, member_id, body.kind)
+        reaches = partial(self.caller.reaches, tree)
+        return offers.withdraw_offers(session, reaches, member_id, body.kind)
 
     @subscribe("mail.course_offered.v1")
     def record_mailed_offers(self, session: Session, events: list[Event[MailedOfferData]]) -> None:

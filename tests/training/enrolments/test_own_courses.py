@@ -12,7 +12,7 @@ from services.training.enrolments.own_courses import (
     OwnSession,
     enrol_self,
     grade_own,
-    own_courses,
+    list_own_courses,
     withdraw_self,
 )
 from tests.training.factories import (
@@ -43,7 +43,7 @@ def _members(session: Session) -> None:
 
 
 def shown(session: Session, tree: Tree, member_id: UUID) -> dict[UUID, OwnSession]:
-    return {each.id: each for each in own_courses(session, tree, member_id, "1280").sessions}
+    return {each.id: each for each in list_own_courses(session, tree, member_id, "1280").sessions}
 
 
 def test_link_is_shown_only_with_a_seat(session: Session, tree: Tree, basic_course: Course) -> None:
@@ -79,7 +79,7 @@ def test_next_session_is_nearest_with_free_seat(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     def next_id() -> UUID | None:
-        return own_courses(session, tree, ANNA, "1280").next_session_id
+        return list_own_courses(session, tree, ANNA, "1280").next_session_id
 
     plan(session, tree, course(session, tree, kind="academy"))
     plan(session, tree, basic_course, mode="remote", link=LINK)
@@ -111,7 +111,7 @@ def test_former_member_is_refused(session: Session, tree: Tree, basic_course: Co
 
 def test_completion_can_be_graded_once(session: Session, tree: Tree, basic_course: Course) -> None:
     def can_grade() -> list[bool]:
-        return [each.can_grade for each in own_courses(session, tree, ANNA, "1280").completed]
+        return [each.can_grade for each in list_own_courses(session, tree, ANNA, "1280").completed]
 
     past = plan_day(session, tree, basic_course, HELD_ON)
     enrol(session, past, ANNA)

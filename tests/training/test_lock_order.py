@@ -1,0 +1,62 @@
+"""Tests that routes lock members before their session.
+
+SQLite has no row locks, so the tests record the requests for them.
+"""
+
+from collections.abc import Iterator
+from unittest.mock import Mock
+
+import pytest
+from nameko.testing.services import worker_factory
+from sqlalchemy import Select, event
+from sqlalchemy.orm import ORMExecuteState, Session
+
+from infra.database import Database
+from infra.organisation.units import Units, load_tree
+from services.training.enrolments.completions import CompletionRequest
+from services.training.enrolments.own_courses import GradeRequest, OwnEnrolmentRequest
+from services.training.enrolments.schemas import EnrolRequest, WithdrawEnrolmentRequest
+from services.training.service import TrainingService
+from tests.training.factories import MEMBER, NOW, course, enrol, join, plan
+
+
+@pytest.fixture
+def locked_tables() -> Iterator[list[str]]:
+    tables: list[str] = []
+
+    def record(state: ORMExecuteState) -> None:
+        if isinstance(state.statement, Select) and "FOR UPDATE" in str(state.statement):
+            tables.append(str(state.statement.get_final_froms()[0]))
+
+    event.listen(Session, "do_orm_execute", record)
+    yield tables
+    event.remove(Session, "do_orm_execute", record)
+
+
+@pytest.mark.usefixtures("fixed_now")
+@pytest.mark.parametrize(
+    ("operation", "arguments"),
+    [
+        ("enrol", [EnrolRequest(member_ids=[MEMBER])]),
+        ("withdraw_enrolment", [MEMBER, WithdrawEnrolmentRequest()]),
+        ("complete_course", [CompletionRequest(member_id=MEMBER, completed_on=NOW.date())]),
+        ("enrol_self", [OwnEnrolmentRequest()]),
+        ("withdraw_self", [OwnEnrolmentRequest()]),
+        ("grade_own_session", [GradeRequest(grade=4)]),
+    ],
+)
+def test_route_locks_member_before_session(
+    database: Database, locked_tables: list[str], operation: str, arguments: list[object]
+) -> None:
+    with database.transaction() as session:
+        tree = load_tree(session)
+        join(session, MEMBER)
+        course_session = plan(session, tree, course(session, tree), starts_at=NOW)
+        enrol(session, course_session, MEMBER)
+    caller = Mock(require_person=lambda: Mock(member_id=MEMBER))
+    service = worker_factory(TrainingService, database=database, units=Units(), caller=caller)
+    locked_tables.clear()
+
+    getattr(service, operation)(course_session.id, *arguments)
+
+    assert locked_tables[:2] == ["trainee", "course_session"]

@@ -1,4 +1,5 @@
-from collections.abc import Collection
+from collections.abc import Callable, Collection, Mapping
+from typing import TypeVar, get_args, get_type_hints
 
 from sqlalchemy.orm import Session
 
@@ -8,7 +9,7 @@ from infra.organisation.assignments import AssignmentData, EndedData
 from infra.organisation.merges import MergeData
 from infra.organisation.units import UnitData, VersionCache
 from infra.service import Service, subscribe
-from services.metrics.counting import goal_rules, schemas
+from services.metrics.counting import figure_rules, goal_rules, schemas
 from services.metrics.counting.activities import CountedActivity
 from services.metrics.counting.commitments import apply_commitments, fulfilled_commitments
 from services.metrics.counting.counters import (
@@ -30,19 +31,26 @@ from services.metrics.counting.panel_answers import apply_answers
 from services.metrics.counting.prospects_asked import apply_asks
 from services.metrics.counting.reported_totals import store_segments, store_years
 
+Method = TypeVar("Method")
+
+
+def subscribe_rules(rules: Mapping[str, Callable[..., object]]) -> Callable[[Method], Method]:
+    """Subscribe a method to each rule's event type, with the data class that the rule takes."""
+
+    def register(method: Method) -> Method:
+        for event_type, rule in rules.items():
+            hints = get_type_hints(rule)
+            data_class = hints["data"] if "data" in hints else get_args(hints["event"])[0]
+            subscribe(event_type, data_class)(method)
+        return method
+
+    return register
+
 
 class CountingEntrypoints(Service):
     unit_history = VersionCache(load_history)
 
-    @subscribe("membership.member_joined.v1", schemas.JoinedData)
-    @subscribe("membership.member_left.v1", schemas.LeftData)
-    @subscribe("membership.member_transferred.v1", schemas.TransferredData)
-    @subscribe("membership.membership_voided.v1", schemas.VoidedMembershipData)
-    @subscribe("membership.member_welcomed.v1", schemas.WelcomeData)
-    @subscribe("membership.welcome_voided.v1", schemas.WelcomeData)
-    @subscribe("campaign.conversation_logged.v1", schemas.ConversationData)
-    @subscribe("campaign.conversation_voided.v1", schemas.ConversationData)
-    @subscribe("campaign.conference_attended.v1", schemas.ConferenceData)
+    @subscribe_rules(goal_rules.RULES)
     def count(self, session: Session, events: list[Event[object]]) -> None:
         rules = [(event, goal_rules.RULES[event.type]) for event in events]
         increments = [increment for event, rule in rules for increment in rule(event.data)]
@@ -72,9 +80,8 @@ class CountingEntrypoints(Service):
         increments = apply_latest(session, CountedObligation, others)
         add_increments(session, history, [*increments, *apply_offers(session, events)])
 
-    @subscribe("membership.assignment_started.v1", schemas.TaskData)
+    @subscribe_rules(figure_rules.TASK_RULES)
     @subscribe("membership.assignment_ended.v1", EndedData)
-    @subscribe("membership.assignment_voided.v1", schemas.TaskData)
     def count_assignments(self, session: Session, events: list[Event[AssignmentData]]) -> None:
         history = self._lock_units(session)
         increments = [*apply_officers(session, events), *apply_posts(session, events)]
@@ -88,15 +95,7 @@ class CountingEntrypoints(Service):
         history = self._lock_units(session)
         add_increments(session, history, apply_commitments(session, events))
 
-    @subscribe("membership.prospect_registered.v1", schemas.ProspectData)
-    @subscribe("membership.prospect_withdrawn.v1", schemas.WithdrawnProspectData)
-    @subscribe("membership.mentorship_started.v1", schemas.MentorshipStartedData)
-    @subscribe("membership.mentorship_ended.v1", schemas.MentorshipEndedData)
-    @subscribe("membership.mentorship_voided.v1", schemas.VoidedMentorshipData)
-    @subscribe("training.course_completed.v1", schemas.CourseData)
-    @subscribe("training.course_completion_voided.v1", schemas.CourseData)
-    @subscribe("campaign.policy_input_received.v1", schemas.PolicyInputData)
-    @subscribe("campaign.policy_input_answered.v1", schemas.PolicyAnswerData)
+    @subscribe_rules(figure_rules.RULES)
     def count_others(self, session: Session, events: list[Event[object]]) -> None:
         add_increments(session, self._lock_units(session), increments_of(events))
 

@@ -75,21 +75,26 @@ def task_voided(event: Event[TaskData]) -> Iterator[Increment]:
     yield from reversed_increments(task_started(event))
 
 
-RULES: dict[str, Callable[[Event[Any]], Iterator[Increment]]] = {
+Rules = dict[str, Callable[[Event[Any]], Iterator[Increment]]]
+
+RULES: Rules = {
     "membership.prospect_registered.v1": prospect_registered,
     "membership.prospect_withdrawn.v1": prospect_withdrawn,
     "membership.mentorship_started.v1": mentorship_started,
     "membership.mentorship_ended.v1": mentorship_ended,
     "membership.mentorship_voided.v1": mentorship_voided,
-    "membership.assignment_started.v1": task_started,
-    "membership.assignment_voided.v1": task_voided,
     "training.course_completed.v1": course_completed,
     "training.course_completion_voided.v1": course_completion_voided,
     "campaign.policy_input_received.v1": policy_input_received,
     "campaign.policy_input_answered.v1": policy_input_answered,
 }
+TASK_RULES: Rules = {
+    "membership.assignment_started.v1": task_started,
+    "membership.assignment_voided.v1": task_voided,
+}
+ALL_RULES = RULES | TASK_RULES
 
 
 def increments_of(events: Sequence[Event[object]]) -> list[Increment]:
-    rules = [(event, RULES[event.type]) for event in events if event.type in RULES]
+    rules = [(event, ALL_RULES[event.type]) for event in events if event.type in ALL_RULES]
     return [increment for event, rule in rules for increment in rule(event)]

@@ -83,12 +83,12 @@ TARGET_GAUGE = Gauge("samtal_goal_target", "This year's target of a goal", ["goa
 class GoalEntrypoints(WithLag):
     boards = BoardCacheProvider()
 
-    @route("GET", "/goals", "metrics:read", checks_itself=ANY_UNIT)
+    @route("GET", "/goals", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goals(self, query: BoardQuery) -> BoardResponse:
         """All goals of a unit in a year, or as of a past day."""
         return self._board(query.unit, requested_period(query.year, query.as_of))
 
-    @route("GET", "/goals/<key>", "metrics:read", checks_itself=ANY_UNIT)
+    @route("GET", "/goals/<key>", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goal(self, tree: Tree, key: str, query: BoardQuery) -> OneGoalResponse:
         """One goal of a unit, with a year-end forecast.
 
@@ -121,7 +121,7 @@ class GoalEntrypoints(WithLag):
             forecast_high=forecast.high,
         )
 
-    @route("GET", "/goals/<key>/breakdown", "metrics:read", checks_itself=ANY_UNIT)
+    @route("GET", "/goals/<key>/breakdown", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goal_breakdown(
         self, session: Session, tree: Tree, key: str, query: BreakdownQuery
     ) -> BreakdownResponse:
@@ -130,7 +130,7 @@ class GoalEntrypoints(WithLag):
         leavers.check_read(self.caller, key, tree.path(query.unit))
         return GoalReader(session, tree, period).breakdown(goal, query.unit, query.level)
 
-    @route("GET", "/goals.csv", "metrics:read", checks_itself=ANY_UNIT)
+    @route("GET", "/goals.csv", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def export_goals(self, query: GoalsQuery) -> Raw:
         """The goals of a unit and of all units below it, as CSV.
 
@@ -138,7 +138,7 @@ class GoalEntrypoints(WithLag):
         """
         return exports.as_csv(EXPORTED_COLUMNS, self._exported_goals(query))
 
-    @route("GET", "/goals.xlsx", "metrics:read", checks_itself=ANY_UNIT)
+    @route("GET", "/goals.xlsx", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def export_goal_workbook(self, query: GoalsQuery) -> Raw:
         """The goals of a unit and of all units below it, as an Excel file."""
         return exports.as_workbook(EXPORTED_COLUMNS, self._exported_goals(query))
@@ -157,7 +157,7 @@ class GoalEntrypoints(WithLag):
             commitments=[from_attributes(OpenCommitment, CATALOGUE[key]) for key in keys],
         )
 
-    @route("GET", "/targets", "metrics:read", checks_itself=ANY_UNIT)
+    @route("GET", "/targets", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def list_targets(self, session: Session, tree: Tree, query: GoalsQuery) -> TargetsResponse:
         """Every goal's targets and baseline, for a unit and year."""
         period = requested_period(query.year)
@@ -173,7 +173,7 @@ class GoalEntrypoints(WithLag):
             next=None,
         )
 
-    @route("PUT", TARGET_URL, "metrics:targets")
+    @route("PUT", TARGET_URL, "metrics:targets", public=True)
     def set_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: TargetRequest
     ) -> TargetResponse:
@@ -195,7 +195,7 @@ class GoalEntrypoints(WithLag):
             return use_cases.set_target(session, goal, year, unit, body.target, local=True, by=by)
         return breakdown.give_target(reader, goal, unit, body.target, force=body.force, by=by)
 
-    @route("DELETE", TARGET_URL, "metrics:targets")
+    @route("DELETE", TARGET_URL, "metrics:targets", public=True)
     def withdraw_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, query: WithdrawalQuery
     ) -> TargetResponse:

@@ -28,99 +28,127 @@ CountsByName = Annotated[dict[str, int], fields.Dict(fields.String(), fields.Int
 @dataclass(frozen=True, kw_only=True)
 class GoalsQuery:
     unit: UnitCode = "SE"
+    """The unit's code. Its figures include the units below it."""
     year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
+    """The calendar year. It defaults to the current one."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class BoardQuery(GoalsQuery):
     as_of: Annotated[date | None, Day(date(FIRST_YEAR, 1, 1))] = None
+    """Count only what happened up to this day. It also selects the year."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class BreakdownQuery(BoardQuery):
-    """The query for a goal breakdown. Without `level`, it lists the direct child units."""
-
     level: Annotated[str | None, Word("district", "branch", "association", "club")] = None
+    """List all units of this kind below the unit, in place of its children."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class GoalResponse:
     key: Annotated[str, Word(*GOALS)]
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
+    """`flow` and `ceiling` are yearly sums, `stock` a running total, and the others shares."""
     value: Number
+    """The result so far: a count, or a share from 0 to 1. Null if a share has no data."""
     target: Number
+    """The year's target, if any. For a `ceiling`, it is an upper limit."""
     local_target: Number
+    """The target that the unit has set for itself."""
     status: Status
+    """How the value compares with the target and with what is expected by now."""
     expected: Number
+    """How much of the target should be reached by now."""
     gap: Number
+    """`expected` minus `value`."""
     rate_needed: Number
+    """For a `flow`, the amount needed per day from tomorrow to reach the target."""
     forecast: Number
+    """For a yearly sum, the value at the year's end if the pace stays the same."""
     baseline: Number
+    """The goal's value before the programme began."""
     split: CountsByName
+    """The value by category, such as the source of recruitment."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class UnitResponse:
     unit: UnitCode
+    """The unit's code."""
     name: str
+    """The unit's name."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Board(UnitResponse):
-    """All goals of one unit in one year.
-
-    The `above` field lists the unit's ancestors, from the party downwards.
-    """
+    """All goals of one unit in one year."""
 
     above: list[UnitResponse]
+    """The unit's ancestors, from the party downwards."""
     year: int
     as_of: date
+    """The day that the figures apply to."""
     goals: list[GoalResponse]
+    """The unit's goals. Those that the caller may not read are left out."""
     counters: dict[str, Number]
+    """Figures without a target, by name. Null means suppressed or unknown."""
     counter_splits: dict[str, CountsByName]
+    """Some of the `counters` by category."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class BoardResponse(Board):
-    """The goal board, with an indication of how up to date it is.
-
-    `behind_seconds` is the age of the oldest unhandled event. It is null just after startup.
-    """
+    """The goal board, with an indication of how up to date it is."""
 
     current: bool
+    """False if events may have waited more than ten seconds to be counted."""
     behind_seconds: int | None
+    """The age of the oldest unhandled event. It is null just after startup."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class OneGoalResponse(GoalResponse):
-    """One goal with its year-end forecasts.
-
-    `forecast` uses the seasonal pattern of earlier years. `forecast_line` is the linear forecast
-    shown on the goal board.
-    """
+    """One goal with its year-end forecasts."""
 
     unit: UnitCode
     name: str
+    """The unit's name."""
     year: int
     as_of: date
+    """The day that the figures apply to."""
     current: bool
+    """False if events may have waited more than ten seconds to be counted."""
     behind_seconds: int | None
+    """The age of the oldest unhandled event. It is null just after startup."""
+    forecast: Number
+    """For a yearly sum, the value at the year's end, by the method in `forecast_by`."""
     forecast_line: Number
+    """The linear forecast, as on the goal board."""
     forecast_by: Annotated[str | None, Word("line", "shape")]
+    """`shape` follows the seasonal pattern of earlier years, and `line` this year's pace."""
     forecast_low: Number
+    """The lower end of the forecast's range."""
     forecast_high: Number
+    """The upper end of the forecast's range."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ChildResponse(UnitResponse):
-    """A unit's result. `members` is its number of members at the end of the period."""
+    """A unit's result."""
 
     parent: UnitCode
+    """The code of the unit's parent."""
     members: int
+    """The number of members at the end of the period."""
     value: Number
+    """The result so far: a count, or a share from 0 to 1."""
     target: Number
+    """The year's target, if any."""
     local_target: Number
+    """The target that the unit has set for itself."""
     status: Status
+    """How the value compares with the target and with what is expected by now."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -128,7 +156,9 @@ class RemainderResponse:
     """The part of a unit's value and target that the listed sub-units do not account for."""
 
     value: Number
+    """The result outside the listed units."""
     target: Number
+    """The target minus those of the listed units. Null for a share, or without a target."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -137,7 +167,9 @@ class BreakdownResponse:
     unit: UnitCode
     year: int
     children: list[ChildResponse]
+    """The result of each unit below."""
     remainder: RemainderResponse
+    """What the listed units do not account for."""
 
 
 @dataclass(frozen=True, kw_only=True)

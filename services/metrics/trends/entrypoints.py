@@ -19,14 +19,14 @@ from services.metrics.trends.units_behind import units_behind_target
 
 
 class TrendEntrypoints(Service):
-    @route("GET", "/goals/<key>/series", "metrics:read", checks_itself=ANY_UNIT)
+    @route("GET", "/goals/<key>/series", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goal_series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
     ) -> schemas.SeriesResponse:
         """A time series of one goal for a unit."""
         return self._series(session, tree, key, query)
 
-    @route("GET", "/goals/<key>/series.csv", "metrics:read", checks_itself=ANY_UNIT)
+    @route("GET", "/goals/<key>/series.csv", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def export_goal_series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery
     ) -> Raw:
@@ -35,7 +35,7 @@ class TrendEntrypoints(Service):
             csv.lines(series_table(self._series(session, tree, key, query))), csv.CONTENT_TYPE
         )
 
-    @route("GET", "/goals/<key>/waves", "metrics:read", checks_itself=ANY_UNIT)
+    @route("GET", "/goals/<key>/waves", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goal_waves(
         self, session: Session, tree: Tree, key: str, query: schemas.WavesQuery
     ) -> schemas.WavesResponse:

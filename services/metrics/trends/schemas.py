@@ -30,9 +30,13 @@ SeriesDay = partial(Day, FIRST_DAY, validate=_check_last_day)
 @dataclass(frozen=True, kw_only=True)
 class SeriesQuery:
     unit: UnitCode = "SE"
+    """The unit's code. Its figures include the units below it."""
     first: Annotated[date | None, SeriesDay(data_key="from")] = None
+    """The first day. It defaults to 1 January of the last day's year."""
     last: Annotated[date | None, SeriesDay(data_key="to")] = None
+    """The last day. It defaults to today, or to `from` if that is later."""
     step: Annotated[str, Word(*STEPS)] = "day"
+    """The period that each point covers."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -47,13 +51,21 @@ class WeakUnitsQuery(schemas.GoalsQuery):
 @dataclass(frozen=True, kw_only=True)
 class PointResponse:
     label: str
+    """The day, ISO week or month, such as `2026-W09`."""
     first: Annotated[date, Day(data_key="from")]
+    """The step's first day."""
     last: Annotated[date, Day(data_key="to")]
+    """The step's last day."""
     value: schemas.Number
+    """The step's sum or share, or a running total at its end."""
     total: schemas.Number
+    """For a yearly sum, the total from 1 January to the step's end."""
     due: int | None
+    """The denominator of a share."""
     on_time: int | None
+    """The numerator of a share."""
     expected: schemas.Number
+    """How much of the year's target should be reached by the step's end."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -61,9 +73,13 @@ class SeriesResponse:
     key: str
     unit: UnitCode
     first: Annotated[date, Day(data_key="from")]
+    """The first day."""
     last: Annotated[date, Day(data_key="to")]
+    """The last day."""
     step: Annotated[str, Word(*STEPS)]
+    """The period that each point covers."""
     points: list[PointResponse]
+    """One point for each step, oldest first."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -99,25 +115,30 @@ class WeakUnitsResponse:
 @dataclass(frozen=True, kw_only=True)
 class WavesQuery:
     unit: UnitCode = "SE"
+    """The code of the party or of a district."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class WaveResponse:
-    """The result of one wave of the member survey.
-
-    `low` and `high` bound the 95 % confidence interval. `hidden` is true if the wave has too few
-    answers.
-    """
+    """The result of one wave of the member survey."""
 
     wave_id: UUID
     closed_on: date
+    """The day on which the wave closed."""
     hidden: bool
+    """Whether the figures are suppressed, and so null, because of too few answers."""
     answers: int | None
+    """The number of answers."""
     share: schemas.Number
+    """The share of positive answers, from 0 to 1."""
     low: schemas.Number
+    """The lower end of the 95 % confidence interval."""
     high: schemas.Number
+    """The upper end of the 95 % confidence interval."""
     change: schemas.Number
+    """`share` minus that of the previous wave."""
     more_than_noise: bool | None
+    """Whether the change is significant at the 95 % level."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -125,4 +146,6 @@ class WavesResponse:
     key: str
     unit: UnitCode
     name: str
+    """The unit's name."""
     waves: list[WaveResponse]
+    """The closed waves, oldest first."""

@@ -50,22 +50,24 @@ Partners = Annotated[list[Annotated[str, Text(high=100)]], Length(max=20), check
 
 @dataclass(frozen=True, kw_only=True)
 class CourseRequest:
-    """A course to create.
-
-    An `always_open` course is self-paced and can be started on any day. It gets one course session
-    with the same id as the course. Members start the course by enrolling in that session.
-    `link` is where they take it.
-    """
+    """A course to create."""
 
     id: NewId = field(default_factory=new_id)
     kind: Annotated[str, Word(*COURSE_KINDS)]
+    """The kind of training that the course gives."""
     title: str
+    """The name that members see."""
     unit: UnitCode = ROOT
     description: Description | None = None
+    """The course's content and material."""
     partners: Partners = field(default_factory=list)
+    """The organisations that run the course together with the party."""
     required: Prerequisites = field(default_factory=list)
+    """The ids of the courses that a member must complete first."""
     always_open: bool = False
+    """Whether it is self-paced. It then has one session, with the id of the course."""
     link: Link | None = None
+    """Where members take a course that is always open."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -81,16 +83,19 @@ class CourseChange:
 
 @dataclass(frozen=True, kw_only=True)
 class CourseResponse(CourseRequest):
-    """A course. `grade` is its mean rating, or null if there are too few reviews."""
+    """A course."""
 
     version: Annotated[int, Count(1)]
     grade: Annotated[float | None, validate.Range(1, 5)]
+    """The participants' mean rating from 1 to 5, or null with too few reviews."""
     reviews: Annotated[int | None, Count(MIN_PEOPLE)]
+    """The number of ratings in `grade`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class CoursesQuery(UnitPageQuery):
     kind: Annotated[str | None, Word(*COURSE_KINDS)] = None
+    """Only courses of this kind."""
 
 
 @dataclass(frozen=True, kw_only=True)

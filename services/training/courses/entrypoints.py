@@ -56,7 +56,7 @@ class CourseEntrypoints(Service):
         catalogue.require_courses(session, course, body.required)
         return _course_responses(session, [course])[0]
 
-    @route("GET", "/courses", "training:read")
+    @route("GET", "/courses", "training:read", public=True)
     def list_courses(
         self, session: Session, tree: Tree, query: catalogue.CoursesQuery
     ) -> Page[catalogue.CourseResponse]:
@@ -64,7 +64,7 @@ class CourseEntrypoints(Service):
         page = catalogue.list_courses(session, tree, query)
         return Page(_course_responses(session, page.items), page.next)
 
-    @route("POST", "/sessions", "training:write")
+    @route("POST", "/sessions", "training:write", public=True)
     def plan_session(
         self, session: Session, tree: Tree, body: sessions.SessionRequest
     ) -> Created[sessions.SessionResponse]:
@@ -85,7 +85,7 @@ class CourseEntrypoints(Service):
             fit_capacity(session, course_session)
         return _session_responses(session, [course_session])[0]
 
-    @route("GET", "/sessions", "training:read")
+    @route("GET", "/sessions", "training:read", public=True)
     def list_sessions(
         self, session: Session, tree: Tree, query: sessions.SessionsQuery
     ) -> Page[sessions.SessionResponse]:
@@ -93,7 +93,7 @@ class CourseEntrypoints(Service):
         page = sessions.list_sessions(session, tree, query)
         return Page(_session_responses(session, page.items), page.next)
 
-    @route("GET", "/sessions/<uuid:session_id>", "training:read")
+    @route("GET", "/sessions/<uuid:session_id>", "training:read", public=True)
     def get_session(
         self, session: Session, course_session: VisibleSession
     ) -> sessions.SessionResponse:

@@ -48,24 +48,30 @@ SessionTime = Annotated[
 
 @dataclass(frozen=True, kw_only=True)
 class SessionRequest:
-    """A course session to plan, with either a date or start and end times.
-
-    `place` is the municipality code, and `address` is the venue. Members of all units can attend
-    unless `open` is false.
-    """
+    """A course session to plan, with either a date or start and end times."""
 
     id: NewId = field(default_factory=new_id)
     course_id: UUID
     unit: UnitCode
+    """The code of the unit that holds the session."""
     starts_on: date | None = None
+    """The first day. It defaults to the day of `starts_at` in Stockholm."""
     starts_at: SessionTime | None = None
+    """When the session starts, or null if it only has a day."""
     ends_at: SessionTime | None = None
+    """When the session ends. Required with `starts_at`."""
     mode: Annotated[str, Word(*MODES)]
+    """Whether members attend in person, online or in either way."""
     place: UnitCode | None = None
+    """The code of the municipality where it is held."""
     address: Annotated[str | None, Text(high=200)] = None
+    """The venue."""
     link: Link | None = None
+    """The online meeting. Required for a remote or hybrid session with a start time."""
     capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = None
+    """The number of seats, or null for no limit."""
     open: bool = True
+    """Whether members of other units can attend."""
 
     def __post_init__(self) -> None:
         if self.starts_on is None and self.starts_at is None:
@@ -87,30 +93,37 @@ class SessionChange:
 
 @dataclass(frozen=True, kw_only=True)
 class SessionResponse(SessionRequest):
-    """A course session, with its numbers of participants.
-
-    `grade` is its mean rating, or null with too few reviews.
-    """
+    """A course session, with its numbers of participants."""
 
     title: str
+    """The course's title."""
     kind: CourseKind
+    """The course's kind."""
     enrolled: int
+    """The number of members with a seat."""
     waiting: int
+    """The number of members on the waiting list."""
     completed: int
+    """The number of members who completed the course in this session."""
     status: Annotated[str, Word(*STATUSES)]
+    """A session stays `planned` after it was held."""
     cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS)]
+    """Why the session was cancelled."""
     version: Annotated[int, Count(1)]
     grade: Annotated[float | None, validate.Range(1, 5)]
+    """The participants' mean rating from 1 to 5, or null with too few reviews."""
     reviews: Annotated[int | None, Count(MIN_PEOPLE)]
+    """The number of ratings in `grade`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionsQuery(UnitPageQuery):
-    """`stage` leaves out courses that are always open. `begun` lists the latest first."""
-
     stage: Annotated[str | None, Word("upcoming", "begun")] = None
+    """Only dated sessions at this stage. `begun` lists the latest first."""
     course_id: UUID | None = None
+    """Only sessions of this course."""
     from_: Annotated[date | None, Day(data_key="from")] = None
+    """Only sessions that start on this day or later."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -38,16 +38,15 @@ class CompletionRequest:
     id: UUID | None = None
     member_id: UUID
     completed_on: date
+    """The day on which the member completed the course."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionCompletionRequest(CompletionRequest):
-    """One course completion in a batch.
-
-    For a self-paced (always-open) course, use the course's id as `session_id`.
-    """
+    """One course completion in a batch."""
 
     session_id: UUID
+    """The session's id. For a course that is always open, use the course's id."""
 
 
 @dataclass(frozen=True, kw_only=True)

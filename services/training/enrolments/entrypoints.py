@@ -104,7 +104,11 @@ class EnrolmentEntrypoints(Service):
         return queries.list_enrolments(session, course_session, query)
 
     @route(
-        "GET", "/members/<uuid:member_id>/courses", "training:read", checks_itself=("member_id",)
+        "GET",
+        "/members/<uuid:member_id>/courses",
+        "training:read",
+        checks_itself=("member_id",),
+        public=True,
     )
     def get_member_courses(
         self, session: Session, tree: Tree, member_id: UUID
@@ -147,6 +151,7 @@ class EnrolmentEntrypoints(Service):
         "training:write",
         response=completions.CompletionResponse,
         checks_itself=("session_id",),
+        public=True,
     )
     def complete_course(
         self, session: Session, tree: Tree, session_id: UUID, body: completions.CompletionRequest
@@ -160,7 +165,7 @@ class EnrolmentEntrypoints(Service):
         reaches = partial(self.caller.reaches, tree)
         return Created(*completions.complete_course(session, reaches, course_session, body))
 
-    @route("POST", "/completions/batch", "training:write")
+    @route("POST", "/completions/batch", "training:write", public=True)
     def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
         """Record up to 1,000 completions, and return a result for each."""
         return batch.store_items(completions.SessionCompletionRequest, body.items, self._complete)
@@ -171,6 +176,7 @@ class EnrolmentEntrypoints(Service):
         "training:write",
         response=completions.CompletionResponse,
         checks_itself=("completion_id",),
+        public=True,
     )
     def void_completion(
         self,

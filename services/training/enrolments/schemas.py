@@ -47,16 +47,18 @@ class EnrolledResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberCourse:
-    """`day` is the day of completion, or else the session's first day."""
-
     title: str
+    """The course's title."""
     day: date
+    """The day of completion, or else the session's first day."""
     state: Annotated[str, Word("completed", "enrolled", "waiting")]
+    """Whether the member has completed the course, has a seat or waits for one."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class MemberCoursesResponse:
     courses: list[MemberCourse]
+    """The member's courses, the latest day first."""
 
 
 @dataclass(frozen=True, kw_only=True)

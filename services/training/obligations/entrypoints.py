@@ -39,7 +39,7 @@ class OffersBatch(Batch):
 
 
 class ObligationEntrypoints(Service):
-    @route("GET", "/obligations", "training:read")
+    @route("GET", "/obligations", "training:read", public=True)
     def list_obligations(
         self, session: Session, tree: Tree, query: schemas.ObligationsQuery
     ) -> Page[schemas.ObligationResponse]:
@@ -47,7 +47,7 @@ class ObligationEntrypoints(Service):
         page = queries.list_obligations(session, tree, query)
         return Page(queries.describe_obligations(session, page.items), page.next)
 
-    @route("GET", "/obligations.csv", "training:read")
+    @route("GET", "/obligations.csv", "training:read", public=True)
     def export_obligations(self, query: schemas.ObligationsExportQuery) -> Raw:
         """Export the obligations of a unit and its descendants as CSV."""
         read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)

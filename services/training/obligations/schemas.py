@@ -14,37 +14,44 @@ from services.training.obligations.events import STATUSES
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationResponse:
-    """An obligation to offer a member training. `id` equals `obligation_id`.
-
-    If a completed course met the obligation, `completed_in` is the unit that held the course.
-    """
+    """An obligation to offer a member training."""
 
     id: UUID
     obligation_id: Annotated[UUID, Id(attribute="id", dump_only=True)]
+    """The same as `id`, under the name that the events use."""
     member_id: UUID
     unit: UnitCode
     kind: Annotated[str, Word(*OBLIGATION_KINDS)]
+    """The kind of training that the member is owed."""
     opened_on: date
+    """The day on which the member joined, or began their first elected post."""
     due_on: date | None
+    """The last day for the offer. Leader education has none."""
     offered_on: date | None
+    """The day of the offer, or of the completed course, that met the obligation."""
     completed_on: date | None
+    """The day on which the member first completed a course of this kind."""
     on_time: bool | None
+    """Whether the offer was made by the deadline, or null without an offer."""
     status: Annotated[str, Word(*STATUSES)]
+    """`open` or `overdue` until the offer, then `met` or `met_late`, unless `cancelled`."""
     version: Annotated[int, Count(1)]
     completed_in: UnitCode | None
+    """The unit that held the course, if a completed course met the obligation."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SummaryQuery(UnitQuery):
     kind: Annotated[str | None, Word(*OBLIGATION_KINDS)] = None
+    """Only obligations for this kind of training."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationsExportQuery(SummaryQuery):
-    """`stage` is `owed` until the offer, and `offered` until the member has taken part or left."""
-
     stage: Annotated[str | None, Word("owed", "offered")] = None
+    """`owed` until the offer, and `offered` until the member has taken part or left."""
     status: Annotated[str | None, Word(*STATUSES)] = None
+    """Only obligations with this status."""
 
 
 @dataclass(frozen=True, kw_only=True)

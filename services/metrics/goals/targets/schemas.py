@@ -33,20 +33,20 @@ Amount = Annotated[float, fields.Raw(validate=_check_amount, metadata=AMOUNT_SHA
 
 @dataclass(frozen=True, kw_only=True)
 class TargetRequest:
-    """A target to set.
-
-    `local` marks a target that the unit chooses for itself. `force` allows a target that exceeds
-    the unassigned part of the parent's target.
-    """
+    """A target to set."""
 
     target: Amount
+    """A whole number, or a share from 0 to 1 if the goal is a share."""
     local: bool = False
+    """Whether the unit chooses this target for itself."""
     force: bool = False
+    """Allow a target that exceeds the unassigned part of the parent's target."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class WithdrawalQuery:
     local: QueryFlag = False
+    """Withdraw the target that the unit set for itself."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -97,7 +97,9 @@ class TargetResponse:
     year: int
     unit: UnitCode
     target: Number
+    """The target that applies now, if any."""
     local: bool
+    """Whether this is the target that the unit chooses for itself."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -146,18 +148,27 @@ class HistoryResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedTarget:
-    """A goal's targets and baseline. `broken_down` is the part assigned to child units."""
+    """A goal's targets and baseline."""
 
     key: str
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
+    """`flow` and `ceiling` are yearly sums, `stock` a running total, and the others shares."""
     target: Number
+    """The target that applies, if any."""
     target_from: Annotated[str | None, Word(*ORIGINS)]
+    """`set` for an assigned target, or else what the default is derived from."""
     local_target: Number
+    """The target that the unit has set for itself."""
     baseline: Number
+    """The goal's value before the programme began."""
     baseline_source: str | None
+    """Where the baseline comes from."""
     divisible: bool
+    """Whether the target can be divided among child units."""
     broken_down: Number
+    """The part of the target that is assigned to child units."""
     remainder: Number
+    """`target` minus `broken_down`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -165,8 +176,11 @@ class RegisterResponse:
     """How complete the register is today, in the unit and below. Closed units do not count."""
 
     members: int
+    """The number of members."""
     branches: int
+    """The number of open branches."""
     branches_without_members: int
+    """The number of open branches that have no members."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -174,9 +188,13 @@ class TargetsResponse:
     unit: UnitCode
     year: int
     register: RegisterResponse
+    """How complete the register of members is."""
     child_units: int
+    """The number of open units one level down."""
     items: list[ListedTarget]
+    """One item for each of the unit's goals."""
     next: str | None
+    """Always null, because all goals fit on one page."""
 
 
 @dataclass(frozen=True, kw_only=True)

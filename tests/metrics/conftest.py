@@ -14,12 +14,12 @@ from infra.events.outbox import OutboxRow
 from services.metrics.counting.counters import DayCounter, YearCounter
 from services.metrics.goals.statuses import GoalStatus
 from services.metrics.goals.targets.models import Baseline, Target, TargetChange
+from tests.metrics.client import Client
 from tests.metrics.factories import create_metrics, on_postgresql
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
 from tests.support import fork_server
 from tests.support.databases import copied, new_database
-from tests.support.process import Running
 
 
 @pytest.fixture
@@ -76,8 +76,8 @@ def any_database(request: pytest.FixtureRequest) -> Database:
 
 
 @pytest.fixture(scope="module")
-def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+def client(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Client]:
     """Membership and metrics in one process, shared by a module's tests."""
     services = fork_server.start(["membership", "metrics"], tmp_path_factory.mktemp("metrics"))
-    yield services
+    yield Client(services)
     services.close()

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 from uuid import uuid4
 
 import pytest
@@ -16,7 +15,7 @@ from services.training.courses.models import Course
 from tests.servers import PostgresServer
 from tests.support import fork_server
 from tests.support.databases import copied, new_database
-from tests.support.process import Running
+from tests.training.client import Client
 from tests.training.factories import NOW, UNITS, course, create_database
 
 
@@ -84,23 +83,9 @@ def postgresql(databases: PostgresServer) -> Iterator[Database]:
 
 
 @pytest.fixture(scope="module")
-def training(home: Path, module_database: Database) -> Iterator[Running]:
+def client(home: Path, module_database: Database) -> Iterator[Client]:
     """The running training service. Add test data to `module_database` before it starts."""
     module_database.close()
     running = fork_server.start(["training"], home)
-    yield running
+    yield Client(running)
     running.close()
-
-
-@pytest.fixture
-def call(training: Running) -> Any:
-    """Return a function that sends a request and returns the status code and JSON body."""
-
-    def send(
-        method: str, path: str, body: Any = None, unit: str = "SE", scopes: str | None = None
-    ) -> tuple[int, dict[str, Any]]:
-        token = training.token(scopes or "training:read training:write", unit)
-        response = training.call(method, "training", path, body, token)
-        return response.status_code, response.json()
-
-    return send

@@ -10,6 +10,7 @@ from infra import clock
 from infra.database import Database
 from infra.organisation.units import load_tree
 from tests.support.process import eventually
+from tests.training.client import Client
 from tests.training.factories import EDUCATION, INTRODUCTION, course, deliver, joined, left
 
 TODAY = clock.today()
@@ -64,35 +65,35 @@ def _members_in_units(module_database: Database, members: dict[str, UUID]) -> No
     ],
 )
 def test_invalid_offer_returns_field_error(
-    call: Any, members: dict[str, UUID], change: Answer, status: int, field: str
+    client: Client, members: dict[str, UUID], change: Answer, status: int, field: str
 ) -> None:
     offer = {
         "member_id": str(members["bertil"]),
         "session_id": SESSION_IDS[INTRODUCTION],
         "offered_on": str(TODAY),
     }
-    result, answer = call("POST", "/offers", {**offer, **change})
+    result, answer = client.call("POST", "/offers", {**offer, **change})
     assert (result, list(answer["errors"])) == (status, [field])
 
 
-def test_offer_to_former_member_returns_409(call: Any, members: dict[str, UUID]) -> None:
+def test_offer_to_former_member_returns_409(client: Client, members: dict[str, UUID]) -> None:
     offer = {"member_id": str(members["gone"]), "offered_on": str(TODAY)}
-    assert call("POST", "/offers", {**offer, "session_id": SESSION_IDS[EDUCATION]})[0] == 409
+    assert client.call("POST", "/offers", {**offer, "session_id": SESSION_IDS[EDUCATION]})[0] == 409
 
 
 def test_missed_deadlines_are_marked_overdue_after_startup(
-    call: Any, members: dict[str, UUID]
+    client: Client, members: dict[str, UUID]
 ) -> None:
     def overdue() -> list[str]:
-        _, answer = call("GET", "/obligations?unit=0180&status=overdue")
+        _, answer = client.call("GET", "/obligations?unit=0180&status=overdue")
         return [item["kind"] for item in answer["items"]]
 
     result = eventually(overdue, "the run marks what is overdue")
     assert result == [INTRODUCTION, EDUCATION]
 
 
-def test_obligation_response_has_expected_fields(call: Any, members: dict[str, UUID]) -> None:
-    _, answer = call("GET", "/obligations?unit=0180&status=open&limit=1")
+def test_obligation_response_has_expected_fields(client: Client, members: dict[str, UUID]) -> None:
+    _, answer = client.call("GET", "/obligations?unit=0180&status=open&limit=1")
     (item,) = answer["items"]
     assert answer["next"] is not None
     assert item["id"] == item.pop("obligation_id")
@@ -114,8 +115,8 @@ def test_obligation_response_has_expected_fields(call: Any, members: dict[str, U
     assert (item["kind"], item["opened_on"]) == (INTRODUCTION, str(JOINED))
 
 
-def test_summary_counts_all_obligations_in_district(call: Any) -> None:
-    status, answer = call("GET", "/obligations/summary?unit=skane", unit="skane")
+def test_summary_counts_all_obligations_in_district(client: Client) -> None:
+    status, answer = client.call("GET", "/obligations/summary?unit=skane", unit="skane")
     assert status == 200
     assert answer["unit"] == "skane"
     assert answer["cancelled"] == 2
@@ -123,11 +124,11 @@ def test_summary_counts_all_obligations_in_district(call: Any) -> None:
     assert counted == 12
 
 
-def test_completing_course_fulfils_obligation(call: Any, members: dict[str, UUID]) -> None:
+def test_completing_course_fulfils_obligation(client: Client, members: dict[str, UUID]) -> None:
     course = {"id": str(uuid4()), "kind": INTRODUCTION, "title": "Välkommen"}
-    status, created = call("POST", "/courses", course)
+    status, created = client.call("POST", "/courses", course)
     assert (status, created["unit"]) == (201, "SE")
-    assert call("POST", "/courses", course)[0] == 200
+    assert client.call("POST", "/courses", course)[0] == 200
     body = {
         "id": str(uuid4()),
         "course_id": course["id"],
@@ -135,61 +136,69 @@ def test_completing_course_fulfils_obligation(call: Any, members: dict[str, UUID
         "starts_on": str(TODAY),
         "mode": "remote",
     }
-    assert call("POST", "/sessions", body, unit="1281")[0] == 403
-    assert call("POST", "/sessions", body, unit="1280")[0] == 201
-    assert call("POST", "/sessions", {**body, "mode": "hybrid"})[0] == 409
+    assert client.call("POST", "/sessions", body, unit="1281")[0] == 403
+    assert client.call("POST", "/sessions", body, unit="1280")[0] == 201
+    assert client.call("POST", "/sessions", {**body, "mode": "hybrid"})[0] == 409
     path = f"/sessions/{body['id']}/enrolments"
-    assert call("POST", path, {"member_ids": [str(members["cecilia"])]})[0] == 200
+    assert client.call("POST", path, {"member_ids": [str(members["cecilia"])]})[0] == 200
     path = f"/sessions/{body['id']}/completions"
     completion_body = {"member_id": str(members["cecilia"]), "completed_on": str(TODAY)}
-    assert call("POST", path, completion_body, unit="1281")[0] == 403
-    status, completion = call("POST", path, completion_body)
+    assert client.call("POST", path, completion_body, unit="1281")[0] == 403
+    status, completion = client.call("POST", path, completion_body)
     assert status == 201
     assert completion["course_id"] == course["id"]
-    assert call("POST", path, completion_body) == (200, completion)
-    assert call("POST", path, {**completion_body, "completed_on": str(TOMORROW)})[0] == 422
-    _, met = call("GET", f"/obligations?unit=1280&kind={INTRODUCTION}&status=met")
+    assert client.call("POST", path, completion_body) == (200, completion)
+    assert client.call("POST", path, {**completion_body, "completed_on": str(TOMORROW)})[0] == 422
+    _, met = client.call("GET", f"/obligations?unit=1280&kind={INTRODUCTION}&status=met")
     assert str(members["cecilia"]) in [item["member_id"] for item in met["items"]]
 
 
-def test_completion_in_unknown_session_returns_404(call: Any, members: dict[str, UUID]) -> None:
+def test_completion_in_unknown_session_returns_404(
+    client: Client, members: dict[str, UUID]
+) -> None:
     completion_body = {"member_id": str(members["anna"]), "completed_on": str(TODAY)}
-    assert call("POST", f"/sessions/{uuid4()}/completions", completion_body)[0] == 404
+    assert client.call("POST", f"/sessions/{uuid4()}/completions", completion_body)[0] == 404
 
 
-def test_withdrawing_offer_reopens_obligation(call: Any, members: dict[str, UUID]) -> None:
+def test_withdrawing_offer_reopens_obligation(client: Client, members: dict[str, UUID]) -> None:
     offer = {
         "id": str(uuid4()),
         "member_id": str(members["ingrid"]),
         "session_id": SESSION_IDS[EDUCATION],
         "offered_on": str(TODAY),
     }
-    assert call("POST", "/offers", offer)[0] == 201
+    assert client.call("POST", "/offers", offer)[0] == 201
     path = f"/offers/{offer['id']}/withdraw"
-    status, answer = call("POST", path, {})
+    status, answer = client.call("POST", path, {})
     assert (status, answer["id"]) == (200, offer["id"])
     assert answer["withdrawn_at"]
-    assert call("POST", path, {}) == (200, answer)
-    assert call("POST", path, {"why": "x"})[0] == 422
-    assert call("POST", path, {}, unit="0180")[0] == 403
-    assert call("POST", f"/offers/{uuid4()}/withdraw", {})[0] == 404
-    owed = call("GET", f"/obligations?unit=skane&kind={EDUCATION}&status=open")[1]["items"]
+    assert client.call("POST", path, {}) == (200, answer)
+    assert client.call("POST", path, {"why": "x"})[0] == 422
+    assert client.call("POST", path, {}, unit="0180")[0] == 403
+    assert client.call("POST", f"/offers/{uuid4()}/withdraw", {})[0] == 404
+    owed = client.call("GET", f"/obligations?unit=skane&kind={EDUCATION}&status=open")[1]["items"]
     assert offer["member_id"] in {each["member_id"] for each in owed}
 
 
-def test_party_summary_is_broken_down_by_district(call: Any) -> None:
-    status, answer = call("GET", "/obligations/summaries?unit=SE")
+def test_party_summary_is_broken_down_by_district(client: Client) -> None:
+    status, answer = client.call("GET", "/obligations/summaries?unit=SE")
     assert status == 200
     assert [part["unit"] for part in answer["items"]] == ["skane", "stockholms-lan"]
-    assert call("GET", "/obligations/summaries?unit=SE", unit="skane")[0] == 403
-    assert call("GET", "/obligations/summaries?unit=9999")[0] == 422
+    assert client.call("GET", "/obligations/summaries?unit=SE", unit="skane")[0] == 403
+    assert client.call("GET", "/obligations/summaries?unit=9999")[0] == 422
 
 
-def test_opening_introduction_obligations_requires_access_to_unit(call: Any) -> None:
+def test_opening_introduction_obligations_requires_access_to_unit(client: Client) -> None:
     body = {"unit": "stockholms-lan", "kind": INTRODUCTION, "joined_before": str(LONG_AGO)}
-    assert call("POST", "/obligations/open", body, unit="skane")[0] == 403
-    assert call("POST", "/obligations/open", {**body, "unit": "skane"}) == (200, {"opened": 0})
-    assert call("POST", "/obligations/open", body, unit="stockholms-lan") == (200, {"opened": 1})
-    assert call("POST", "/obligations/open", body) == (200, {"opened": 0})
-    assert call("POST", "/obligations/open", {**body, "kind": EDUCATION})[0] == 422
-    assert call("POST", "/obligations/open", {**body, "joined_before": "i fjol"})[0] == 422
+    assert client.call("POST", "/obligations/open", body, unit="skane")[0] == 403
+    assert client.call("POST", "/obligations/open", {**body, "unit": "skane"}) == (
+        200,
+        {"opened": 0},
+    )
+    assert client.call("POST", "/obligations/open", body, unit="stockholms-lan") == (
+        200,
+        {"opened": 1},
+    )
+    assert client.call("POST", "/obligations/open", body) == (200, {"opened": 0})
+    assert client.call("POST", "/obligations/open", {**body, "kind": EDUCATION})[0] == 422
+    assert client.call("POST", "/obligations/open", {**body, "joined_before": "i fjol"})[0] == 422

@@ -23,6 +23,7 @@ from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.trends.forecasts import forecast_goal
+from tests.metrics.client import Client
 from tests.metrics.counting.histories import (
     DAYS,
     UNITS,
@@ -33,7 +34,6 @@ from tests.metrics.counting.histories import (
 )
 from tests.support.databases import new_database
 from tests.support.example_counts import tried
-from tests.support.process import Running
 
 CONVERSATIONS = GOALS["conversations"]
 SPLIT = "conversations.door"
@@ -126,20 +126,20 @@ def test_day_counter_query_uses_index(filled_session: Session) -> None:
 
 
 @pytest.mark.parametrize("path", ["/goals", "/goals/members_total", "/goals/conversations"])
-def test_default_year_is_taken_from_requested_date(running: Running, path: str) -> None:
-    result = running.call("GET", "metrics", f"{path}?as_of=2021-03-04").json()
+def test_default_year_is_taken_from_requested_date(client: Client, path: str) -> None:
+    result = client.get(f"{path}?as_of=2021-03-04").json()
     assert (result["year"], result["as_of"]) == (2021, "2021-03-04")
 
 
-def test_breakdown_accepts_as_of_date(running: Running) -> None:
+def test_breakdown_accepts_as_of_date(client: Client) -> None:
     path = "/goals/members_total/breakdown?as_of=2021-03-04"
-    result = running.call("GET", "metrics", path).json()
+    result = client.get(path).json()
     assert (result["year"], len(result["children"])) == (2021, 26)
 
 
-def test_as_of_date_can_be_today(running: Running) -> None:
+def test_as_of_date_can_be_today(client: Client) -> None:
     path = f"/goals?as_of={clock.today().isoformat()}"
-    assert running.call("GET", "metrics", path).status_code == 200
+    assert client.get(path).status_code == 200
 
 
 @pytest.mark.parametrize(
@@ -158,7 +158,7 @@ def test_as_of_date_can_be_today(running: Running) -> None:
         "as_of=2025-12-31&year=2024",
     ],
 )
-def test_invalid_as_of_date_returns_422(running: Running, path: str, asked: str) -> None:
-    response = running.call("GET", "metrics", f"{path}?{asked}")
+def test_invalid_as_of_date_returns_422(client: Client, path: str, asked: str) -> None:
+    response = client.get(f"{path}?{asked}")
     assert response.status_code == 422
     assert list(response.json()["errors"]) == ["as_of"]

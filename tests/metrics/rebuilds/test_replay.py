@@ -17,6 +17,7 @@ from infra.errors import Conflict
 from infra.events import inbox
 from infra.events.feed import END_OF_FEED
 from services.metrics.rebuilds import models
+from services.metrics.rebuilds.models import Rebuild
 from services.metrics.rebuilds.shadow_database import ShadowDatabase
 from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.infra.takes import process
@@ -140,14 +141,14 @@ def rebuilds(metrics: Metrics) -> Rebuilds:
     return Rebuilds(metrics.database, metrics.plan, run_inline)
 
 
-def rebuild(metrics: Metrics) -> dict[str, Any]:
+def rebuild(metrics: Metrics) -> Rebuild:
     """Run a rebuild and return its final status."""
     result = rebuilds(metrics)
     result.begin(uuid4())
     return result.status()
 
 
-def assert_done(status: dict[str, Any]) -> None:
+def assert_done(status: Rebuild) -> None:
     assert (status.state, status.error) == ("done", None)
 
 

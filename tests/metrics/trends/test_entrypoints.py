@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.process import Running
+from tests.metrics.client import Client
 
 EVERY_DAY = "/goals/conversations/series"
 
@@ -24,20 +24,20 @@ EVERY_DAY = "/goals/conversations/series"
         ("/weak-units?goal=conversations&limit=501", "limit"),
     ],
 )
-def test_invalid_query_parameter_returns_422(running: Running, path: str, field: str) -> None:
-    response = running.call("GET", "metrics", path)
+def test_invalid_query_parameter_returns_422(client: Client, path: str, field: str) -> None:
+    response = client.get(path)
     assert response.status_code == 422
     assert list(response.json()["errors"]) == [field]
 
 
 @pytest.mark.parametrize("last", ["series", "comparison"])
-def test_unknown_goal_returns_404(running: Running, last: str) -> None:
-    assert running.call("GET", "metrics", f"/goals/happiness/{last}").status_code == 404
+def test_unknown_goal_returns_404(client: Client, last: str) -> None:
+    assert client.get(f"/goals/happiness/{last}").status_code == 404
 
 
-def test_series_is_available_as_csv(running: Running) -> None:
+def test_series_is_available_as_csv(client: Client) -> None:
     url = f"{EVERY_DAY}.csv?unit=1280&from=2026-12-28&to=2027-01-04&step=week"
-    response = running.call("GET", "metrics", url)
+    response = client.get(url)
     assert (response.status_code, response.headers["Content-Type"]) == (
         200,
         "text/csv; charset=utf-8",
@@ -47,12 +47,12 @@ def test_series_is_available_as_csv(running: Running) -> None:
     assert [line.split(",")[0] for line in lines[1:]] == ["2026-W53", "2027-W01"]
 
 
-def test_series_of_future_days_has_no_values(running: Running) -> None:
-    body = running.call("GET", "metrics", f"{EVERY_DAY}?from=2099-12-30").json()
+def test_series_of_future_days_has_no_values(client: Client) -> None:
+    body = client.get(f"{EVERY_DAY}?from=2099-12-30").json()
     assert [point["value"] for point in body["points"]] == [None]
 
 
-def test_goal_response_includes_forecast_method_and_range(running: Running) -> None:
-    body = running.call("GET", "metrics", "/goals/members_recruited?year=2025").json()
+def test_goal_response_includes_forecast_method_and_range(client: Client) -> None:
+    body = client.get("/goals/members_recruited?year=2025").json()
     assert (body["forecast"], body["forecast_by"], body["forecast_line"]) == (0, "line", 0)
     assert (body["forecast_low"], body["forecast_high"]) == (0, 0)

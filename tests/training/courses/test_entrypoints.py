@@ -9,8 +9,7 @@ from icalendar import Calendar
 
 from infra import clock
 from infra.database import Database
-from infra.security.caller import NO_UNIT, Person
-from tests.support.process import Running
+from tests.training.client import Client
 from tests.training.factories import LONG_AGO, deliver, joined, left, people
 
 ANNA, BO, CIA, GONE = people(4)
@@ -28,10 +27,10 @@ def _twelve_members(module_database: Database) -> None:
         deliver(session, [left(clock.today() - timedelta(days=9), GONE)])
 
 
-def post_course(call: Any, *required: str, **changes: Any) -> str:
+def post_course(client: Client, *required: str, **changes: Any) -> str:
     """Create a course, and return its id."""
     fields = {"kind": "academy", "title": "Akademi", "required": list(required), **changes}
-    return str(call("POST", "/courses", fields)[1]["id"])
+    return str(client.call("POST", "/courses", fields)[1]["id"])
 
 
 def session_body(course_id: str, **changes: Any) -> Row:
@@ -47,9 +46,9 @@ def session_body(course_id: str, **changes: Any) -> Row:
     }
 
 
-def post_session(call: Any, **changes: Any) -> str:
+def post_session(client: Client, **changes: Any) -> str:
     """Create a course session, and return its id."""
-    status, created = call("POST", "/sessions", session_body(post_course(call), **changes))
+    status, created = client.call("POST", "/sessions", session_body(post_course(client), **changes))
     assert status == 201
     return str(created["id"])
 
@@ -63,16 +62,16 @@ def enrolment_body(*members: UUID) -> Row:
     return {"member_ids": [str(each) for each in members]}
 
 
-def test_branch_cannot_access_course_of_another_branch(call: Any) -> None:
-    first = post_course(call, unit="1280")
-    last = post_course(call, first, kind="study_circle")
-    listed = call("GET", "/courses?unit=1281&limit=500", unit="1281")[1]["items"]
+def test_branch_cannot_access_course_of_another_branch(client: Client) -> None:
+    first = post_course(client, unit="1280")
+    last = post_course(client, first, kind="study_circle")
+    listed = client.call("GET", "/courses?unit=1281&limit=500", unit="1281")[1]["items"]
     courses = {each["id"]: each for each in listed}
-    circle = call("PUT", f"/courses/{first}/required", {"required": [last]})
+    circle = client.call("PUT", f"/courses/{first}/required", {"required": [last]})
     assert (courses[last]["required"], courses[last]["grade"]) == ([first], None)
     assert first not in courses
     assert (circle[0], list(circle[1]["errors"])) == (422, ["required"])
-    assert call("PUT", f"/courses/{first}/required", {"required": []}, unit="1281")[0] == 403
+    assert client.call("PUT", f"/courses/{first}/required", {"required": []}, unit="1281")[0] == 403
 
 
 @pytest.mark.parametrize(
@@ -92,8 +91,8 @@ def test_branch_cannot_access_course_of_another_branch(call: Any) -> None:
         ({"teacher": "Åsa"}, "teacher"),
     ],
 )
-def test_invalid_session_returns_field_error(call: Any, changes: Row, field: str) -> None:
-    status, answer = call("POST", "/sessions", session_body(post_course(call), **changes))
+def test_invalid_session_returns_field_error(client: Client, changes: Row, field: str) -> None:
+    status, answer = client.call("POST", "/sessions", session_body(post_course(client), **changes))
     assert (status, list(answer["errors"])) == (422, [field])
 
 
@@ -108,24 +107,26 @@ def test_invalid_session_returns_field_error(call: Any, changes: Row, field: str
     ],
     ids=["nobody", "twice", "too many", "no list", "nothing"],
 )
-def test_invalid_member_ids_are_rejected(call: Any, body: Row) -> None:
-    status, answer = call("POST", f"/sessions/{post_session(call)}/enrolments", body)
+def test_invalid_member_ids_are_rejected(client: Client, body: Row) -> None:
+    status, answer = client.call("POST", f"/sessions/{post_session(client)}/enrolments", body)
     assert (status, list(answer["errors"])) == (422, ["member_ids"])
 
 
-def test_enrolment_routes_enforce_capacity(call: Any) -> None:
-    path = f"/sessions/{post_session(call, capacity=1)}"
-    first, again = (call("POST", f"{path}/enrolments", enrolment_body(ANNA, BO)) for _ in range(2))
+def test_enrolment_routes_enforce_capacity(client: Client) -> None:
+    path = f"/sessions/{post_session(client, capacity=1)}"
+    first, again = (
+        client.call("POST", f"{path}/enrolments", enrolment_body(ANNA, BO)) for _ in range(2)
+    )
     refused = [
-        call("POST", f"{path}/enrolments", enrolment_body(CIA, each))[1]["errors"]
+        client.call("POST", f"{path}/enrolments", enrolment_body(CIA, each))[1]["errors"]
         for each in (GONE, uuid4())
     ]
-    fewer = call("PATCH", path, {"capacity": 0})[0]
-    withdrawn = call("POST", f"{path}/enrolments/{ANNA}/withdraw", {})
-    raised = call("PATCH", path, {"capacity": 3})[1]
-    call("POST", f"{path}/enrolments", enrolment_body(CIA))
-    less = call("PATCH", path, {"capacity": 1})[0]
-    listed = call("GET", f"{path}/enrolments?state=enrolled")[1]["items"]
+    fewer = client.call("PATCH", path, {"capacity": 0})[0]
+    withdrawn = client.call("POST", f"{path}/enrolments/{ANNA}/withdraw", {})
+    raised = client.call("PATCH", path, {"capacity": 3})[1]
+    client.call("POST", f"{path}/enrolments", enrolment_body(CIA))
+    less = client.call("PATCH", path, {"capacity": 1})[0]
+    listed = client.call("GET", f"{path}/enrolments?state=enrolled")[1]["items"]
 
     assert (first[0], again) == (200, first)
     assert [each["state"] for each in first[1]["items"]] == ["enrolled", "waiting"]
@@ -136,89 +137,95 @@ def test_enrolment_routes_enforce_capacity(call: Any) -> None:
     assert [each["member_id"] for each in listed] == [str(BO), str(CIA)]
 
 
-def test_enrolment_requires_completed_prerequisite(call: Any) -> None:
-    first = post_course(call)
-    before = call("POST", "/sessions", session_body(first, **all_day_fields()))[1]["id"]
-    course_session = call("POST", "/sessions", session_body(post_course(call, first)))[1]["id"]
-    early = call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(ANNA))
+def test_enrolment_requires_completed_prerequisite(client: Client) -> None:
+    first = post_course(client)
+    before = client.call("POST", "/sessions", session_body(first, **all_day_fields()))[1]["id"]
+    course_session = client.call("POST", "/sessions", session_body(post_course(client, first)))[1][
+        "id"
+    ]
+    early = client.call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(ANNA))
     completion_body = {"member_id": str(ANNA), "completed_on": YESTERDAY}
-    absent = call(
+    absent = client.call(
         "POST", f"/sessions/{before}/completions", {**completion_body, "member_id": str(uuid4())}
     )
-    call("POST", f"/sessions/{before}/enrolments", enrolment_body(ANNA))
-    there = call("POST", f"/sessions/{before}/completions", completion_body)[0]
+    client.call("POST", f"/sessions/{before}/enrolments", enrolment_body(ANNA))
+    there = client.call("POST", f"/sessions/{before}/completions", completion_body)[0]
 
     assert (early[0], first in str(early[1]["errors"]["member_ids.0"])) == (422, True)
     assert (absent[0], list(absent[1]["errors"])) == (422, ["member_id"])
     assert there == 201
-    assert call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(ANNA))[0] == 200
-    assert call("POST", f"/sessions/{before}/cancel", {"reason": "other"})[0] == 409
+    assert (
+        client.call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(ANNA))[0]
+        == 200
+    )
+    assert client.call("POST", f"/sessions/{before}/cancel", {"reason": "other"})[0] == 409
 
 
-def test_cancelling_session_withdraws_enrolments(call: Any, training: Running) -> None:
-    path = f"/sessions/{post_session(call)}"
-    call("POST", f"{path}/enrolments", enrolment_body(ANNA))
-    cancelled = [call("POST", f"{path}/cancel", {"reason": "illness"}) for _ in range(2)]
-    token = training.token("training:read", "1280")
-    read = training.call("GET", "training", f"{path}/calendar.ics", token=token)
+def test_cancelling_session_withdraws_enrolments(client: Client) -> None:
+    path = f"/sessions/{post_session(client)}"
+    client.call("POST", f"{path}/enrolments", enrolment_body(ANNA))
+    cancelled = [client.call("POST", f"{path}/cancel", {"reason": "illness"}) for _ in range(2)]
+    read = client.request("GET", f"{path}/calendar.ics", unit="1280", scopes="training:read")
     (event,) = Calendar.from_ical(read.text).events
 
     assert cancelled[0] == cancelled[1]
     assert (cancelled[0][1]["status"], cancelled[0][1]["version"]) == ("cancelled", 2)
-    assert call("POST", f"{path}/cancel", {"reason": "weather"})[0] == 409
-    assert call("POST", f"{path}/enrolments", enrolment_body(BO))[0] == 409
-    assert call("GET", f"{path}/enrolments")[1]["items"][0]["state"] == "withdrawn"
+    assert client.call("POST", f"{path}/cancel", {"reason": "weather"})[0] == 409
+    assert client.call("POST", f"{path}/enrolments", enrolment_body(BO))[0] == 409
+    assert client.call("GET", f"{path}/enrolments")[1]["items"][0]["state"] == "withdrawn"
     assert (event.sequence, str(event["STATUS"])) == (2, "CANCELLED")
 
 
-def test_mean_grade_appears_after_five_reviews(call: Any, training: Running) -> None:
+def test_mean_grade_appears_after_five_reviews(client: Client) -> None:
     def grade(member_id: UUID, value: int) -> int:
-        person = Person(member_id, uuid4())
-        token = training.token("me", NO_UNIT, subject=str(member_id), person=person)
         path = f"/me/enrolments/{course_session}/grade"
-        return training.call("POST", "training", path, {"grade": value}, token).status_code
+        return client.as_member(member_id, "POST", path, {"grade": value}).status_code
 
-    course_session = post_session(call, **all_day_fields())
+    course_session = post_session(client, **all_day_fields())
     *members, stranger = [each for each in people(9) if each != GONE][:6]
-    call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(*members))
+    client.call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(*members))
     statuses = [grade(each, 4) for each in members[:4]]
-    few = call("GET", f"/sessions/{course_session}")[1]
+    few = client.call("GET", f"/sessions/{course_session}")[1]
     statuses += [grade(members[4], 4) for _ in range(2)]
-    enough = call("GET", f"/sessions/{course_session}")[1]
+    enough = client.call("GET", f"/sessions/{course_session}")[1]
 
     assert statuses == [200] * 6
     assert (few["grade"], few["reviews"], enough["grade"], enough["reviews"]) == (None, None, 4, 5)
     assert (grade(members[0], 1), grade(members[0], 6), grade(stranger, 4)) == (409, 422, 404)
-    courses = call("GET", "/courses?limit=500")[1]["items"]
+    courses = client.call("GET", "/courses?limit=500")[1]["items"]
     assert [each["grade"] for each in courses if each["id"] == enough["course_id"]] == [4]
 
 
-def test_open_session_accepts_enrolments_from_other_units(call: Any) -> None:
-    course_session = post_session(call, unit="skane")
+def test_open_session_accepts_enrolments_from_other_units(client: Client) -> None:
+    course_session = post_session(client, unit="skane")
     path = f"/sessions/{course_session}"
 
-    assert call("GET", path, unit="1280")[0] == 200
-    assert call("POST", f"{path}/enrolments", enrolment_body(ANNA), unit="1280")[0] == 200
-    assert call("POST", f"{path}/enrolments", enrolment_body(BO), unit="1281")[0] == 403
-    assert call("POST", f"{path}/enrolments/{ANNA}/withdraw", {}, unit="1281")[0] == 403
-    assert call("POST", f"{path}/enrolments/{ANNA}/withdraw", {}, unit="1280")[0] == 200
-    assert call("PATCH", path, {"open": False})[1]["open"] is False
-    assert call("GET", path, unit="1280")[0] == 403
+    assert client.call("GET", path, unit="1280")[0] == 200
+    assert client.call("POST", f"{path}/enrolments", enrolment_body(ANNA), unit="1280")[0] == 200
+    assert client.call("POST", f"{path}/enrolments", enrolment_body(BO), unit="1281")[0] == 403
+    assert client.call("POST", f"{path}/enrolments/{ANNA}/withdraw", {}, unit="1281")[0] == 403
+    assert client.call("POST", f"{path}/enrolments/{ANNA}/withdraw", {}, unit="1280")[0] == 200
+    assert client.call("PATCH", path, {"open": False})[1]["open"] is False
+    assert client.call("GET", path, unit="1280")[0] == 403
 
 
-def test_enrolling_member_of_another_unit_is_forbidden(call: Any) -> None:
-    course_session = post_session(call, unit="1281")
+def test_enrolling_member_of_another_unit_is_forbidden(client: Client) -> None:
+    course_session = post_session(client, unit="1281")
     assert (
-        call("POST", f"/sessions/{course_session}/enrolments", enrolment_body(ANNA), unit="1281")[0]
+        client.call(
+            "POST", f"/sessions/{course_session}/enrolments", enrolment_body(ANNA), unit="1281"
+        )[0]
         == 403
     )
 
 
-def test_other_units_cannot_access_restricted_session(call: Any) -> None:
-    course_session = post_session(call, open=False)
+def test_other_units_cannot_access_restricted_session(client: Client) -> None:
+    course_session = post_session(client, open=False)
     day = SOON.astimezone(clock.STOCKHOLM).date()
-    listed = call("GET", f"/sessions?unit=skane&from={day}&limit=500", unit="skane")[1]["items"]
-    later = call("GET", f"/sessions?unit=skane&from={day + timedelta(days=1)}&limit=500")[1]
+    listed = client.call("GET", f"/sessions?unit=skane&from={day}&limit=500", unit="skane")[1][
+        "items"
+    ]
+    later = client.call("GET", f"/sessions?unit=skane&from={day + timedelta(days=1)}&limit=500")[1]
     assert course_session in [each["id"] for each in listed]
     assert course_session not in [each["id"] for each in later["items"]]
     for path in (
@@ -226,48 +233,54 @@ def test_other_units_cannot_access_restricted_session(call: Any) -> None:
         f"/sessions/{course_session}",
         f"/sessions/{course_session}/enrolments",
     ):
-        assert call("GET", path, unit="1281")[0] == 403
+        assert client.call("GET", path, unit="1281")[0] == 403
     for verb in ("enrolments", "completions", "cancel"):
         body = {
             "enrolments": enrolment_body(ANNA),
             "completions": {"member_id": str(ANNA), "completed_on": YESTERDAY},
             "cancel": {"reason": "other"},
         }[verb]
-        assert call("POST", f"/sessions/{course_session}/{verb}", body, unit="1281")[0] == 403
-        assert call("POST", f"/sessions/{uuid4()}/{verb}", body)[0] == 404
+        assert (
+            client.call("POST", f"/sessions/{course_session}/{verb}", body, unit="1281")[0] == 403
+        )
+        assert client.call("POST", f"/sessions/{uuid4()}/{verb}", body)[0] == 404
 
 
-def test_always_open_course_works_end_to_end(call: Any) -> None:
-    introduction = post_course(call, kind="digital_introduction", always_open=True)
+def test_always_open_course_works_end_to_end(client: Client) -> None:
+    introduction = post_course(client, kind="digital_introduction", always_open=True)
     path, completion_body = (
         f"/sessions/{introduction}",
         {"member_id": str(CIA), "completed_on": YESTERDAY},
     )
 
     def status() -> str:
-        owed = call("GET", "/obligations?kind=digital_introduction&limit=500", unit="1280")[1]
+        owed = client.call("GET", "/obligations?kind=digital_introduction&limit=500", unit="1280")[
+            1
+        ]
         (one,) = [each for each in owed["items"] if each["member_id"] == str(CIA)]
         return str(one["status"])
 
-    assert call("POST", f"{path}/enrolments", enrolment_body(CIA), unit="1280")[0] == 200
+    assert client.call("POST", f"{path}/enrolments", enrolment_body(CIA), unit="1280")[0] == 200
     assert status() == "met_late"
-    assert call("POST", f"{path}/completions", completion_body, unit="0180")[0] == 403
-    created, completion = call("POST", f"{path}/completions", completion_body, unit="1280")
+    assert client.call("POST", f"{path}/completions", completion_body, unit="0180")[0] == 403
+    created, completion = client.call("POST", f"{path}/completions", completion_body, unit="1280")
     items = [
         {**completion_body, "session_id": introduction},
         {**completion_body, "session_id": str(uuid4())},
         {},
     ]
-    batch = call("POST", "/completions/batch", {"items": items}, unit="1280")[1]
+    batch = client.call("POST", "/completions/batch", {"items": items}, unit="1280")[1]
     assert (created, [each["status"] for each in batch["results"]]) == (
         201,
         ["exists", "rejected", "rejected"],
     )
 
-    voided = [call("POST", f"/completions/{completion['id']}/void", {}) for _ in range(2)]
+    voided = [client.call("POST", f"/completions/{completion['id']}/void", {}) for _ in range(2)]
     assert voided[0] == voided[1]
     assert voided[0][1]["voided_at"]
     assert status() == "met_late"
     withdrawal = f"{path}/enrolments/{CIA}/withdraw"
-    assert call("POST", withdrawal, {"mistake": True}, unit="1280")[1]["state"] == "withdrawn"
+    assert (
+        client.call("POST", withdrawal, {"mistake": True}, unit="1280")[1]["state"] == "withdrawn"
+    )
     assert status() in ("open", "overdue")

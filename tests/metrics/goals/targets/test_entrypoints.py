@@ -4,73 +4,63 @@ from typing import Any
 
 import pytest
 
-from tests.support.process import Running, eventually
+from tests.metrics.client import Client
+from tests.support.process import eventually
 
-SCOPES = "metrics:read metrics:targets"
 RECRUITED = "/targets/members_recruited/2027"
 
 
-def put(running: Running, unit: str, body: dict[str, Any], token_unit: str = "SE") -> int:
-    path, token = f"{RECRUITED}/{unit}", running.token(SCOPES, token_unit)
-    return running.call("PUT", "metrics", path, body, token).status_code
+def put_target(client: Client, unit: str, body: dict[str, Any], token_unit: str = "SE") -> int:
+    return client.request("PUT", f"{RECRUITED}/{unit}", body, token_unit).status_code
 
 
-def test_unit_can_set_only_its_local_target(
-    running: Running,
-) -> None:
+def test_unit_can_set_only_its_local_target(client: Client) -> None:
     assigned, own = {"target": 40}, {"target": 60, "local": True}
     for unit, above in (("1280", "skane"), ("skane", "SE")):
-        assert put(running, unit, assigned, token_unit=unit) == 403
-        assert put(running, unit, own, token_unit=unit) == 200
-        assert put(running, unit, assigned, token_unit=above) == 200
-    assert put(running, "SE", assigned, token_unit="skane") == 403
+        assert put_target(client, unit, assigned, token_unit=unit) == 403
+        assert put_target(client, unit, own, token_unit=unit) == 200
+        assert put_target(client, unit, assigned, token_unit=above) == 200
+    assert put_target(client, "SE", assigned, token_unit="skane") == 403
 
 
-def test_only_parent_unit_can_set_baseline(running: Running) -> None:
+def test_only_parent_unit_can_set_baseline(client: Client) -> None:
     body = {"unit": "1280", "value": 100, "source": "Årsmötet"}
     responses = [
-        running.call("PUT", "metrics", "/baselines/members_left", body, running.token(SCOPES, of))
-        for of in ("1280", "skane")
+        client.request("PUT", "/baselines/members_left", body, unit=of) for of in ("1280", "skane")
     ]
     assert [response.status_code for response in responses] == [403, 200]
 
 
-def test_party_target_is_divided_among_districts(
-    running: Running,
-) -> None:
+def test_party_target_is_divided_among_districts(client: Client) -> None:
     path = f"{RECRUITED}/SE/break-down"
     for token_unit in ("skane", "1280"):
-        refused = running.call(
-            "POST", "metrics", path, {"by": "even"}, running.token(SCOPES, token_unit)
-        )
+        refused = client.request("POST", path, {"by": "even"}, unit=token_unit)
         assert refused.status_code == 403
-    running.call("DELETE", "metrics", f"{RECRUITED}/SE")
-    result = running.call("POST", "metrics", path, {"by": "population"}).json()
+    client.request("DELETE", f"{RECRUITED}/SE")
+    result = client.request("POST", path, {"by": "population"}).json()
     assert (result["target"], len(result["children"])) == (10_000, 26)
     assert sum(child["target"] for child in result["children"]) == 10_000
 
     assigned = {child["unit"]: child["target"] for child in result["children"]}
-    refused = running.call(
-        "PUT", "metrics", f"{RECRUITED}/skane", {"target": assigned["skane"] + 1}
-    )
+    refused = client.request("PUT", f"{RECRUITED}/skane", {"target": assigned["skane"] + 1})
     assert (refused.status_code, refused.json()["left"]) == (409, assigned["skane"])
-    assert put(running, "skane", {"target": assigned["skane"] + 1, "force": True}) == 200
+    assert put_target(client, "skane", {"target": assigned["skane"] + 1, "force": True}) == 200
 
-    shown = running.call("GET", "metrics", "/goals/members_recruited/breakdown?year=2027").json()
+    shown = client.get("/goals/members_recruited/breakdown?year=2027").json()
     assert shown["remainder"]["target"] == -1
-    listed = running.call("GET", "metrics", "/targets?year=2027").json()["items"]
+    listed = client.get("/targets?year=2027").json()["items"]
     recruited = next(item for item in listed if item["key"] == "members_recruited")
     assert (recruited["broken_down"], recruited["remainder"]) == (10_001, -1)
     assert (recruited["target_from"], recruited["baseline_source"]) == ("programme", "programme")
 
 
-def test_target_history_is_visible_only_to_unit_and_ancestors(running: Running) -> None:
+def test_target_history_is_visible_only_to_unit_and_ancestors(client: Client) -> None:
     path = "/targets/conversations/2029/1281"
     history = "/target-changes?unit=1281&year=2029&goal=conversations"
     for target in (10, 20):
         body = {"target": target}
-        assert running.call("PUT", "metrics", path, body).status_code == 200
-    last, first = running.call("GET", "metrics", history).json()["items"]
+        assert client.request("PUT", path, body).status_code == 200
+    last, first = client.get(history).json()["items"]
     assert (first["previous"], first["value"], last["previous"], last["value"]) == (
         None,
         10,
@@ -80,8 +70,7 @@ def test_target_history_is_visible_only_to_unit_and_ancestors(running: Running) 
     assert first["changed_at"] < last["changed_at"]
     assert last["changed_by"]
     for token_unit, status in (("1281", 200), ("skane", 200), ("1280", 403)):
-        token = running.token(SCOPES, token_unit)
-        assert running.call("GET", "metrics", history, token=token).status_code == status
+        assert client.get(history, unit=token_unit).status_code == status
 
 
 @pytest.mark.parametrize(
@@ -98,46 +87,43 @@ def test_target_history_is_visible_only_to_unit_and_ancestors(running: Running) 
     ],
 )
 def test_invalid_breakdown_request_is_refused_with_reason(
-    running: Running, path: str, body: dict[str, Any], status: int, field: str | None
+    client: Client, path: str, body: dict[str, Any], status: int, field: str | None
 ) -> None:
-    response = running.call("POST", "metrics", path, body)
+    response = client.request("POST", path, body)
     assert response.status_code == status
     assert response.json()["detail"]
     assert field is None or list(response.json()["errors"]) == [field]
 
 
-def test_branch_cannot_have_target_for_survey_goal(running: Running) -> None:
+def test_branch_cannot_have_target_for_survey_goal(client: Client) -> None:
     for unit, status in (("1280", 422), ("skane", 200)):
         path = f"/targets/voice_matters/2027/{unit}"
-        response = running.call("PUT", "metrics", path, {"target": 0.6})
+        response = client.request("PUT", path, {"target": 0.6})
         assert response.status_code == status
-    listed = running.call("GET", "metrics", "/targets?unit=skane&year=2027").json()["items"]
+    listed = client.get("/targets?unit=skane&year=2027").json()["items"]
     assert {each["key"]: each["target"] for each in listed}["voice_matters"] == 0.6
 
 
-def test_target_is_refused_for_years_after_unit_closed(
-    running: Running,
-) -> None:
+def test_target_is_refused_for_years_after_unit_closed(client: Client) -> None:
     unit = {"code": "1280-teg", "name": "Teg", "kind": "association", "parent": "1280"}
-    running.call("POST", "membership", "/units", unit | {"on": "2020-01-01"})
+    client.process.call("POST", "membership", "/units", unit | {"on": "2020-01-01"})
     closing = {"on": "2024-05-01", "open": False}
-    assert running.call("PATCH", "membership", "/units/1280-teg", closing).status_code == 200
+    assert client.process.call("PATCH", "membership", "/units/1280-teg", closing).status_code == 200
 
     def refused(year: int) -> bool:
         path = f"/targets/conversations/{year}/1280-teg"
-        response = running.call("PUT", "metrics", path, {"target": 1})
+        response = client.request("PUT", path, {"target": 1})
         return response.status_code == 422 and "closed" in response.text
 
     eventually(lambda: refused(2025), "metrics has heard of the closing")
     assert not refused(2024)
 
 
-def test_breakdown_by_branch_lists_all_branches_in_subtree(running: Running) -> None:
+def test_breakdown_by_branch_lists_all_branches_in_subtree(client: Client) -> None:
     path = "/goals/members_recruited/breakdown?year=2027&level={}"
     result = {
-        level: running.call("GET", "metrics", path.format(level)).json()["children"]
-        for level in ("district", "branch")
+        level: client.get(path.format(level)).json()["children"] for level in ("district", "branch")
     }
     assert {level: len(units) for level, units in result.items()} == {"district": 26, "branch": 290}
-    below = running.call("GET", "metrics", path.format("branch") + "&unit=skane").json()
+    below = client.get(path.format("branch") + "&unit=skane").json()
     assert len(below["children"]) == 33

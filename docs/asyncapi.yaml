@@ -1245,23 +1245,6 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  training.obligation_due_soon.v1:
-    address: obligation_due_soon
-    title: training.obligation_due_soon.v1
-    description: Exchange `training.events`, routing key `obligation_due_soon`.
-    messages:
-      event:
-        $ref: '#/components/messages/training.obligation_due_soon.v1'
-    bindings:
-      amqp:
-        is: routingKey
-        exchange:
-          name: training.events
-          type: topic
-          durable: true
-          autoDelete: false
-          vhost: /
-        bindingVersion: 0.3.0
   training.obligation_met.v1:
     address: obligation_met
     title: training.obligation_met.v1
@@ -2328,19 +2311,6 @@ operations:
       $ref: '#/channels/training.obligation_cancelled.v1'
     messages:
     - $ref: '#/channels/training.obligation_cancelled.v1/messages/event'
-    tags:
-    - name: training
-    bindings:
-      amqp:
-        deliveryMode: 2
-        mandatory: true
-        bindingVersion: 0.3.0
-  training.publishes.training.obligation_due_soon.v1:
-    action: send
-    channel:
-      $ref: '#/channels/training.obligation_due_soon.v1'
-    messages:
-    - $ref: '#/channels/training.obligation_due_soon.v1/messages/event'
     tags:
     - name: training
     bindings:
@@ -6338,52 +6308,6 @@ components:
             status: open
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    training.obligation_due_soon.v1:
-      name: training.obligation_due_soon.v1
-      title: obligation_due_soon
-      summary: A reminder that a training obligation is due within `days` days (30 or 7).
-      contentType: application/json
-      payload:
-        allOf:
-        - $ref: '#/components/schemas/envelope'
-        - type: object
-          properties:
-            source:
-              const: /training
-            type:
-              const: training.obligation_due_soon.v1
-            dataschema:
-              const: urn:samtal:training.obligation_due_soon.v1
-            data:
-              $ref: '#/components/schemas/training.obligation_due_soon.v1'
-      examples:
-      - payload:
-          specversion: '1.0'
-          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          source: /training
-          type: training.obligation_due_soon.v1
-          subject: obligation/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-          time: '2026-05-01T16:20:31.482913Z'
-          datacontenttype: application/json
-          dataschema: urn:samtal:training.obligation_due_soon.v1
-          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
-          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
-          data:
-            obligation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            unit: '1280'
-            kind: digital_introduction
-            opened_on: '2026-05-01'
-            version: 1
-            due_on: '2026-05-01'
-            offered_on: '2026-05-01'
-            completed_on: '2026-05-01'
-            on_time: false
-            status: open
-            days: 7
-          position: 9007199254740991
-          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     training.obligation_met.v1:
       name: training.obligation_met.v1
       title: obligation_met
@@ -9562,76 +9486,6 @@ components:
       - kind
       - opened_on
       - version
-    training.obligation_due_soon.v1:
-      title: training.obligation_due_soon.v1
-      description: A reminder that a training obligation is due within `days` days (30 or 7). Each reminder
-        is published once and does not change the obligation's state.
-      x-subject: obligation/{obligation_id}
-      type: object
-      properties:
-        obligation_id:
-          type: string
-          format: uuid
-        member_id:
-          type: string
-          format: uuid
-        unit:
-          type: string
-          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
-          minLength: 1
-          maxLength: 64
-          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
-          examples:
-          - '1280'
-          - SE
-          - stockholms-lan
-          - 1280-rosengard
-        kind:
-          type: string
-          enum:
-          - digital_introduction
-          - member_education
-          - leader_education
-          description: This list may grow within the version. Accept values that you do not know.
-        opened_on:
-          type: string
-          format: date
-        version:
-          type: integer
-          minimum: 1
-          maximum: 9007199254740991
-        due_on:
-          type: string
-          format: date
-        offered_on:
-          type: string
-          format: date
-        completed_on:
-          type: string
-          format: date
-        on_time:
-          type: boolean
-        status:
-          type: string
-          enum:
-          - open
-          - met
-          - met_late
-          - overdue
-          - cancelled
-          description: This list may grow within the version. Accept values that you do not know.
-        days:
-          type: integer
-          minimum: 7
-          maximum: 30
-      required:
-      - obligation_id
-      - member_id
-      - unit
-      - kind
-      - opened_on
-      - version
-      - days
     training.obligation_met.v1:
       title: training.obligation_met.v1
       description: The member was offered the training. `on_time` says whether the deadline was met. The

@@ -20,11 +20,9 @@ from infra.security.caller import Caller
 REQUEST_PARTS = ("body", "query", "headers", "parameters")
 
 UNCONVERTED = (
-    "services.access.",
     # -
     "services.campaign.",
     # -
-    "services.mail.",
     # -
     "services.membership.",
     # -

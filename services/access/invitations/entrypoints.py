@@ -2,13 +2,14 @@ from contextlib import suppress
 from uuid import UUID, uuid4
 
 from sqlalchemy import exists, select, update
+from sqlalchemy.orm import Session
 
 from infra.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.database.paging import Page
 from infra.errors import NotFound, Unavailable, invalid
 from infra.http import Raw, route
 from infra.organisation.posts import CHAIR
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.security.url_keys import digest, new_key
 from infra.service.job import job
 from infra.validation.schema import from_attributes
@@ -26,31 +27,32 @@ from services.access.sign_in.passkeys import add_passkey
 
 class InvitationEntrypoints(AccessBase):
     @route("GET", "/holders", "membership:appoint")
-    def list_holders(self, query: schemas.HoldersQuery) -> Page[schemas.Holder]:
+    def list_holders(
+        self, session: Session, tree: Tree, query: schemas.HoldersQuery
+    ) -> Page[schemas.Holder]:
         """List the posts of a unit and the units below, and whether each holder can sign in."""
-        with self.read_only_in(query.unit) as (session, tree):
-            check_caller(session, self.caller)
-            return list_holders(session, tree, query, is_demo=self.settings.plays_demo)
+        check_caller(session, self.caller)
+        return list_holders(session, tree, query, is_demo=self.settings.plays_demo)
 
     @route("POST", "/invitations", "membership:appoint", response=schemas.InvitationResponse)
-    def invite_again(self, body: schemas.InvitationRequest) -> Invitation:
+    def invite_again(
+        self, session: Session, tree: Tree, body: schemas.InvitationRequest
+    ) -> Invitation:
         """Mail a new invitation, and end the member's passkeys, sessions and evening links.
 
         The caller must be able to appoint all the member's posts. Needs a confirmation.
         """
-        with self.database.transaction() as session:
-            lock_member(session, body.member_id)
-            check_caller(session, self.caller)
-            tree = self.units.tree(session)
-            posts = held_posts(session, tree, body.member_id)
-            if not any(self.caller.reaches(tree, post.unit) for post in posts):
-                raise invalid("member_id", "The member holds no post in your units. Appoint first.")
-            for post in posts:
-                self.caller.must_reach(tree, post.unit)
-            self.caller.require_confirmation()
-            use_cases.reset(session, body.member_id)
-            sender = self.caller.person
-            return use_cases.invite(session, posts[0], "reset", sender and sender.member_id)
+        lock_member(session, body.member_id)
+        check_caller(session, self.caller)
+        posts = held_posts(session, tree, body.member_id)
+        if not any(self.caller.reaches(tree, post.unit) for post in posts):
+            raise invalid("member_id", "The member holds no post in your units. Appoint first.")
+        for post in posts:
+            self.caller.must_reach(tree, post.unit)
+        self.caller.require_confirmation()
+        use_cases.reset(session, body.member_id)
+        sender = self.caller.person
+        return use_cases.invite(session, posts[0], "reset", sender and sender.member_id)
 
     @route("POST", "/invitations/setup", "ops")
     def invite_first_chair(self, body: schemas.InvitationRequest) -> schemas.SetupInvitation:

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, LargeBinary, String, select, update
+from sqlalchemy import ColumnElement, LargeBinary, Select, String, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -222,3 +222,16 @@ def find_link(session: Session, key: str, *, lock: bool = False) -> Link:
     if link is None:
         raise NotFound("The link is incomplete. Copy all of it, and open it again.")
     return link
+
+
+def select_evenings(tree: Tree, unit: str) -> Select[Link]:
+    """Select the links of the unit's branch that are for several phones."""
+    is_in_branch = Link.unit.in_(tree.branch_units(unit))
+    return select(Link).where(is_in_branch, gives_access(), Link.devices > 1)
+
+
+def describe_evening(tree: Tree, link: Link) -> OwnEvening:
+    name = tree.check_known(link.unit).name
+    return OwnEvening(
+        link_id=link.id, unit_name=name, until=link.until, is_full=link.state == "used"
+    )

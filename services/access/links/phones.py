@@ -127,6 +127,9 @@ LATE_REPORTS = timedelta(days=7)
 MAX_BROWSERS = 3
 """The maximum number of browsers that can share one session by using codes."""
 
+PHONE_LIMIT = Limit("phones of a member", 3, timedelta(hours=12))
+"""Each phone may report, so one member must not get many, or use up an evening's places."""
+
 SESSIONS = select(DeviceSession, Link).join(Link, Link.id == DeviceSession.link_id)
 WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
 

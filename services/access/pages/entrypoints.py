@@ -1,5 +1,7 @@
 from operator import attrgetter
 
+from sqlalchemy.orm import Session
+
 from infra.api.results import as_json
 from infra.config import Config
 from infra.correspondence.party import Party, PartyRequest
@@ -7,7 +9,7 @@ from infra.database import upsert_all
 from infra.database.paging import Page
 from infra.errors import Forbidden
 from infra.http import Raw, route
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service import Service
 from services.access.pages import files, unit_search
@@ -33,44 +35,40 @@ class PageEntrypoints(Service):
         return files.find_file(name, is_demo=self.settings.plays_demo)
 
     @route("GET", "/branches", None)
-    def list_branches(self) -> Page[Branch]:
+    def list_branches(self, tree: Tree) -> Page[Branch]:
         """List the party's branches, sorted by name. No token is needed."""
-        with self.database.read_only() as session:
-            branches = [
-                Branch(code=unit.code, name=unit.name, district=unit.parent)
-                for unit in self.units.tree(session)
-                if unit.kind == "branch" and unit.open
-            ]
+        branches = [
+            Branch(code=unit.code, name=unit.name, district=unit.parent)
+            for unit in tree
+            if unit.kind == "branch" and unit.open
+        ]
         return Page(sorted(branches, key=attrgetter("name")), None)
 
     @route("GET", "/unit-tree", "metrics:read")
-    def search_units(self, query: UnitSearchQuery) -> Page[PlacedUnit]:
+    def search_units(self, tree: Tree, query: UnitSearchQuery) -> Page[PlacedUnit]:
         """List up to 50 open units whose name contains a text, the highest level first.
 
         Like the goals, the names of all units can be read with a token for any unit.
         """
-        with self.database.read_only() as session:
-            return Page(unit_search.search_units(self.units.tree(session), query), None)
+        return Page(unit_search.search_units(tree, query), None)
 
     @route("GET", "/unit-tree/<code>", "metrics:read")
-    def get_placed_unit(self, code: str) -> PlacedUnit:
+    def get_placed_unit(self, tree: Tree, code: str) -> PlacedUnit:
         """Return a unit's name and its place in the organisation."""
-        with self.database.read_only() as session:
-            return unit_search.place_unit(self.units.tree(session), code)
+        return unit_search.place_unit(tree, code)
 
     @route("GET", "/organisation", None, response=OrganisationResponse)
-    def get_organisation(self) -> Raw:
+    def get_organisation(self, session: Session) -> Raw:
         """Get the organisation's name, colour and logo. No token is needed."""
-        with self.database.read_only() as session:
-            organisation = session.get(Organisation, ROOT) or Organisation(colour=DEFAULT_COLOUR)
-            body = as_json(organisation, OrganisationResponse)
+        organisation = session.get(Organisation, ROOT) or Organisation(colour=DEFAULT_COLOUR)
+        body = as_json(organisation, OrganisationResponse)
         # The ETag saves every page from loading the logo again.
         return Raw.tagged(body, "application/json")
 
     @route(
         "PUT", "/organisation", "access:settings", response=OrganisationResponse, max_body=MAX_BODY
     )
-    def set_organisation(self, body: OrganisationRequest) -> Organisation:
+    def set_organisation(self, session: Session, body: OrganisationRequest) -> Organisation:
         """Replace the organisation's name, colour and logo. The token must be party-wide.
 
         To undo the change, send what `GET /organisation` returned before it.
@@ -78,14 +76,14 @@ class PageEntrypoints(Service):
         if self.caller.unit != ROOT:
             raise Forbidden("These settings apply to the whole party. Use a party-wide token.")
         organisation = Organisation(unit=ROOT, name=body.name, colour=body.colour, logo=body.logo)
-        with self.database.transaction() as session:
-            check_caller(session, self.caller)
-            upsert_all(session, Organisation, [organisation], "name", "colour", "logo")
+        check_caller(session, self.caller)
+        upsert_all(session, Organisation, [organisation], "name", "colour", "logo")
         return organisation
 
     @internal("access:mail")
     def internal_get_party(self, body: PartyRequest) -> Party:
         """Get the name with which mail is signed."""
-        with self.read_only_in(ROOT) as (session, _):
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
             organisation = session.get(Organisation, ROOT)
             return Party(name=organisation.name if organisation else None)

@@ -1,6 +1,7 @@
 from uuid import UUID
 
 from sqlalchemy import delete, select
+from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page
@@ -28,29 +29,30 @@ from services.access.sign_in.passkeys import Challenge, remove_unused_passkeys
 
 class SessionEntrypoints(Service):
     @route("GET", "/sign-in", None)
-    def get_sign_in_options(self) -> schemas.SignInOptions:
+    def get_sign_in_options(self, session: Session) -> schemas.SignInOptions:
         """Show how people sign in here, and whether the party has a chair yet."""
-        with self.database.read_only() as session:
-            return schemas.SignInOptions(
-                address=self.settings.site,
-                has_party_accounts=self.settings.openid_client is not None,
-                has_chair=bool(holder_ids(session, CHAIR, ROOT)),
-            )
+        return schemas.SignInOptions(
+            address=self.settings.site,
+            has_party_accounts=self.settings.openid_client is not None,
+            has_chair=bool(holder_ids(session, CHAIR, ROOT)),
+        )
 
     @route("POST", "/me/token", None, polled=True)
     def issue_person_token(
-        self, headers: BrowserHeaders, body: schemas.PersonTokenRequest
+        self,
+        session: Session,
+        tree: Tree,
+        headers: BrowserHeaders,
+        body: schemas.PersonTokenRequest,
     ) -> schemas.PersonToken:
         """Sign a token for the person who is signed in in this browser."""
         headers.check_site()
         check_can_sign(self.settings.secrets)
         now = clock.now()
-        with self.database.transaction() as session:
-            own = use_cases.find_session(session, self.settings, headers)
-            if body.is_active:
-                own.use(now)
-            tree = self.units.tree(session)
-            held = held_posts(session, tree, own.member_id)
+        own = use_cases.find_session(session, self.settings, headers)
+        if body.is_active:
+            own.use(now)
+        held = held_posts(session, tree, own.member_id)
         posts = [each for each in held if each.role != RECIPIENT and tree.get(each.unit)]
         unit = use_cases.choose_unit(tree, own.reach, posts, body.unit)
         roles = tuple(dict.fromkeys(post.role for post in posts if post.unit == unit))
@@ -70,37 +72,36 @@ class SessionEntrypoints(Service):
         )
 
     @route("POST", "/sign-out", None, response=EmptyRequest)
-    def sign_out(self, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
+    def sign_out(self, session: Session, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
         """End the session of this browser."""
         headers.check_site()
-        with self.database.transaction() as session:
-            use_cases.end_browser_session(session, self.settings, headers)
+        use_cases.end_browser_session(session, self.settings, headers)
         return with_cookie(body, COOKIE.header(self.settings, "", clock.now()))
 
     @route("GET", "/me/sessions", "me")
-    def list_own_sessions(self) -> Page[schemas.OwnSession]:
+    def list_own_sessions(self, session: Session) -> Page[schemas.OwnSession]:
         """List the browsers in which the caller is signed in, the last used first."""
         person = self.caller.require_person()
         query = select(PersonSession).filter_by(member_id=person.member_id)
         query = query.where(use_cases.is_open()).order_by(PersonSession.used_at.desc())
-        with self.database.read_only() as session:
-            use_cases.check_caller(session, self.caller)
-            items = [
-                from_attributes(schemas.OwnSession, each, is_current=each.id == person.session_id)
-                for each in session.scalars(query)
-            ]
+        use_cases.check_caller(session, self.caller)
+        items = [
+            from_attributes(schemas.OwnSession, each, is_current=each.id == person.session_id)
+            for each in session.scalars(query)
+        ]
         return Page(items, None)
 
-    @route("POST", "/me/sessions/<uuid:session_id>/end", "me")
-    def end_own_session(self, session_id: UUID, body: EmptyRequest) -> EmptyRequest:
+    @route("POST", "/me/sessions/<uuid:session_id>/end", "me", checks_itself=("session_id",))
+    def end_own_session(
+        self, session: Session, session_id: UUID, body: EmptyRequest
+    ) -> EmptyRequest:
         """Sign the caller out of one browser."""
         person = self.caller.require_person()
-        with self.database.transaction() as session:
-            use_cases.check_caller(session, self.caller)
-            ended = session.get(PersonSession, session_id, with_for_update=True)
-            if ended is None or ended.member_id != person.member_id:
-                raise NotFound("You have no such session. It may have ended already.")
-            session.delete(ended)
+        use_cases.check_caller(session, self.caller)
+        ended = session.get(PersonSession, session_id, with_for_update=True)
+        if ended is None or ended.member_id != person.member_id:
+            raise NotFound("You have no such session. It may have ended already.")
+        session.delete(ended)
         return body
 
     @job(600)

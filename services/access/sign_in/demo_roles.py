@@ -1,6 +1,7 @@
 """Lets users try each role when they run the demo on their own computer."""
 
 from dataclasses import dataclass
+from datetime import timedelta
 from pathlib import Path
 from typing import Annotated
 
@@ -17,6 +18,8 @@ from services.access.sessions.browsers import BrowserHeaders
 
 TRIED_BRANCH = "1293"
 """The unit code of Hässleholm, the branch whose roles the demo offers."""
+
+LINK_DURATION = timedelta(hours=12)
 
 TRIALS = (
     *((role, TRIED_BRANCH) for role in ("member", "volunteer", *POSTS)),

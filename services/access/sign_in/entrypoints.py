@@ -1,5 +1,4 @@
 from collections.abc import Mapping
-from datetime import timedelta
 from uuid import UUID
 
 import structlog
@@ -11,7 +10,7 @@ from infra.config import OpenIdClient
 from infra.database.paging import Page
 from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable, invalid
 from infra.http import Raw, route
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import Person
 from infra.security.loopback import is_local_demo
 from infra.validation.schema import from_attributes
@@ -40,9 +39,6 @@ from services.access.sign_in.party_accounts import IdentityProvider, SignInFaile
 from services.access.sign_in.passkeys import Passkey
 
 log = structlog.get_logger("access")
-
-
-DURATION = timedelta(hours=12)
 
 
 class SignInEntrypoints(AccessBase):
@@ -113,23 +109,21 @@ class SignInEntrypoints(AccessBase):
 
     @route("POST", "/sign-in/passkey", None, response=SignedIn)
     def sign_in_with_passkey(
-        self, headers: BrowserHeaders, body: passkeys.PasskeySignInRequest
+        self, session: Session, headers: BrowserHeaders, body: passkeys.PasskeySignInRequest
     ) -> Raw:
         """Sign in with a passkey, for 12 hours. For five minutes, this is also a confirmation."""
         headers.check_site()
-        with self.database.transaction() as session:
-            key = passkeys.authenticate(session, self.settings.site, body.credential)
-            proof = Proof(key.member_id, "passkey", key.reach, key.id, body.is_own_device)
-            header = open_session(session, self.settings, headers, proof)
+        key = passkeys.authenticate(session, self.settings.site, body.credential)
+        proof = Proof(key.member_id, "passkey", key.reach, key.id, body.is_own_device)
+        header = open_session(session, self.settings, headers, proof)
         return with_cookie(SignedIn(member_id=proof.member_id), header)
 
     @route("GET", "/me/passkeys", "me", response=passkeys.OwnPasskey)
-    def list_own_passkeys(self) -> Page[Passkey]:
+    def list_own_passkeys(self, session: Session) -> Page[Passkey]:
         """List the caller's passkeys, oldest first."""
         person = self.caller.require_person()
-        with self.database.read_only() as session:
-            check_caller(session, self.caller)
-            return Page(passkeys.passkeys_of(session, person.member_id), None)
+        check_caller(session, self.caller)
+        return Page(passkeys.passkeys_of(session, person.member_id), None)
 
     @route("POST", "/me/passkeys/options", "me")
     def begin_own_passkey(self, body: EmptyRequest) -> passkeys.PasskeyOptions:
@@ -146,26 +140,28 @@ class SignInEntrypoints(AccessBase):
         return passkeys.PasskeyOptions(options=options)
 
     @route("POST", "/me/passkeys", "me", response=passkeys.OwnPasskey)
-    def add_own_passkey(self, headers: BrowserHeaders, body: passkeys.CredentialRequest) -> Passkey:
+    def add_own_passkey(
+        self, session: Session, headers: BrowserHeaders, body: passkeys.CredentialRequest
+    ) -> Passkey:
         """Add a passkey for the posts that this session opens. Needs a confirmation."""
         member_id = self.caller.require_person().member_id
-        with self.database.transaction() as session:
-            reach = self._reach_of_new_passkey(session)
-            verified = passkeys.verify_registration(session, self.settings.site, body.credential)
-            device = describe_device(headers.user_agent)
-            return passkeys.add_passkey(session, member_id, reach, verified, device)
+        reach = self._reach_of_new_passkey(session)
+        verified = passkeys.verify_registration(session, self.settings.site, body.credential)
+        device = describe_device(headers.user_agent)
+        return passkeys.add_passkey(session, member_id, reach, verified, device)
 
-    @route("POST", "/me/passkeys/<uuid:passkey_id>/remove", "me")
-    def remove_own_passkey(self, passkey_id: UUID, body: EmptyRequest) -> EmptyRequest:
+    @route("POST", "/me/passkeys/<uuid:passkey_id>/remove", "me", checks_itself=("passkey_id",))
+    def remove_own_passkey(
+        self, session: Session, tree: Tree, passkey_id: UUID, body: EmptyRequest
+    ) -> EmptyRequest:
         """Remove one of the caller's passkeys, and end its sessions. Needs a confirmation."""
-        with self.database.transaction() as session:
-            person = self._lock_confirmed(session)
-            passkey = session.get(Passkey, passkey_id)
-            if passkey is None or passkey.member_id != person.member_id:
-                raise NotFound("You have no such passkey. It may have been removed already.")
-            if not opens(self.units.tree(session), person.reach, passkey.reach):
-                raise Forbidden("That passkey opens higher posts. Sign in with one that does too.")
-            passkeys.remove_passkeys(session, Passkey.id == passkey_id)
+        person = self._lock_confirmed(session)
+        passkey = session.get(Passkey, passkey_id)
+        if passkey is None or passkey.member_id != person.member_id:
+            raise NotFound("You have no such passkey. It may have been removed already.")
+        if not opens(tree, person.reach, passkey.reach):
+            raise Forbidden("That passkey opens higher posts. Sign in with one that does too.")
+        passkeys.remove_passkeys(session, Passkey.id == passkey_id)
         return body
 
     @route("GET", "/sign-in/provider", "ops")
@@ -215,7 +211,7 @@ class SignInEntrypoints(AccessBase):
     @route("GET", "/trials", None, polled=True)
     def list_trials(self, headers: demo_roles.TrialHeaders) -> demo_roles.TrialsResponse:
         """List the demo roles. The list is empty unless the demo runs on this computer."""
-        if not self._can_try(headers):
+        if not is_local_demo(self.settings, headers):
             return demo_roles.TrialsResponse(roles=[], progress=1)
         progress = demo_roles.read_progress(self.settings.home)
         with self.database.read_only() as session:
@@ -229,13 +225,13 @@ class SignInEntrypoints(AccessBase):
         The browser's earlier sessions end, both as a person and as a volunteer.
         """
         headers.check_site()
-        if not self._can_try(headers):
+        if not is_local_demo(self.settings, headers):
             raise NotFound("Roles can be tried on the computer that plays the demo only.")
         if (body.role, body.unit) not in demo_roles.TRIALS:
             raise invalid("role", "Use a role and a unit of GET /trials.")
         phone_secret = phones.COOKIE.read(self.settings, headers)
         if body.role == "volunteer":
-            link = LinkRequest(unit=body.unit, until=clock.now() + DURATION)
+            link = LinkRequest(unit=body.unit, until=clock.now() + demo_roles.LINK_DURATION)
             with self.database.transaction() as session:
                 phones.close_session(session, phone_secret)
                 end_browser_session(session, self.settings, headers)
@@ -299,9 +295,6 @@ class SignInEntrypoints(AccessBase):
         with self.database.read_only() as session:
             tree, ids = self.units.tree(session), [UUID(each["id"]) for each in members]
             return next((each for each in ids[::-1] if not held_posts(session, tree, each)), None)
-
-    def _can_try(self, headers: demo_roles.TrialHeaders) -> bool:
-        return is_local_demo(self.settings, headers)
 
 
 def _wrong_code(attempts_left: int) -> Invalid:

@@ -1,6 +1,8 @@
 from collections.abc import Mapping
 from urllib.parse import quote
 
+from sqlalchemy.orm import Session
+
 from infra.http import Raw, route
 from infra.organisation.merges import follow_merges
 from infra.service import Service
@@ -19,29 +21,26 @@ from services.mail.choices.unsubscribe_links import ChoicesRequest, ChoicesRespo
 
 class ChoiceEntrypoints(Service):
     @route("GET", "/me/choices", "me")
-    def get_my_choices(self) -> Choices:
+    def get_my_choices(self, session: Session) -> Choices:
         """Get the choices of the member who has signed in."""
-        with self.database.read_only() as session:
-            return Choices(**read_choices(session, self.caller.require_person().member_id))
+        return Choices(**read_choices(session, self.caller.require_person().member_id))
 
     @route("PATCH", "/me/choices", "me")
-    def update_my_choices(self, body: ChoicesPatch) -> Choices:
+    def update_my_choices(self, session: Session, body: ChoicesPatch) -> Choices:
         """Change the choices of the member who has signed in."""
         own_id = self.caller.require_person().member_id
-        with self.database.transaction() as session:
-            lock_choices(session)
-            member_id = follow_merges(session, MergedPerson, [own_id])[own_id].last_id
-            save_choices(session, member_id, provided_fields(body))
-            return Choices(**read_choices(session, member_id))
+        lock_choices(session)
+        member_id = follow_merges(session, MergedPerson, [own_id])[own_id].last_id
+        save_choices(session, member_id, provided_fields(body))
+        return Choices(**read_choices(session, member_id))
 
     @route("POST", "/unsubscribe", None)
-    def unsubscribe(self, query: KeyRequest) -> ChoicesResponse:
+    def unsubscribe(self, session: Session, query: KeyRequest) -> ChoicesResponse:
         """Turn off the group of the message that has this key, as in RFC 8058.
 
         Mail programs send a form as the body. It is ignored, in any encoding.
         """
-        with self.database.transaction() as session:
-            return unsubscribe_links.unsubscribe(session, query.key)
+        return unsubscribe_links.unsubscribe(session, query.key)
 
     @route("GET", "/unsubscribe", None)
     def open_unsubscribe_page(self, parameters: Mapping[str, str]) -> Raw:
@@ -49,14 +48,12 @@ class ChoiceEntrypoints(Service):
         key = quote(parameters.get("key", "")[:100], safe="")
         return Raw(b"", "text/plain", 303, headers={"Location": f"/avregistrera#k={key}"})
 
-    @route("POST", "/choices/lookup", None)
-    def get_choices(self, body: KeyRequest) -> ChoicesResponse:
+    @route("POST", "/choices/lookup", None, writes=False)
+    def get_choices(self, session: Session, body: KeyRequest) -> ChoicesResponse:
         """Get the choices of the person who got the message with this key."""
-        with self.database.read_only() as session:
-            return unsubscribe_links.get_choices(session, body.key)
+        return unsubscribe_links.get_choices(session, body.key)
 
     @route("PATCH", "/choices", None)
-    def update_choices(self, body: ChoicesRequest) -> ChoicesResponse:
+    def update_choices(self, session: Session, body: ChoicesRequest) -> ChoicesResponse:
         """Change the choices of the person who got the message with this key."""
-        with self.database.transaction() as session:
-            return unsubscribe_links.update_choices(session, body)
+        return unsubscribe_links.update_choices(session, body)

@@ -1,4 +1,4 @@
-from uuid import UUID
+from typing import Annotated
 
 from sqlalchemy.orm import Session
 
@@ -6,33 +6,33 @@ from infra import clock
 from infra.correspondence.languages import LANGUAGES
 from infra.database.idempotent_create import digest_of
 from infra.database.paging import Page
-from infra.database.queries import get_row
-from infra.errors import Conflict, NotFound
+from infra.errors import Conflict
 from infra.http import Created, route
+from infra.organisation.tree import Tree
 from services.mail.dependencies import MailBase
 from services.mail.mailings import audiences, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
-from services.mail.messages.kinds import SENT_BY_OFFICERS
 from services.mail.messages.models import Message
 from services.mail.sending.smtp import mailbox_path
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import template_for
+
+OfficersMessage = Annotated[Message, use_cases.check_visible]
 
 
 class MailingEntrypoints(MailBase):
     @route("POST", "/audience", "mail:send")
     def count_audience(self, body: schemas.Addressees) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
-        with self.read_only_in(body.unit):
-            audience = audiences.audience_of(body, self.caller.unit)
+        audience = audiences.audience_of(body, self.caller.unit)
         counts = audiences.count_audience(self.database, self.lookups(), audience)
         return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
 
     @route("POST", "/mailings/test", "mail:send")
-    def send_test_mailing(self, body: schemas.Draft) -> schemas.TrialResponse:
+    def send_test_mailing(self, tree: Tree, body: schemas.Draft) -> schemas.TrialResponse:
         """Send a mailing at once to the address of the person who has signed in, as a test."""
-        with self.read_only_in(body.unit) as (session, tree):
-            tree.check_active_on(body.unit, clock.today())
+        tree.check_active_on(body.unit, clock.today())
+        with self.database.read_only() as session:
             templates = {each: template_for(session, "mailing", each) for each in LANGUAGES}
         ids = [self.caller.require_person().member_id]
         own = self.lookups().recipients(ids, "Sending mail: test", despite_bounce=True).recipients
@@ -44,17 +44,21 @@ class MailingEntrypoints(MailBase):
         return schemas.TrialResponse(local_mailbox=self._is_local())
 
     @route("POST", "/mailings", "mail:send")
-    def send_mailing(self, body: schemas.MailingRequest) -> Created[schemas.MessageResponse]:
+    def send_mailing(
+        self, tree: Tree, body: schemas.MailingRequest
+    ) -> Created[schemas.MessageResponse]:
         """Send a mailing. It leaves in the background: `GET /messages/{id}` has the result."""
-        with self.read_only_in(body.unit) as (session, _):
+        with self.database.read_only() as session:
             is_replay = session.get(Message, body.id) is not None
         if is_replay:
-            return self._create(body.unit, Message(id=body.id, digest=digest_of(vars(body))))
+            return self._create(tree, Message(id=body.id, digest=digest_of(vars(body))))
         message = use_cases.new_mailing(self.lookups(), body, self.caller.unit)
-        return self._create(body.unit, message)
+        return self._create(tree, message)
 
     @route("POST", "/invitations", "mail:invite")
-    def send_invitation(self, body: schemas.InvitationRequest) -> Created[schemas.MessageResponse]:
+    def send_invitation(
+        self, tree: Tree, body: schemas.InvitationRequest
+    ) -> Created[schemas.MessageResponse]:
         """Invite members to a meeting, a course or a consultation.
 
         To invite a whole list, the token also needs `mail:send`. It must reach the unit of a
@@ -63,43 +67,37 @@ class MailingEntrypoints(MailBase):
         """
         if body.member_ids is None:
             self.caller.require("mail:send")
-        with self.read_only_in(body.unit) as (session, tree):
+        with self.database.read_only() as session:
             is_replay = session.get(Message, body.id) is not None
         if is_replay:
-            return self._create(body.unit, Message(id=body.id, digest=digest_of(vars(body))))
-        return self._create(body.unit, new_invitation(self.lookups(), tree, self.caller, body))
+            return self._create(tree, Message(id=body.id, digest=digest_of(vars(body))))
+        return self._create(tree, new_invitation(self.lookups(), tree, self.caller, body))
 
     @route("GET", "/messages", "mail:send")
-    def list_messages(self, query: schemas.MessagesQuery) -> Page[schemas.MessageResponse]:
+    def list_messages(
+        self, session: Session, tree: Tree, query: schemas.MessagesQuery
+    ) -> Page[schemas.MessageResponse]:
         """List the mailings and invitations of a unit and the units below, newest first."""
-        return self.list_page(use_cases.list_messages, query)
+        return use_cases.list_messages(session, tree, query)
 
     @route("GET", "/messages/<uuid:message_id>", "mail:invite")
-    def get_message(self, message_id: UUID) -> schemas.MessageResponse:
+    def get_message(self, session: Session, message: OfficersMessage) -> schemas.MessageResponse:
         """Get a mailing or an invitation, with what became of its deliveries."""
-        with self.database.read_only() as session:
-            return use_cases.with_results(session, [self._get(session, message_id)])[0]
+        return use_cases.with_results(session, [message])[0]
 
     @route("POST", "/messages/<uuid:message_id>/stop", "mail:send")
-    def stop_message(self, message_id: UUID, body: schemas.StopRequest) -> schemas.MessageResponse:
+    def stop_message(
+        self, session: Session, message: OfficersMessage, body: schemas.StopRequest
+    ) -> schemas.MessageResponse:
         """Stop a mailing or an invitation. Messages that have left cannot be taken back."""
-        with self.database.transaction() as session:
-            message = self._get(session, message_id, lock=True)
-            use_cases.stop_message(session, message)
-            return use_cases.with_results(session, [message])[0]
+        use_cases.stop_message(session, message)
+        return use_cases.with_results(session, [message])[0]
 
-    def _create(self, unit: str, message: Message) -> Created[schemas.MessageResponse]:
+    def _create(self, tree: Tree, message: Message) -> Created[schemas.MessageResponse]:
         message.creator = self.caller.person.member_id if self.caller.person else None
-        with self.transaction_in(unit) as (session, tree):
+        with self.database.transaction() as session:
             stored, is_new = use_cases.create_message(session, tree, message)
             return Created(use_cases.with_results(session, [stored])[0], is_new)
-
-    def _get(self, session: Session, message_id: UUID, *, lock: bool = False) -> Message:
-        message = get_row(session, Message, message_id, lock=lock)
-        if message.kind not in SENT_BY_OFFICERS or message.unit is None:
-            raise NotFound("There is no such message.")
-        self.authorise_unit(session, message.unit)
-        return message
 
     def _is_local(self) -> bool:
         return mailbox_path(self.settings) is not None

@@ -10,9 +10,10 @@ from infra.correspondence.recipients import Recipient
 from infra.database.idempotent_create import create_one, digest_of
 from infra.database.paging import Page, page
 from infra.database.queries import agrees
-from infra.errors import Conflict, Unavailable
+from infra.errors import Conflict, NotFound, Unavailable
 from infra.observability import outages
 from infra.organisation.tree import Tree
+from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.mail.lookups import Lookups
 from services.mail.mailings.audiences import audience_of, check_audience
@@ -39,6 +40,13 @@ from services.mail.texts.templates import Wording
 
 UNREACHABLE = "Mail cannot reach your address in the register. Have the address corrected."
 TRIAL_TIMEOUT_SECONDS = 10.0
+
+
+def check_visible(caller: Caller, tree: Tree, message: Message) -> None:
+    """Raise NotFound for automatic mail, and Forbidden for a unit outside the caller's token."""
+    if message.kind not in SENT_BY_OFFICERS or message.unit is None:
+        raise NotFound("There is no such message.")
+    caller.must_reach(tree, message.unit)
 
 
 def new_mailing(lookups: Lookups, request: MailingRequest, sender_unit: str) -> Message:

@@ -1,3 +1,5 @@
+from sqlalchemy.orm import Session
+
 from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.service import Service
@@ -7,36 +9,44 @@ from services.mail.texts.templates import REPLACEABLE
 
 class TextEntrypoints(Service):
     @route("GET", "/templates", "mail:templates")
-    def list_mail_templates(self, query: templates.LanguageQuery) -> templates.TemplatesResponse:
+    def list_mail_templates(
+        self, session: Session, query: templates.LanguageQuery
+    ) -> templates.TemplatesResponse:
         """List the templates that the party can replace. Those with an answer link are fixed."""
-        with self.read_only_in(ROOT) as (session, _):
-            items = [
-                templates.describe_template(session, kind, query.language) for kind in REPLACEABLE
-            ]
+        self.authorise_unit(session, ROOT)
+        items = [templates.describe_template(session, kind, query.language) for kind in REPLACEABLE]
         return templates.TemplatesResponse(items=items)
 
     @route("PUT", "/templates/<kind>", "mail:templates")
     def replace_mail_template(
-        self, kind: str, query: templates.LanguageQuery, body: templates.TemplateRequest
+        self,
+        session: Session,
+        kind: str,
+        query: templates.LanguageQuery,
+        body: templates.TemplateRequest,
     ) -> templates.TemplateResponse:
         """Replace the template of a kind of message in one language, for the whole party."""
-        with self.transaction_in(ROOT) as (session, _):
-            templates.replace_template(session, kind, query.language, body)
-            return templates.describe_template(session, kind, query.language)
+        self.authorise_unit(session, ROOT)
+        templates.replace_template(session, kind, query.language, body)
+        return templates.describe_template(session, kind, query.language)
 
     @route("DELETE", "/templates/<kind>", "mail:templates")
     def reset_mail_template(
-        self, kind: str, query: templates.LanguageQuery
+        self, session: Session, kind: str, query: templates.LanguageQuery
     ) -> templates.TemplateResponse:
         """Go back to the built-in template of a kind of message."""
-        with self.transaction_in(ROOT) as (session, _):
-            templates.reset_template(session, kind, query.language)
-            return templates.describe_template(session, kind, query.language)
+        self.authorise_unit(session, ROOT)
+        templates.reset_template(session, kind, query.language)
+        return templates.describe_template(session, kind, query.language)
 
-    @route("POST", "/templates/<kind>/preview", "mail:templates")
+    @route("POST", "/templates/<kind>/preview", "mail:templates", writes=False)
     def preview_mail_template(
-        self, kind: str, query: templates.LanguageQuery, body: templates.TemplateRequest
+        self,
+        session: Session,
+        kind: str,
+        query: templates.LanguageQuery,
+        body: templates.TemplateRequest,
     ) -> templates.Preview:
         """Render a template with invented values, without storing it."""
-        with self.read_only_in(ROOT):
-            return templates.preview_template(kind, query.language, body)
+        self.authorise_unit(session, ROOT)
+        return templates.preview_template(kind, query.language, body)

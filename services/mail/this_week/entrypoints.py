@@ -10,18 +10,13 @@ from services.mail.this_week.rules import UndoneResponse, WeekResponse, own_firs
 
 class WeekEntrypoints(MailBase):
     @route("GET", "/week", "membership:read")
-    def get_week(self, query: UnitQuery) -> WeekResponse:
+    def get_week(self, tree: Tree, query: UnitQuery) -> WeekResponse:
         """Get what a unit should do this week. What the caller's posts can do comes first."""
-        tree, person = self._tree_for(query.unit), self.caller.person
+        person = self.caller.person
         week = read_week(self.lookups(), tree, query.unit, reader_unit=self.caller.unit)
         return replace(week, things=own_first(week.things, person.posts if person else ()))
 
     @route("GET", "/week/undone", "membership:read")
-    def get_undone(self, query: UnitQuery) -> UndoneResponse:
+    def get_undone(self, tree: Tree, query: UnitQuery) -> UndoneResponse:
         """Get what stays undone in each open unit directly below a unit."""
-        tree = self._tree_for(query.unit)
         return read_undone(self.lookups(), tree, query.unit, reader_unit=self.caller.unit)
-
-    def _tree_for(self, unit: str) -> Tree:
-        with self.database.read_only() as session:
-            return self.authorise_unit(session, unit)

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from typing import Any, TypeVar
 
 import structlog
+from nameko.extensions import register_entrypoint
 from nameko.timer import Timer
 
 from infra.database import DATABASE_ERRORS
@@ -40,10 +41,18 @@ class Job(Timer):
             log.exception("job_failed", service=service, job=self.method_name)
 
 
-def job(interval_seconds: int, *, at_start: bool = True) -> Callable[[Method], Method]:
+def job(
+    interval_seconds: int, *, at_start: bool = True, concurrency: int = 1
+) -> Callable[[Method], Method]:
     """Run the decorated method on a timer, and also at startup if `at_start` is true.
 
     The method returns True to be called again for the next batch. After an error, the job waits
-    for the next tick.
+    for the next tick. Up to `concurrency` calls run at the same time in each process.
     """
-    return Job.decorator(interval_seconds, eager=at_start)  # type: ignore[no-any-return]
+
+    def register(method: Method) -> Method:
+        for _ in range(concurrency):
+            register_entrypoint(method, Job(interval_seconds, eager=at_start))
+        return method
+
+    return register

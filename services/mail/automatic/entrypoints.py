@@ -20,8 +20,8 @@ from services.mail.automatic.use_cases import (
     new_events,
     notify_participants,
     notify_person,
+    queue_notice,
     remind,
-    warn,
     welcome,
     write_to_officers,
 )
@@ -45,13 +45,18 @@ class AutomaticMailEntrypoints(MailBase):
         welcome(session, events)
 
     @subscribe("membership.application_submitted.v1")
-    @subscribe("membership.application_declined.v1")
-    def answer_applicants(
+    def confirm_applications(
         self, session: Session, events: list[Event[schemas.ApplicationData]]
     ) -> None:
         for event in new_events(session, events):
-            kind = "joining_declined" if "_declined." in event.type else "joining"
-            warn(session, event, kind, [event.data.application_id])
+            queue_notice(session, event, "joining", [event.data.application_id])
+
+    @subscribe("membership.application_declined.v1")
+    def notify_declined_applicants(
+        self, session: Session, events: list[Event[schemas.ApplicationData]]
+    ) -> None:
+        for event in new_events(session, events):
+            queue_notice(session, event, "joining_declined", [event.data.application_id])
 
     @subscribe("membership.panel_sample_drawn.v1")
     def invite_panel(self, session: Session, events: list[Event[schemas.DrawData]]) -> None:
@@ -78,20 +83,32 @@ class AutomaticMailEntrypoints(MailBase):
             notify_person(session, event, _kind_of(seat), seat.session_id, seat.member_id)
 
     @subscribe("campaign.activity_moved.v1")
-    @subscribe("campaign.activity_cancelled.v1")
-    def announce_activity_changes(
+    def announce_moved_activities(
         self, session: Session, events: list[Event[schemas.ActivityData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, event.data.activity_id)
+            notify_participants(session, event, "moved", event.data.activity_id)
+
+    @subscribe("campaign.activity_cancelled.v1")
+    def announce_cancelled_activities(
+        self, session: Session, events: list[Event[schemas.ActivityData]]
+    ) -> None:
+        for event in new_events(session, events):
+            notify_participants(session, event, "cancelled", event.data.activity_id)
 
     @subscribe("training.session_moved.v1")
-    @subscribe("training.session_cancelled.v1")
-    def announce_session_changes(
+    def announce_moved_sessions(
         self, session: Session, events: list[Event[schemas.SessionData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, event.data.session_id)
+            notify_participants(session, event, "moved", event.data.session_id)
+
+    @subscribe("training.session_cancelled.v1")
+    def announce_cancelled_sessions(
+        self, session: Session, events: list[Event[schemas.SessionData]]
+    ) -> None:
+        for event in new_events(session, events):
+            notify_participants(session, event, "cancelled", event.data.session_id)
 
     @subscribe("membership.address_requested.v1")
     def send_address_codes(
@@ -99,7 +116,9 @@ class AutomaticMailEntrypoints(MailBase):
     ) -> None:
         for event in new_events(session, events):
             request = event.data
-            warn(session, event, "address_code", [request.member_id], about_id=request.request_id)
+            queue_notice(
+                session, event, "address_code", [request.member_id], about_id=request.request_id
+            )
 
     @subscribe("membership.address_changed.v1")
     def warn_former_addresses(
@@ -108,14 +127,16 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             change = event.data
             if change.had_address:
-                warn(
+                queue_notice(
                     session, event, "address_changed", [change.member_id], about_id=change.change_id
                 )
 
     @subscribe("access.passkey_registered.v1")
     def warn_of_passkeys(self, session: Session, events: list[Event[schemas.PasskeyData]]) -> None:
         for event in new_events(session, events):
-            warn(session, event, "passkey_registered", [event.data.member_id], unit=event.data.unit)
+            queue_notice(
+                session, event, "passkey_registered", [event.data.member_id], unit=event.data.unit
+            )
 
     @subscribe("membership.recipients_alerted.v1")
     def alert_recipients(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:
@@ -125,7 +146,7 @@ class AutomaticMailEntrypoints(MailBase):
     def warn_chairs(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
         for event in new_events(session, events):
             read, day = event.data, event.data.day.isoformat()
-            warn(session, event, "large_read", read.chair_ids, unit=read.unit, subject=day)
+            queue_notice(session, event, "large_read", read.chair_ids, unit=read.unit, subject=day)
 
     # Not at the start, when the other services may not be listening yet.
     @job(600, at_start=False)

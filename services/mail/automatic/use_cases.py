@@ -59,20 +59,19 @@ def notify_person(
         _write_to(session, message, person_id)
 
 
-def notify_participants(session: Session, event: Event[object], about_id: UUID) -> None:
+def notify_participants(session: Session, event: Event[object], kind: str, about_id: UUID) -> None:
     """Write to all participants of an occasion that was moved or cancelled."""
-    kind = "cancelled" if "_cancelled." in event.type else "moved"
     message = new_message(id=event.id, kind=kind, source=event.source, about_id=about_id)
     insert_ignore(session, Message, [message])
 
 
-def warn(
-    session: Session, event: Event[object], kind: str, member_ids: Sequence[UUID], **columns: Any
+def queue_notice(
+    session: Session, event: Event[object], kind: str, person_ids: Sequence[UUID], **columns: Any
 ) -> None:
-    """Send a notice about security. It says when the event happened."""
+    """Queue a message to members or applicants, dated at the time of the event."""
     happened_at = datetime.fromisoformat(event.time)
     message = new_message(id=event.id, kind=kind, created_at=happened_at, **columns)
-    _write_to(session, message, *member_ids)
+    _write_to(session, message, *person_ids)
 
 
 def alert_recipients(session: Session, events: Sequence[Event[AlertData]]) -> None:

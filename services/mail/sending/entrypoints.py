@@ -96,12 +96,9 @@ class SendingEntrypoints(MailBase):
         """Urgent mail has a connection of its own, so it never waits for a mailing's batch."""
         return self._send(URGENT)
 
-    @job(1)
-    @job(1)
-    @job(1)
-    @job(1)
+    @job(1, concurrency=4)
     def send_other_mail(self) -> bool:
-        """Four timers run this, so that one builds a message while the others wait for replies."""
+        """One sender builds a message while the others wait for the server's replies."""
         return self._send(TIMELY, BULK)
 
     @job(5)

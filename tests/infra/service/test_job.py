@@ -6,6 +6,7 @@ from typing import Any
 
 import eventlet
 import pytest
+from eventlet.event import Event
 from nameko.containers import ServiceContainer
 from sqlalchemy.exc import OperationalError
 from structlog.testing import capture_logs
@@ -52,3 +53,25 @@ def test_job_keeps_its_interval_when_clock_goes_back(monkeypatch: pytest.MonkeyP
 )
 def test_failed_job_is_logged_and_runs_again(error: Exception, event: str) -> None:
     assert run_job([error, False], interval_seconds=0.01) == [event]
+
+
+def test_job_runs_concurrent_calls() -> None:
+    started, finish = eventlet.Queue(), Event()
+
+    class Sender:
+        name = "sender"
+
+        @job(3600, concurrency=3)
+        def send(self) -> bool:
+            started.put(None)
+            finish.wait()
+            return False
+
+    container = ServiceContainer(Sender, {})
+    with eventlet.Timeout(60):
+        container.start()
+        for _ in range(3):
+            started.get()
+        finish.send()
+        container.stop()
+    assert started.empty()

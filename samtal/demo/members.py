@@ -10,13 +10,13 @@ from samtal.demo import people
 from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.people import Person
 from samtal.demo.plan import Branch, Path, Plan, election_day
-from services.access.sign_in.demo_roles import TRIED_BRANCH
+from services.access.sign_in.demo_roles import DEMO_BRANCH
 from services.metrics.goals.programme import is_election_year
 
 JOINS = 9_237
 ASSOCIATIONS = {
-    f"{TRIED_BRANCH}-tyringe": ("Tyringe förening", 0.18),
-    f"{TRIED_BRANCH}-sosdala": ("Sösdala förening", 0.1),
+    f"{DEMO_BRANCH}-tyringe": ("Tyringe förening", 0.18),
+    f"{DEMO_BRANCH}-sosdala": ("Sösdala förening", 0.1),
 }
 """The demo branch's associations, with their shares of its members."""
 

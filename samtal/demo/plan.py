@@ -12,7 +12,7 @@ from uuid import UUID, uuid5
 from infra.organisation.apportion import apportion
 from infra.organisation.tree import ROOT
 from samtal.demo.profiles import FEATURED, OTHERS, Profile
-from services.access.sign_in.demo_roles import TRIED_BRANCH
+from services.access.sign_in.demo_roles import DEMO_BRANCH
 from services.membership.organisation.organisation_file import EditionUnit, reference_units
 
 NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")
@@ -46,7 +46,7 @@ class Branch:
     @property
     def is_demo(self) -> bool:
         """Whether this is the branch that visitors enter."""
-        return self.code == TRIED_BRANCH
+        return self.code == DEMO_BRANCH
 
 
 @dataclass(frozen=True)
@@ -94,10 +94,10 @@ class Plan:
         members = self.scaled(MEMBERS)
         count = max(MIN_BRANCHES, round(members / MEMBERS_PER_BRANCH))
         units = _in_order_of_founding(self.units)[:count]
-        weights = {unit.code: unit.population or 0 for unit in units if unit.code != TRIED_BRANCH}
+        weights = {unit.code: unit.population or 0 for unit in units if unit.code != DEMO_BRANCH}
         own = max(MIN_BRANCH_SIZE, min(DEMO_BRANCH_SIZE, round(members * DEMO_BRANCH_SHARE)))
         rest = apportion(max(0, members - own - MIN_BRANCH_SIZE * len(weights)), weights)
-        sizes = {TRIED_BRANCH: own} | {code: MIN_BRANCH_SIZE + n for code, n in rest.items()}
+        sizes = {DEMO_BRANCH: own} | {code: MIN_BRANCH_SIZE + n for code, n in rest.items()}
         profiles = cycle(OTHERS)
         return [
             Branch(

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 
 from infra.organisation.posts import CHAIR
-from services.access.sign_in.demo_roles import TRIED_BRANCH
+from services.access.sign_in.demo_roles import DEMO_BRANCH
 
 
 @dataclass(frozen=True)
@@ -51,7 +51,7 @@ LEADERLESS = Profile(
 )
 
 FEATURED = {
-    TRIED_BRANCH: replace(THRIVING, recruiting=140, talking=88, meetings=13, growth=4),
+    DEMO_BRANCH: replace(THRIVING, recruiting=140, talking=88, meetings=13, growth=4),
     "1280": STEADY,  # Malmö
     "1283": UNWELCOMING,  # Helsingborg
     "1287": LEADERLESS,  # Trelleborg

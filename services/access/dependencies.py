@@ -21,12 +21,12 @@ from infra.validation.schema import dump, schema_of
 
 Result = TypeVar("Result")
 
-SIGNING_IN = "Inloggning"
+SIGN_IN_PURPOSE = "Inloggning"
 """The purpose that members see in their access log."""
 
 
 class AccessBase(Service):
-    """Base class for the features that call membership and mail.
+    """Base class for the entry points that call membership and mail.
 
     The calls raise Unavailable. Never make one inside a transaction.
     """
@@ -38,9 +38,11 @@ class AccessBase(Service):
         request = AddressRequest(email=email)
         return self._call("membership", "find_address_owners", request, AddressOwners)
 
-    def identities(self, member_ids: Sequence[UUID], *, named: bool = False) -> list[Identity]:
-        """Return those who are current members."""
-        request = IdentitiesRequest(member_ids=[*member_ids], purpose=SIGNING_IN if named else None)
+    def get_identities(self, member_ids: Sequence[UUID], *, named: bool = False) -> list[Identity]:
+        """Return the identities of current members. Other ids are left out."""
+        request = IdentitiesRequest(
+            member_ids=[*member_ids], purpose=SIGN_IN_PURPOSE if named else None
+        )
         return self._call("membership", "get_identities", request, Identities).members
 
     def send_secret(self, message: SecretMessage) -> None:

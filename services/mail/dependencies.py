@@ -6,7 +6,7 @@ from services.mail.lookups import Lookups
 
 
 class MailBase(Service):
-    """Base class for the features that call other services."""
+    """Base class for the entry points that call other services."""
 
     call_access = RpcClient("access")
     call_campaign = RpcClient("campaign")

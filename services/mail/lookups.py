@@ -39,14 +39,14 @@ Result = TypeVar("Result")
 class Lookups:
     """Typed calls to the other services. Never make one inside a transaction.
 
-    Each raises NotFound for an unknown id, and Unavailable for any other problem. A service that
-    failed is not called for as long again as that call took, so its timeouts leave time for mail
-    that does not need it. `silent_until` holds that monotonic time for each service.
+    Each raises NotFound for an unknown id, and Unavailable for any other problem. After a failure,
+    a service is skipped for as long as the failed call took, so that its timeouts do not block
+    other mail. `backoff_until` has the monotonic time at which each backoff ends.
     """
 
     clients: Mapping[str, Callable[..., Any]]
     token: str
-    silent_until: dict[str, float] = field(default_factory=dict)
+    backoff_until: dict[str, float] = field(default_factory=dict)
 
     def audience_page(self, request: AudienceRequest) -> AudiencePage:
         return self._call("membership", "list_audience", request, AudiencePage)
@@ -64,7 +64,7 @@ class Lookups:
         return self._call("membership", "get_recipients", request, RecipientsResponse)
 
     def party_name(self, default: str) -> str:
-        """Return the name in the party's settings. No mail waits for it while access is down."""
+        """Return the party's name, or `default` if it is unset or access is down."""
         try:
             return self._call("access", "get_party", PartyRequest(), Party).name or default
         except Unavailable:
@@ -87,7 +87,7 @@ class Lookups:
         return self._call(source, "get_question", request, Question)
 
     def answer_paths(self, source: str, question_id: UUID, ids: Sequence[UUID]) -> dict[UUID, str]:
-        """Create an answer link for each member. Access makes those of campaign's consultations."""
+        """Create an answer link for each member. For a consultation, access creates them."""
         request = AnswerLinksRequest(question_id=question_id, member_ids=[*ids])
         service = "access" if source == "campaign" else source
         response = self._call(service, "create_answer_links", request, AnswerLinks)
@@ -128,7 +128,7 @@ class Lookups:
     ) -> Result:
         outage, started = outages.calls("mail", service), time.monotonic()
         unavailable = Unavailable(f"{service} does not answer. Try again in a few seconds.")
-        if started < self.silent_until.get(service, 0):
+        if started < self.backoff_until.get(service, 0):
             raise unavailable
         body = dump(type(request), request)
         try:
@@ -139,7 +139,7 @@ class Lookups:
             outage.failed(error)
             if isinstance(error, Unavailable):
                 now = time.monotonic()
-                self.silent_until[service] = now + (now - started)
+                self.backoff_until[service] = now + (now - started)
             raise unavailable from None
         outage.succeeded()
         loaded: Result = schema_of(result, ignore_unknown=True).load(reply)

@@ -25,7 +25,7 @@ OPEN = {
     "/activities/open",
     "/branches",
     "/organisation",
-    "/trials",
+    "/demo-roles",
     "/sign-in",
     "/sign-in/callback",
 }
@@ -43,7 +43,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/links/preview",
     "/consultation-links/token",
     "/sessions",
-    "/trials/begin",
+    "/demo-roles/sign-in",
     "/token",
     "/codes",
     "/sign-in/begin",

@@ -29,7 +29,7 @@ from services.mail.messages.deliveries import Delivery, any_due
 from services.mail.messages.kinds import BULK
 from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
-from services.mail.sending.sender import Pace, Sender
+from services.mail.sending.sender import RateLimiter, Sender
 from services.mail.texts.contents import ContentReader
 
 PRIORITIES = range(BULK + 1)
@@ -72,8 +72,8 @@ def with_smtp(settings: Config, url: str | None) -> Config:
 
 
 @dataclass
-class Others:
-    """Answers in the place of `Lookups`. Everybody in `people` is on every list."""
+class FakeLookups:
+    """Responses in the place of `Lookups`. Everybody in `people` is on every list."""
 
     people: dict[UUID, Recipient] = field(default_factory=dict)
     gone: set[UUID] = field(default_factory=set)
@@ -118,7 +118,7 @@ class Others:
 class Office:
     settings: Config
     database: Database
-    others: Others = field(default_factory=Others)
+    others: FakeLookups = field(default_factory=FakeLookups)
 
     def person(self, prefix: str = "", **changes: Any) -> Recipient:
         values = {"unit": "1280", "protected": False, "first_name": "Åsa", "address_id": uuid4()}
@@ -142,7 +142,7 @@ class Office:
     def send(self) -> bool:
         """Send everything that is due. Returns False if the mail server or a service is down."""
         reader = ContentReader(self.others, TREE, "https://samtal.party.example", "Partiet")
-        sender = Sender(self.settings, self.database, reader, Pace(self.settings.mail.rate))
+        sender = Sender(self.settings, self.database, reader, RateLimiter(self.settings.mail.rate))
         while self._is_anything_due():
             if not sender.send_batch(PRIORITIES):
                 return False

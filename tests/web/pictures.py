@@ -16,12 +16,12 @@ from infra.correspondence.recipients import AnswerLinksRequest
 from infra.database import Database
 from samtal.client import Client
 from services.access.links.consultations import create_links
-from services.access.sign_in.demo_roles import TRIED_BRANCH as BRANCH
+from services.access.sign_in.demo_roles import DEMO_BRANCH as BRANCH
 from tests.support.browser import launched
 from tests.support.process import PROJECT
 
 FOLDER = PROJECT / "docs" / "images" / "screens"
-TRIALS = "**/access/trials"
+DEMO_ROLES = "**/access/demo-roles"
 HEIGHT = 844
 WIDTHS = (1280, 390)
 IS_DRAWN = """() => document.querySelector("h1") && !document.querySelector(".loading")
@@ -33,10 +33,12 @@ def visit(browser: Browser, role: str | None = None, unit: str = BRANCH) -> Iter
     """Open a browser, signed in with one of the demo's roles or not at all."""
     context = browser.new_context(base_url=config.load().site, locale="sv-SE")
     # Without roles, the demo's bar is left out.
-    context.route(TRIALS, lambda route: route.fulfill(json={"roles": [], "progress": 1}))
+    context.route(DEMO_ROLES, lambda route: route.fulfill(json={"roles": [], "progress": 1}))
     if role:
-        trial = context.request.post("/access/trials/begin", data={"role": role, "unit": unit})
-        if key := trial.json()["key"]:
+        response = context.request.post(
+            "/access/demo-roles/sign-in", data={"role": role, "unit": unit}
+        )
+        if key := response.json()["key"]:
             session = {"key": key, "id": str(uuid4())}
             context.request.post("/access/sessions", data=session, fail_on_status_code=True)
     yield context.new_page()
@@ -164,7 +166,7 @@ def take_all(browser: Browser) -> None:
         take(page, "svara", consultation_link())
         take(page, "avregistrera", unsubscribe_link())
         take(page, "not-found", "/nowhere")
-        page.context.unroute(TRIALS)
+        page.context.unroute(DEMO_ROLES)
         take(page, "start", "/start")
 
 

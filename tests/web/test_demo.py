@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from services.access.sign_in.demo_roles import TRIED_BRANCH
+from services.access.sign_in.demo_roles import DEMO_BRANCH
 from tests.access.client import Member, ok
 from tests.access.conftest import set_progress  # noqa: F401
 from tests.conftest import System
@@ -28,19 +28,19 @@ def test_visitor_starts_early_and_switches_roles(
     set_progress: SetProgress,  # noqa: F811
 ) -> None:
     set_progress(0)
-    chair, member = Member(embedded, TRIED_BRANCH), Member(embedded, TRIED_BRANCH)
+    chair, member = Member(embedded, DEMO_BRANCH), Member(embedded, DEMO_BRANCH)
     with new_page(browser, embedded, locale="de-DE") as page:
         page.goto("/")
         expect(page.get_by_text("Filling in the demo: 0%")).to_be_visible()
         check(page)
         page.get_by_role("button", name="Start as a branch").click()
-        chair.appoint("chair", TRIED_BRANCH)
+        chair.appoint("chair", DEMO_BRANCH)
         page.wait_for_url("/")
 
         page.goto("/members?list=all")
         search = page.get_by_role("searchbox")
         search.fill("Sentida")
-        Member(embedded, TRIED_BRANCH, name="Siv Sentida")
+        Member(embedded, DEMO_BRANCH, name="Siv Sentida")
         set_progress(1)
         expect(page.locator(".demo-bar")).to_contain_text("Branch chair")
         expect(page.get_by_role("link", name="Siv Sentida")).to_be_visible()

@@ -5,7 +5,7 @@ import { forgetPerson } from "../api/sign_out.js";
 import { t } from "../texts/demo/index.js";
 import { formatShare } from "../texts/formats.js";
 
-/** @typedef {Access["Trial"] & {key: string, title: string, about: string}} Role */
+/** @typedef {Access["DemoRole"] & {key: string, title: string, about: string}} Role */
 
 const POLL_INTERVAL_MS = 1000;
 const KEYS = /** @type {const} */ ([
@@ -32,18 +32,18 @@ let onChange = () => {};
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
 
-/** Branches have numbers as their codes. @param {Access["Trial"]} trial */
+/** Branches have numbers as their codes. @param {Access["DemoRole"]} role */
 const keyOf = ({ role, unit }) =>
   role === "chair" ? `${unit === "SE" ? "party" : /^\d/.test(unit) ? "branch" : "district"}_chair` : role;
 
 async function readRoles() {
-  /** @type {Access["TrialsResponse"]} */
-  const { roles, progress } = await send("/access/trials");
+  /** @type {Access["DemoRolesResponse"]} */
+  const { roles, progress } = await send("/access/demo-roles");
   demo.progress = progress;
   demo.roles = KEYS.flatMap((key) =>
     roles
-      .filter((trial) => keyOf(trial) === key)
-      .map((trial) => ({ ...trial, key, title: t(`role.${key}`), about: t(`about.${key}`) })),
+      .filter((role) => keyOf(role) === key)
+      .map((role) => ({ ...role, key, title: t(`role.${key}`), about: t(`about.${key}`) })),
   );
 }
 
@@ -105,8 +105,8 @@ async function signIn(role, unit) {
   ]);
   // The volunteer's last reports need the session that is about to end.
   await sendQueue(() => {}).catch(() => {});
-  /** @type {Access["TrialResponse"]} */
-  const { key } = await send("/access/trials/begin", { role, unit });
+  /** @type {Access["DemoSignInResponse"]} */
+  const { key } = await send("/access/demo-roles/sign-in", { role, unit });
   // With the same id, a returning volunteer gets the same area, and does not use up the free ones.
   const id = localStorage.getItem("demo_device") ?? newId();
   localStorage.setItem("demo_device", id);

@@ -16,7 +16,11 @@ from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
 from services.access.invitations import schemas, use_cases
 from services.access.invitations.models import Invitation
-from services.access.invitations.use_cases import GONE, find_invitation, list_holders
+from services.access.invitations.use_cases import (
+    INVITATION_NOT_FOUND,
+    find_invitation,
+    list_holders,
+)
 from services.access.posts.holders import Post, held_posts
 from services.access.sessions.browsers import BrowserHeaders, describe_device, with_cookie
 from services.access.sessions.schemas import SignedIn
@@ -50,7 +54,7 @@ class InvitationEntrypoints(AccessBase):
         for post in posts:
             self.caller.must_reach(tree, post.unit)
         self.caller.require_confirmation()
-        use_cases.reset(session, body.member_id)
+        use_cases.reset_access(session, body.member_id)
         sender = self.caller.person
         return use_cases.invite(session, posts[0], "reset", sender and sender.member_id)
 
@@ -61,12 +65,12 @@ class InvitationEntrypoints(AccessBase):
         It ends the member's passkeys, sessions and evening links. It appoints nobody.
         """
         self.caller.require("membership:appoint")
-        if not self.identities([body.member_id]):
+        if not self.get_identities([body.member_id]):
             raise invalid("member_id", "There is no such member. Register them first.")
         key = new_key()
         with self.database.transaction() as session:
             lock_member(session, body.member_id)
-            use_cases.reset(session, body.member_id)
+            use_cases.reset_access(session, body.member_id)
             post = Post(member_id=body.member_id, unit=ROOT, role=CHAIR)
             invitation = use_cases.invite(session, post, "setup")
             invitation.state, invitation.digest = "invited", digest(key)
@@ -109,7 +113,7 @@ class InvitationEntrypoints(AccessBase):
 
     @job(1)
     def send_invitations(self) -> bool:
-        """Hand the next invitation to mail. Each attempt has a new key, since none is stored."""
+        """Queue the next invitation in mail. No key is stored, so each attempt gets a new one."""
         with self.database.read_only() as session:
             if not session.scalar(select(exists().where(use_cases.is_due()))):
                 return False
@@ -123,14 +127,14 @@ class InvitationEntrypoints(AccessBase):
         """Return the invitation and the member's name, if it went to their current address."""
         with self.database.read_only() as session:
             invitation = find_invitation(session, key)
-        for member in self.identities([invitation.member_id], named=named):
+        for member in self.get_identities([invitation.member_id], named=named):
             if invitation.cause == "setup" or invitation.address_id == member.address_id:
                 return invitation, member.name or ""
-        raise NotFound(GONE)
+        raise NotFound(INVITATION_NOT_FOUND)
 
     def _send_invitation(self, invitation: Invitation) -> bool:
         member_id, key = invitation.member_id, new_key()
-        address_id = next((each.address_id for each in self.identities([member_id])), None)
+        address_id = next((each.address_id for each in self.get_identities([member_id])), None)
         if address_id is None:
             self._update_invitation(invitation.id, state="no_address")
         elif self._update_invitation(invitation.id, digest=digest(key), address_id=address_id):

@@ -14,7 +14,7 @@ from services.access.events import AccessFact
 class Invitation(Base):
     """A member's one open invitation to register a passkey for posts in `unit` and below.
 
-    Its key is made when it is handed to mail, and only the hash is stored. Until then the `state`
+    Its key is created when mail queues it, and only the hash is stored. Until then the `state`
     is `waiting`, and `due_at` is the time of the next attempt. It then becomes `invited` or
     `no_address`. A mailed invitation works only while `address_id` is the member's address.
     """

@@ -42,7 +42,7 @@ class InvitationKey:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationPreview(PasskeyOptions):
-    """Who is invited to which post, and the options for `navigator.credentials.create`."""
+    """The invited member, their post, and the options for `navigator.credentials.create`."""
 
     name: str
     role: Annotated[str, Word(*POSTS, RECIPIENT)]
@@ -68,7 +68,7 @@ class HoldersQuery(UnitPageQuery):
 class Holder:
     """A post, and whether its holder can open it.
 
-    The `state` is `passkey`, `invited` (until `invited_until`), `waiting` (for mail to take the
+    The `state` is `passkey`, `invited` (until `invited_until`), `waiting` (for mail to queue the
     invitation), `no_address` or `uninvited`. A party account opens the post in every state.
     """
 

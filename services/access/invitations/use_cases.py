@@ -26,11 +26,13 @@ from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import after_restore, end_sessions, lock_member
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 
-GONE = "The invitation is incomplete, used or too old. Ask your chair for a new one."
+INVITATION_NOT_FOUND = (
+    "The invitation is incomplete, used or too old. Ask your chair for a new one."
+)
 
 
 def is_open() -> ColumnElement[bool]:
-    """An invitation ends with the post. Setup invites before it appoints."""
+    """Select the valid invitations. Only one from `samtal setup` is valid without a post."""
     has_post = exists().where(
         Post.member_id == Invitation.member_id, Post.unit == Invitation.unit, Post.is_held()
     )
@@ -42,7 +44,7 @@ def find_invitation(session: Session, key: str) -> Invitation:
     """Return the open invitation with this key, or raise NotFound."""
     invitation = session.scalar(select(Invitation).filter_by(digest=digest(key)).where(is_open()))
     if invitation is None:
-        raise NotFound(GONE)
+        raise NotFound(INVITATION_NOT_FOUND)
     return invitation
 
 
@@ -85,8 +87,8 @@ def describe_holders(session: Session, tree: Tree, posts: list[Post]) -> list[Ho
 
 LIFETIME = timedelta(days=7)
 SETUP_LIFETIME = timedelta(hours=1)
-RECENT = timedelta(days=30)
-"""A post that began earlier is history that somebody imports, and its holder is not invited."""
+MAX_APPOINTMENT_AGE = timedelta(days=30)
+"""An older post counts as imported history, and its holder is not invited."""
 
 LEASE = timedelta(seconds=30)
 
@@ -113,41 +115,41 @@ def invite(session: Session, post: Post, cause: str, sender_id: UUID | None = No
 
 
 def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[AssignmentData]]) -> None:
-    """Invite the holders of new posts that no passkey or open invitation of theirs opens.
+    """Invite the holder of each new post, unless a passkey or invitation already covers it.
 
-    Corrections and imports invite nobody, and nor do events from before this database.
+    Corrections, imports and events before `event_cutoff` are skipped.
     """
-    earliest = history_end(session)
+    earliest = event_cutoff(session)
     for event in events:
         data = event.data
         if not isinstance(data, AppointmentData) or data.role not in POSTS or data.revision:
             continue
         if (
             data.imported
-            or data.started_on < clock.today() - RECENT
+            or data.started_on < clock.today() - MAX_APPOINTMENT_AGE
             or datetime.fromisoformat(event.time) < earliest
         ):
             continue
         lock_member(session, data.member_id)
         query = select(Post).filter_by(assignment_id=data.assignment_id).where(Post.is_held())
         if post := session.scalar(query):
-            invite_uninvited(session, tree, post)
+            invite_if_needed(session, tree, post)
 
 
-def history_end(session: Session) -> datetime:
-    """Return when this database was created or restored. Earlier events invite nobody."""
+def event_cutoff(session: Session) -> datetime:
+    """Return when this database was created or restored. Earlier events cause no invitation."""
     query = select(func.coalesce(FeedHead.restored_at, FeedHead.created_at))
     return session.scalars(query).one()
 
 
-def invite_uninvited(session: Session, tree: Tree, post: Post) -> None:
+def invite_if_needed(session: Session, tree: Tree, post: Post) -> None:
     """Invite the holder, unless a passkey or invitation opens the post. Needs `lock_member`."""
     if describe_holders(session, tree, [post])[0].state == "uninvited":
         invite(session, post, "appointment")
 
 
-def reset(session: Session, member_id: UUID) -> None:
-    """End all that a lost or stolen passkey could have left: passkeys, sessions and links."""
+def reset_access(session: Session, member_id: UUID) -> None:
+    """End the member's passkeys, sessions and links, in case a passkey was lost or stolen."""
     remove_passkeys(session, Passkey.member_id == member_id)
     end_sessions(session, PersonSession.member_id == member_id)
     end_links_of(session, str(member_id))
@@ -161,7 +163,7 @@ def use_invitation(session: Session, tree: Tree, invitation: Invitation) -> None
 
 
 def claim_next(session: Session) -> Invitation | None:
-    """Lease an invitation that waits to be handed to mail."""
+    """Lease the next invitation that is due to be sent."""
     query = select(Invitation).where(is_due()).order_by(Invitation.due_at).limit(1)
     invitation = session.scalar(query.with_for_update(skip_locked=True, of=Invitation))
     if invitation is not None:

@@ -79,7 +79,7 @@ def find_link(session: Session, key: str) -> tuple[ConsultationLink, UUID]:
     return link, link.member_id
 
 
-def withdraw_links(session: Session, member_ids: Collection[UUID]) -> None:
+def revoke_links(session: Session, member_ids: Collection[UUID]) -> None:
     """Revoke the links of erased or merged members by clearing their member ids."""
     links = update(ConsultationLink).where(ConsultationLink.member_id.in_(member_ids))
     session.execute(links.values(member_id=None))

@@ -68,7 +68,7 @@ class LinkEntrypoints(AccessBase):
 
     @route("GET", "/me/evenings", "me")
     def list_own_evenings(self) -> Page[OwnEvening]:
-        """List the evenings that go on in the caller's branch, newest first."""
+        """List the ongoing evenings in the caller's branch, newest first."""
         unit = self._unit_of_caller()
         with self.database.read_only() as session:
             check_caller(session, self.caller)
@@ -95,8 +95,8 @@ class LinkEntrypoints(AccessBase):
             if session.get(DeviceSession, (body.device_id, link.id)) is None:
                 phones.PHONE_LIMIT.count(session, self.settings, self.caller.subject)
             device, secret = phones.join_link(session, link, body.device_id)
-            response = phones.describe(tree, device, link)
-        until = link.until + phones.LATE_REPORTS
+            response = phones.describe_session(tree, device, link)
+        until = link.until + phones.LATE_REPORT_PERIOD
         return with_cookie(response, phones.COOKIE.header(self.settings, secret, until))
 
     @route("POST", "/sessions", None, response=phones.SessionResponse)
@@ -110,8 +110,8 @@ class LinkEntrypoints(AccessBase):
             phones.CODE_LIMIT.count_client(self.database, self.settings)
         with self.database.transaction() as session:
             device, link, secret = phones.open_session(session, body.key, body.id)
-            response = phones.describe(self.units.tree(session), device, link)
-        until = link.until + phones.LATE_REPORTS
+            response = phones.describe_session(self.units.tree(session), device, link)
+        until = link.until + phones.LATE_REPORT_PERIOD
         return with_cookie(response, phones.COOKIE.header(self.settings, secret, until))
 
     @route("POST", "/links/preview", None, writes=False)
@@ -132,7 +132,7 @@ class LinkEntrypoints(AccessBase):
         now = clock.now()
         device, link = phones.get_session(session, self._phone_secret(headers))
         device.used_at = now
-        about = phones.describe(tree, device, link)
+        about = phones.describe_session(tree, device, link)
         ended = link.until <= now
         token = self.tokens.sign(
             device.subject,
@@ -218,7 +218,7 @@ class LinkEntrypoints(AccessBase):
             return consultations.create_links(session, body)
 
     def _unit_of_caller(self) -> str:
-        identities = self.identities([self.caller.require_person().member_id])
+        identities = self.get_identities([self.caller.require_person().member_id])
         if not identities:
             raise Forbidden("You have left the party. Join again to use these pages.")
         return identities[0].unit

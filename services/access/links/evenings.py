@@ -147,7 +147,7 @@ class RevokeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnEvening:
-    """An evening in the member's branch. If it `is_full`, only its present phones get in."""
+    """An evening in the member's branch. If it `is_full`, no new phone can join."""
 
     link_id: UUID
     unit_name: str
@@ -190,16 +190,16 @@ def create_link(
 
 
 def end_links_of(session: Session, creator: str) -> None:
-    """Let a creator's links expire now. Volunteers can still send the reports that wait."""
+    """Expire a creator's links now. Volunteers can still send their queued reports."""
     session.execute(
         update(Link).filter_by(creator=creator).where(gives_access()).values(until=clock.now())
     )
 
 
 def erase_creators(session: Session, creators: Collection[str]) -> None:
-    """Also clears the labels, where people write their names."""
-    theirs = update(Link).where(Link.creator.in_(creators))
-    session.execute(theirs.values(creator=None, label=None))
+    """Clear the creator of each link, and its label, which can contain a name."""
+    statement = update(Link).where(Link.creator.in_(creators))
+    session.execute(statement.values(creator=None, label=None))
 
 
 def gives_access() -> ColumnElement[bool]:

@@ -121,14 +121,14 @@ class CodeResponse:
 
 COOKIE = Cookie("samtal_phone")
 
-LATE_REPORTS = timedelta(days=7)
+LATE_REPORT_PERIOD = timedelta(days=7)
 """How long a device may still send queued reports after its session ends."""
 
 MAX_BROWSERS = 3
 """The maximum number of browsers that can share one session by using codes."""
 
 PHONE_LIMIT = Limit("phones of a member", 3, timedelta(hours=12))
-"""Each phone may report, so one member must not get many, or use up an evening's places."""
+"""Stops one member from multiplying their report limit, or filling an evening with phones."""
 
 SESSIONS = select(DeviceSession, Link).join(Link, Link.id == DeviceSession.link_id)
 WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
@@ -196,7 +196,7 @@ def _subject_of(session: Session, device_id: UUID) -> str:
     return session.scalar(query.limit(1)) or str(uuid4())
 
 
-def describe(tree: Tree, device: DeviceSession, link: Link) -> SessionResponse:
+def describe_session(tree: Tree, device: DeviceSession, link: Link) -> SessionResponse:
     """Build the response that describes a session's unit and expiry."""
     unit = tree.check_known(link.unit)
     return SessionResponse(
@@ -217,7 +217,7 @@ def get_session(session: Session, secret: str) -> tuple[DeviceSession, Link]:
     """
     query = SESSIONS.where(DeviceSession.digest == digest(secret))
     row = session.execute(query).one_or_none()
-    if row is None or row.Link.until + LATE_REPORTS <= clock.now():
+    if row is None or row.Link.until + LATE_REPORT_PERIOD <= clock.now():
         raise Unauthorized("This device is not signed in. Open a new link.")
     device, link = row
     if device.revoked_at is not None or link.revoked_at is not None:
@@ -235,7 +235,7 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
     revoked_at = func.coalesce(device.revoked_at, Link.revoked_at)
     state = case((revoked_at.is_not(None), "revoked"), (Link.until <= now, "ended"), else_="open")
     # List recently ended volunteer phones too, so that an officer can still void their reports.
-    is_recent = func.coalesce(revoked_at, Link.until) > now - LATE_REPORTS
+    is_recent = func.coalesce(revoked_at, Link.until) > now - LATE_REPORT_PERIOD
     statement = (
         select(*columns, *of_link, state.label("state"))
         .join(Link, Link.id == device.link_id)

@@ -15,8 +15,8 @@ from infra import clock
 from infra.events.event import Event
 from infra.organisation.tree import ROOT, Tree
 from services.access.invitations.models import Invitation
-from services.access.invitations.use_cases import history_end, invite_uninvited
-from services.access.links.consultations import withdraw_links
+from services.access.invitations.use_cases import event_cutoff, invite_if_needed
+from services.access.links.consultations import revoke_links
 from services.access.links.evenings import erase_creators
 from services.access.posts.holders import RECIPIENT, Post
 from services.access.sessions.models import PersonSession
@@ -43,8 +43,8 @@ Events = Sequence[Event[MemberData]]
 
 
 def end_sign_ins(session: Session, events: Events) -> None:
-    """End the sessions, passkeys and invitations of those who are no longer members."""
-    for member_id, at in _concerning(session, events):
+    """End the sessions, passkeys and invitations of former members."""
+    for member_id, at in _lock_affected_members(session, events):
         end_sessions(session, PersonSession.member_id == member_id, PersonSession.opened_at <= at)
         remove_passkeys(session, Passkey.member_id == member_id, Passkey.created_at <= at)
         invitations = delete(Invitation).filter_by(member_id=member_id)
@@ -54,7 +54,7 @@ def end_sign_ins(session: Session, events: Events) -> None:
 def erase_members(session: Session, events: Events) -> None:
     member_ids = {event.data.member_id for event in events}
     end_sign_ins(session, events)
-    withdraw_links(session, member_ids)
+    revoke_links(session, member_ids)
     erase_creators(session, [str(each) for each in member_ids])
     session.flush()
     session.execute(delete(Post).where(Post.member_id.in_(member_ids)))
@@ -62,15 +62,15 @@ def erase_members(session: Session, events: Events) -> None:
 
 def end_mailed_sign_ins(session: Session, events: Events) -> None:
     """End the sessions and invitations that came through a member's former address."""
-    for member_id, at in _concerning(session, events):
+    for member_id, at in _lock_affected_members(session, events):
         by_code = (PersonSession.member_id == member_id) & (PersonSession.method == "code")
         end_sessions(session, by_code, PersonSession.opened_at <= at)
         invitations = delete(Invitation).filter_by(member_id=member_id)
         session.execute(invitations.where(Invitation.cause != "setup", Invitation.created_at <= at))
 
 
-def _concerning(session: Session, events: Events) -> list[tuple[UUID, datetime]]:
-    """Lock the members who have anything to end. An import's many others cost one query."""
+def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID, datetime]]:
+    """Lock the members who have a session, passkey or invitation, and return their event times."""
     ids = {event.data.member_id for event in events}
     columns = (PersonSession.member_id, Passkey.member_id, Invitation.member_id)
     known = set(session.scalars(union(*(select(each).where(each.in_(ids)) for each in columns))))
@@ -83,8 +83,11 @@ def _concerning(session: Session, events: Events) -> list[tuple[UUID, datetime]]
     ]
 
 
-def follow_recipients(session: Session, tree: Tree, events: Sequence[Event[RecipientData]]) -> None:
-    """Start or end each member's post as a recipient. A late event changes nothing."""
+def sync_recipients(session: Session, tree: Tree, events: Sequence[Event[RecipientData]]) -> None:
+    """Give each recipient of harassment reports a post, so that they get a passkey.
+
+    The post ends when they stop being a recipient. A late event changes nothing.
+    """
     for event in events:
         member_id, at = event.data.member_id, datetime.fromisoformat(event.time)
         key, day = uuid5(member_id, RECIPIENT), clock.day_of(at)
@@ -100,5 +103,5 @@ def follow_recipients(session: Session, tree: Tree, events: Sequence[Event[Recip
             post.ended_on = day
             continue
         post.started_on, post.ended_on = day, None
-        if at >= history_end(session):
-            invite_uninvited(session, tree, post)
+        if at >= event_cutoff(session):
+            invite_if_needed(session, tree, post)

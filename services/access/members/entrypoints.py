@@ -10,7 +10,7 @@ from infra.rpc.internal import internal
 from infra.service import Service, subscribe
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite_appointed
-from services.access.links.consultations import withdraw_links
+from services.access.links.consultations import revoke_links
 from services.access.members.changes import (
     LeftData,
     MemberData,
@@ -18,10 +18,10 @@ from services.access.members.changes import (
     end_mailed_sign_ins,
     end_sign_ins,
     erase_members,
-    follow_recipients,
+    sync_recipients,
 )
 from services.access.members.privacy import SECTIONS
-from services.access.posts.holders import follow_posts
+from services.access.posts.holders import sync_posts
 
 
 class MemberEntrypoints(Service):
@@ -36,22 +36,22 @@ class MemberEntrypoints(Service):
     @subscribe("membership.assignment_voided.v1", AssignmentData)
     @subscribe("membership.recipient_changed.v1", RecipientData)
     @subscribe("membership.member_erased.v1", MemberData)
-    def follow_posts(
+    def sync_posts(
         self, session: Session, events: list[Event[AssignmentData | MemberData]]
     ) -> None:
         """Erase last, so that the end of a post in the same batch does not store the id again."""
-        of_posts = [event for event in events if isinstance(event.data, AssignmentData)]
-        if posts := cast("list[Event[AssignmentData]]", of_posts):
-            follow_posts(session, posts)
+        assignments = [event for event in events if isinstance(event.data, AssignmentData)]
+        if posts := cast("list[Event[AssignmentData]]", assignments):
+            sync_posts(session, posts)
             invite_appointed(session, self.units.tree(session), posts)
         if named := [event for event in events if isinstance(event.data, RecipientData)]:
             changes = cast("list[Event[RecipientData]]", named)
-            follow_recipients(session, self.units.tree(session), changes)
+            sync_recipients(session, self.units.tree(session), changes)
         if erased := [event for event in events if type(event.data) is MemberData]:
             erase_members(session, cast("list[Event[MemberData]]", erased))
 
     @subscribe("membership.address_changed.v1")
-    def follow_addresses(self, session: Session, events: list[Event[MemberData]]) -> None:
+    def sign_out_former_addresses(self, session: Session, events: list[Event[MemberData]]) -> None:
         end_mailed_sign_ins(session, events)
 
     @subscribe("membership.member_left.v1")
@@ -60,6 +60,6 @@ class MemberEntrypoints(Service):
 
     @subscribe("membership.member_merged.v1")
     def merge_members(self, session: Session, events: list[Event[MemberData]]) -> None:
-        """The posts move with events of their own. The passkeys that opened them do not."""
+        """Sign out merged members. Separate events move their posts, but not their passkeys."""
         end_sign_ins(session, events)
-        withdraw_links(session, {event.data.member_id for event in events})
+        revoke_links(session, {event.data.member_id for event in events})

@@ -1,4 +1,4 @@
-"""What access stores about a person. Keys and their hashes are left out."""
+"""Access's part of a person's export. Keys and their hashes are left out."""
 
 from sqlalchemy import select
 

@@ -55,7 +55,7 @@ class PageEntrypoints(Service):
     @route("GET", "/unit-tree/<code>", "metrics:read")
     def get_placed_unit(self, tree: Tree, code: str) -> PlacedUnit:
         """Return a unit's name and its place in the organisation."""
-        return unit_search.place_unit(tree, code)
+        return unit_search.describe_unit(tree, code)
 
     @route("GET", "/organisation", None, response=OrganisationResponse)
     def get_organisation(self, session: Session) -> Raw:
@@ -82,7 +82,7 @@ class PageEntrypoints(Service):
 
     @internal("access:mail")
     def internal_get_party(self, body: PartyRequest) -> Party:
-        """Get the name with which mail is signed."""
+        """Get the party's name, for the signature of messages."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             organisation = session.get(Organisation, ROOT)

@@ -38,7 +38,7 @@ MAX_HITS = 50
 SWEDISH_ORDER = str.maketrans("åäöé", "{|}e")
 
 
-def place_unit(tree: Tree, code: str) -> PlacedUnit:
+def describe_unit(tree: Tree, code: str) -> PlacedUnit:
     unit = tree.get(code)
     if unit is None:
         raise NotFound("There is no such unit.")
@@ -61,4 +61,4 @@ def search_units(tree: Tree, query: UnitSearchQuery) -> list[PlacedUnit]:
         if unit.open and text in unit.name.lower() and tree.within(unit.code, query.below)
     ]
     hits.sort(key=lambda hit: (len(tree.path(hit.code)), hit.name.lower().translate(SWEDISH_ORDER)))
-    return [place_unit(tree, unit.code) for unit in hits[:MAX_HITS]]
+    return [describe_unit(tree, unit.code) for unit in hits[:MAX_HITS]]

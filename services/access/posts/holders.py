@@ -50,7 +50,7 @@ def holder_ids(session: Session, role: str, unit: str) -> Sequence[UUID]:
     return session.scalars(query.order_by(Post.started_on, Post.assignment_id)).all()
 
 
-def follow_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> None:
+def sync_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> None:
     """Create or update posts from assignment events."""
     events = [event for event in events if event.data.role in POSTS]
     ids = {event.data.assignment_id for event in events}

@@ -56,7 +56,7 @@ class SessionEntrypoints(Service):
         posts = [each for each in held if each.role != RECIPIENT and tree.get(each.unit)]
         unit = use_cases.choose_unit(tree, own.reach, posts, body.unit)
         roles = tuple(dict.fromkeys(post.role for post in posts if post.unit == unit))
-        # Nobody has a passkey for the invented people of the demo.
+        # The demo's invented people have no passkeys.
         verified_at = {"code": None, "demo": now}.get(own.method, own.opened_at)
         person = Person(own.member_id, own.id, roles, own.reach, verified_at)
         token = self.tokens.sign(

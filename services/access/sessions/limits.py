@@ -1,4 +1,4 @@
-"""Limits on attempts to sign in. They are stored, so all replicas share them."""
+"""Rate limits for sign-in attempts. They are stored, so all replicas share them."""
 
 import hmac
 import math
@@ -17,7 +17,7 @@ from infra.errors import TooManyRequests
 class Attempt(Base):
     """An attempt that counts against a limit until `expires_at`.
 
-    `digest` is a keyed hash of the limit and of who made the attempt.
+    `digest` is a keyed hash of the limit's name and the client.
     """
 
     __tablename__ = "attempt"
@@ -33,11 +33,11 @@ class Limit:
     attempts: int
     period: timedelta
 
-    def count(self, session: Session, settings: Config, who: str) -> None:
+    def count(self, session: Session, settings: Config, client_key: str) -> None:
         """Count an attempt. Raises TooManyRequests, with `Retry-After`, if none is left."""
         key = settings.secrets.token_key or settings.secrets.signing_key or ""
         digest, now = (
-            hmac.digest(key.encode(), f"{self.name} {who}".encode(), "sha256"),
+            hmac.digest(key.encode(), f"{self.name} {client_key}".encode(), "sha256"),
             clock.now(),
         )
         advisory_lock(session, int.from_bytes(digest[:7]))

@@ -12,7 +12,7 @@ Method = Literal["code", "passkey", "account", "demo"]
 MEMBER_DURATION = timedelta(days=90)
 POST_DURATION = timedelta(hours=12)
 MAX_IDLE = timedelta(minutes=30)
-"""How long a session that can open posts may lie idle, unless the device is the person's own."""
+"""The idle timeout of a session that opens posts, unless the device is the person's own."""
 
 
 class PersonSession(Base):

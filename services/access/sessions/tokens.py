@@ -4,10 +4,10 @@ from infra.errors import Unavailable
 from infra.security.secrets import Secrets
 
 TOKEN_SECONDS = 600
-"""The life of a token for a link."""
+"""The lifetime of a link's token."""
 
 PERSON_TOKEN_SECONDS = 45
-"""The life of a person's token. Rights so end within a minute of the post."""
+"""The lifetime of a person's token. It is short, so that rights end within a minute of the post."""
 
 
 def check_can_sign(secrets: Secrets) -> None:

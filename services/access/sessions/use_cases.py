@@ -24,7 +24,7 @@ NOT_SIGNED_IN = "You are not signed in. Sign in again."
 
 @dataclass(frozen=True)
 class Proof:
-    """How a member has shown who they are."""
+    """The result of authenticating a member."""
 
     member_id: UUID
     method: Method
@@ -34,12 +34,12 @@ class Proof:
 
 
 def lock_member(session: Session, member_id: UUID) -> None:
-    """Keep a new passkey or session from slipping past a reset of the same member."""
+    """Take an advisory lock, so that a new passkey or session cannot race with a reset."""
     advisory_lock(session, int.from_bytes(member_id.bytes[-7:]))
 
 
 def after_restore(created_at: InstrumentedAttribute[datetime]) -> ColumnElement[bool]:
-    """Select the rows that no backup has brought back. Those may have been ended since."""
+    """Select the rows created after the last restore. Restored rows may have been revoked."""
     return ~exists().where(FeedHead.restored_at >= created_at)
 
 
@@ -78,11 +78,11 @@ def find_session(session: Session, settings: Config, headers: BrowserHeaders) ->
 
 
 def choose_unit(
-    tree: Tree, reach: str | None, posts: Sequence[Post], wanted: str | None
+    tree: Tree, reach: str | None, posts: Sequence[Post], requested: str | None
 ) -> str | None:
-    """Return the unit of the open post that is nearest above `wanted`, or else of the highest."""
+    """Return the unit of the nearest open post above `requested`, or else of the highest."""
     units = [post.unit for post in posts if opens(tree, reach, post.unit)]
-    above = [unit for unit in tree.path(wanted) if unit in units] if wanted else []
+    above = [unit for unit in tree.path(requested) if unit in units] if requested else []
     return next(iter(above or units), None)
 
 

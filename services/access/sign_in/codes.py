@@ -82,7 +82,7 @@ ADDRESS_LIMITS = (
     Limit("codes of an address in an hour", 5, timedelta(hours=1)),
     Limit("codes of an address in a day", 10, timedelta(days=1)),
 )
-"""With these, guessing at one address succeeds once in 20,000 days."""
+"""With these limits, brute force against one address succeeds once in 20,000 days."""
 
 
 def create_code(

@@ -16,13 +16,13 @@ from infra.validation.fields import Word
 from services.access.posts.holders import holder_ids
 from services.access.sessions.browsers import BrowserHeaders
 
-TRIED_BRANCH = "1293"
+DEMO_BRANCH = "1293"
 """The unit code of Hässleholm, the branch whose roles the demo offers."""
 
 LINK_DURATION = timedelta(hours=12)
 
-TRIALS = (
-    *((role, TRIED_BRANCH) for role in ("member", "volunteer", *POSTS)),
+DEMO_ROLES = (
+    *((role, DEMO_BRANCH) for role in ("member", "volunteer", *POSTS)),
     (CHAIR, "skane"),
     (CHAIR, ROOT),
 )
@@ -30,12 +30,12 @@ TRIALS = (
 
 
 @dataclass(frozen=True, kw_only=True)
-class TrialHeaders(HostHeader, BrowserHeaders):
+class DemoHeaders(HostHeader, BrowserHeaders):
     pass
 
 
 @dataclass(frozen=True, kw_only=True)
-class Trial:
+class DemoRole:
     """A role and unit that users can try in the demo.
 
     While the demo is being filled in, the unit may have no name yet, and the role may not be ready.
@@ -48,22 +48,22 @@ class Trial:
 
 
 @dataclass(frozen=True, kw_only=True)
-class TrialsResponse:
+class DemoRolesResponse:
     """`progress` is the share of the demo's data that has been filled in, from 0 to 1."""
 
-    roles: list[Trial]
+    roles: list[DemoRole]
     progress: float
 
 
 @dataclass(frozen=True, kw_only=True)
-class TrialRequest:
-    role: Annotated[str, Word(*dict.fromkeys(role for role, _ in TRIALS))]
-    unit: Annotated[str, Word(*dict.fromkeys(unit for _, unit in TRIALS))]
+class DemoSignInRequest:
+    role: Annotated[str, Word(*dict.fromkeys(role for role, _ in DEMO_ROLES))]
+    unit: Annotated[str, Word(*dict.fromkeys(unit for _, unit in DEMO_ROLES))]
 
 
 @dataclass(frozen=True, kw_only=True)
-class TrialResponse:
-    """`key` is that of a volunteer's link. All others are signed in by a cookie."""
+class DemoSignInResponse:
+    """A volunteer gets the `key` of a link. The other roles get a session cookie."""
 
     key: str | None
 
@@ -73,12 +73,14 @@ def read_progress(home: Path) -> float:
     return float(orjson.loads((home / DEMO_FILE).read_bytes()).get("progress", 1))
 
 
-def list_trials(session: Session, tree: Tree, progress: float) -> list[Trial]:
-    """Return all roles. A post is ready once it has a holder, and the others when all data is."""
-    trials = []
-    for role, code in TRIALS:
+def list_demo_roles(session: Session, tree: Tree, progress: float) -> list[DemoRole]:
+    """Return all roles. A post is ready once it has a holder, other roles once the demo is full."""
+    roles = []
+    for role, code in DEMO_ROLES:
         unit = tree.get(code)
         is_ready = progress == 1 or (role in POSTS and bool(holder_ids(session, role, code)))
         name = unit.name if unit else None
-        trials.append(Trial(role=role, unit=code, unit_name=name, is_ready=bool(unit) and is_ready))
-    return trials
+        roles.append(
+            DemoRole(role=role, unit=code, unit_name=name, is_ready=bool(unit) and is_ready)
+        )
+    return roles

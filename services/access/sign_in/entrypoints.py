@@ -46,7 +46,7 @@ class SignInEntrypoints(AccessBase):
     def send_sign_in_code(self, headers: BrowserHeaders, body: codes.CodeRequest) -> Raw:
         """Mail a code of six digits, which works in this browser for 15 minutes.
 
-        The response is the same if the address is no member's. An address gets at most five codes
+        The response is the same if no member has the address. An address gets at most five codes
         an hour and ten a day, and a client 60 in ten minutes. Further requests get status 429.
         """
         headers.check_site()
@@ -79,7 +79,7 @@ class SignInEntrypoints(AccessBase):
             raise invalid("member_id", "Choose one of the people that the first response listed.")
         members = [
             member
-            for member in self.identities(ids, named=len(ids) > 1)
+            for member in self.get_identities(ids, named=len(ids) > 1)
             if str(member.address_id) == code.owners[str(member.member_id)]
         ]
         if len(members) > 1:
@@ -123,17 +123,17 @@ class SignInEntrypoints(AccessBase):
         """List the caller's passkeys, oldest first."""
         person = self.caller.require_person()
         check_caller(session, self.caller)
-        return Page(passkeys.passkeys_of(session, person.member_id), None)
+        return Page(passkeys.list_passkeys(session, person.member_id), None)
 
     @route("POST", "/me/passkeys/options", "me")
     def begin_own_passkey(self, body: EmptyRequest) -> passkeys.PasskeyOptions:
         """Get the options for `navigator.credentials.create`. Needs a confirmation."""
         member_id = self.caller.require_person().member_id
         self.caller.require_confirmation()
-        name = next((each.name for each in self.identities([member_id], named=True)), None)
+        name = next((each.name for each in self.get_identities([member_id], named=True)), None)
         with self.database.transaction() as session:
             self._reach_of_new_passkey(session)
-            existing = passkeys.passkeys_of(session, member_id)
+            existing = passkeys.list_passkeys(session, member_id)
             options = passkeys.registration_options(
                 session, self.settings.site, member_id, name or "Samtal", existing
             )
@@ -187,7 +187,7 @@ class SignInEntrypoints(AccessBase):
         try:
             url = provider.authorization_url(sign_in)
         except SignInFailed as error:
-            _log(error)
+            _log_failure(error)
             raise Unavailable("The provider of party accounts does not answer.") from error
         with self.database.transaction() as session:
             session.add(sign_in)
@@ -203,32 +203,36 @@ class SignInEntrypoints(AccessBase):
         try:
             proof = self._identify(party_accounts.COOKIE.read(self.settings, headers), parameters)
         except SignInFailed as error:
-            _log(error)
-            return _start_page(f"problem={error.problem}", {})
+            _log_failure(error)
+            return _redirect_to_start(f"problem={error.problem}", {})
         with self.database.transaction() as session:
-            return _start_page("account", open_session(session, self.settings, headers, proof))
+            return _redirect_to_start(
+                "account", open_session(session, self.settings, headers, proof)
+            )
 
-    @route("GET", "/trials", None, polled=True)
-    def list_trials(self, headers: demo_roles.TrialHeaders) -> demo_roles.TrialsResponse:
+    @route("GET", "/demo-roles", None, polled=True)
+    def list_demo_roles(self, headers: demo_roles.DemoHeaders) -> demo_roles.DemoRolesResponse:
         """List the demo roles. The list is empty unless the demo runs on this computer."""
         if not is_local_demo(self.settings, headers):
-            return demo_roles.TrialsResponse(roles=[], progress=1)
+            return demo_roles.DemoRolesResponse(roles=[], progress=1)
         progress = demo_roles.read_progress(self.settings.home)
         with self.database.read_only() as session:
-            roles = demo_roles.list_trials(session, self.units.tree(session), progress)
-        return demo_roles.TrialsResponse(roles=roles, progress=progress)
+            roles = demo_roles.list_demo_roles(session, self.units.tree(session), progress)
+        return demo_roles.DemoRolesResponse(roles=roles, progress=progress)
 
-    @route("POST", "/trials/begin", None, response=demo_roles.TrialResponse)
-    def begin_trial(self, headers: demo_roles.TrialHeaders, body: demo_roles.TrialRequest) -> Raw:
+    @route("POST", "/demo-roles/sign-in", None, response=demo_roles.DemoSignInResponse)
+    def sign_in_as_demo_role(
+        self, headers: demo_roles.DemoHeaders, body: demo_roles.DemoSignInRequest
+    ) -> Raw:
         """Sign in as an invented member of the demo. A volunteer gets the key of a link instead.
 
         The browser's earlier sessions end, both as a person and as a volunteer.
         """
         headers.check_site()
         if not is_local_demo(self.settings, headers):
-            raise NotFound("Roles can be tried on the computer that plays the demo only.")
-        if (body.role, body.unit) not in demo_roles.TRIALS:
-            raise invalid("role", "Use a role and a unit of GET /trials.")
+            raise NotFound("Demo roles work only on the computer that runs the demo.")
+        if (body.role, body.unit) not in demo_roles.DEMO_ROLES:
+            raise invalid("role", "Use a role and a unit of GET /demo-roles.")
         phone_secret = phones.COOKIE.read(self.settings, headers)
         if body.role == "volunteer":
             link = LinkRequest(unit=body.unit, until=clock.now() + demo_roles.LINK_DURATION)
@@ -236,15 +240,15 @@ class SignInEntrypoints(AccessBase):
                 phones.close_session(session, phone_secret)
                 end_browser_session(session, self.settings, headers)
                 _, key = create_link(session, self.units.tree(session), link)
-            return with_cookie(demo_roles.TrialResponse(key=key), {})
-        member_id = self._find_invented(body.role, body.unit)
+            return with_cookie(demo_roles.DemoSignInResponse(key=key), {})
+        member_id = self._find_demo_member(body.role, body.unit)
         if member_id is None:
-            raise Conflict("Nobody holds that post now. Appoint somebody as a chair first.")
+            raise Conflict("That post is vacant. Sign in as a chair, and appoint a member.")
         proof = Proof(member_id, "demo", ROOT, is_own_device=True)
         with self.database.transaction() as session:
             phones.close_session(session, phone_secret)
             header = open_session(session, self.settings, headers, proof)
-        return with_cookie(demo_roles.TrialResponse(key=None), header)
+        return with_cookie(demo_roles.DemoSignInResponse(key=None), header)
 
     def _lock_confirmed(self, session: Session) -> Person:
         person: Person = self.caller.require_person()
@@ -278,15 +282,15 @@ class SignInEntrypoints(AccessBase):
         if "code" not in parameters:
             raise SignInFailed("refused", "no_code")
         claims = provider.fetch_claims(parameters["code"], sign_in)
-        member_id = party_accounts.member_id_in(client, claims)
+        member_id = party_accounts.read_member_id(client, claims)
         try:
-            if not self.identities([member_id]):
+            if not self.get_identities([member_id]):
                 raise SignInFailed("no_member")
         except Unavailable:
             raise SignInFailed("unavailable") from None
         return Proof(member_id, "account", ROOT, is_own_device=sign_in.is_own_device)
 
-    def _find_invented(self, role: str, unit: str) -> UUID | None:
+    def _find_demo_member(self, role: str, unit: str) -> UUID | None:
         if role != "member":
             with self.database.read_only() as session:
                 return next(iter(holder_ids(session, role, unit)), None)
@@ -304,11 +308,11 @@ def _wrong_code(attempts_left: int) -> Invalid:
     return problem
 
 
-def _start_page(fragment: str, headers: dict[str, str]) -> Raw:
+def _redirect_to_start(fragment: str, headers: dict[str, str]) -> Raw:
     return Raw(b"", "text/plain", 303, headers=headers | {"Location": f"/start#{fragment}"})
 
 
-def _log(error: SignInFailed) -> None:
+def _log_failure(error: SignInFailed) -> None:
     """Log a sign-in failure if it has a reason that the operator can act on.
 
     The provider's error description is left out because it could identify the user.

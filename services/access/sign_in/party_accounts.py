@@ -114,7 +114,7 @@ def use_state(session: Session, secret: str, state: str | None) -> SignIn:
     return sign_in
 
 
-def member_id_in(client: OpenIdClient, claims: Mapping[str, Any]) -> UUID:
+def read_member_id(client: OpenIdClient, claims: Mapping[str, Any]) -> UUID:
     """Raises SignInFailed if the provider's claims have no member id."""
     try:
         return UUID(str(claims.get(client.member_claim)))
@@ -127,7 +127,7 @@ TIMEOUT_SECONDS = 10.0
 """The total time allowed for all provider requests in one sign-in step."""
 
 MAX_RESPONSE_BYTES = 500_000
-MAX_CALLERS = 20
+MAX_CONCURRENT_CALLS = 20
 """The maximum number of concurrent calls to the provider.
 
 Without a limit, a slow provider could block the whole service.
@@ -139,7 +139,7 @@ CLOCK_LEEWAY_SECONDS = 300
 A large value is safe, because the nonce prevents replay attacks.
 """
 
-_callers = Semaphore(MAX_CALLERS)
+_callers = Semaphore(MAX_CONCURRENT_CALLS)
 
 
 class SignInFailed(Exception):

@@ -102,11 +102,11 @@ class PasskeyRegistered(AccessFact, subject="member/{member_id}"):
 CLIENT_LIMIT = Limit("challenges of a client", 300, timedelta(minutes=10))
 
 MAX_PASSKEYS = 10
-GRACE = timedelta(hours=1)
+GRACE_PERIOD = timedelta(hours=1)
 """How long a passkey outlives its owner's last post, which may have been ended by mistake."""
 
 
-def passkeys_of(session: Session, member_id: UUID) -> Sequence[Passkey]:
+def list_passkeys(session: Session, member_id: UUID) -> Sequence[Passkey]:
     query = select(Passkey).filter_by(member_id=member_id).order_by(Passkey.created_at, Passkey.id)
     return session.scalars(query).all()
 
@@ -119,7 +119,7 @@ def add_passkey(
     device: str | None,
 ) -> Passkey:
     """Store a verified credential. The caller must hold `lock_member`."""
-    if len(passkeys_of(session, member_id)) >= MAX_PASSKEYS:
+    if len(list_passkeys(session, member_id)) >= MAX_PASSKEYS:
         raise Conflict(f"You have {MAX_PASSKEYS} passkeys. Remove one first.")
     passkey = Passkey(
         id=uuid4(),
@@ -159,8 +159,8 @@ def remove_passkeys(session: Session, *where: ColumnElement[bool]) -> None:
 
 
 def remove_unused_passkeys(session: Session) -> None:
-    """Remove the passkeys of those who hold no post, so that none opens a later appointment."""
-    earlier = clock.now() - GRACE
+    """Remove the passkeys of members without a post, so that they cannot open a later post."""
+    earlier = clock.now() - GRACE_PERIOD
     is_recent = Post.is_held() | (Post.changed_at > earlier)
     has_post = exists().where(Post.member_id == Passkey.member_id, is_recent)
     remove_passkeys(session, ~has_post, Passkey.created_at <= earlier)
@@ -194,7 +194,7 @@ def registration_options(
 
 def verify_registration(session: Session, site: str, credential: str) -> VerifiedRegistration:
     """Raises Invalid unless the credential answers an open challenge."""
-    with _refusing():
+    with _as_invalid_credential():
         parsed = helpers.parse_registration_credential_json(credential)
         challenge = helpers.parse_client_data_json(parsed.response.client_data_json).challenge
         verified = webauthn.verify_registration_response(
@@ -221,13 +221,13 @@ def authentication_options(session: Session, site: str) -> str:
 
 
 def credential_id_of(credential: str) -> bytes:
-    with _refusing():
+    with _as_invalid_credential():
         return helpers.parse_authentication_credential_json(credential).raw_id
 
 
 def verify_authentication(session: Session, site: str, credential: str, passkey: Passkey) -> int:
     """Return the new signature count. Raises Invalid unless the key signed an open challenge."""
-    with _refusing():
+    with _as_invalid_credential():
         parsed = helpers.parse_authentication_credential_json(credential)
         challenge = helpers.parse_client_data_json(parsed.response.client_data_json).challenge
         verified = webauthn.verify_authentication_response(
@@ -262,7 +262,7 @@ def _use_challenge(session: Session, value: bytes) -> None:
 
 
 @contextmanager
-def _refusing() -> Iterator[None]:
+def _as_invalid_credential() -> Iterator[None]:
     """The library and its parsers raise many types of error for a malformed credential."""
     try:
         yield

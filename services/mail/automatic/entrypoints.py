@@ -11,22 +11,22 @@ from infra.security.encryption import Cipher
 from infra.service import subscribe
 from infra.service.job import job
 from services.mail.automatic import schemas
-from services.mail.automatic.sign_in import store_secret
+from services.mail.automatic.sign_in import queue_secret
 from services.mail.automatic.use_cases import (
     alert_recipients,
-    day_to_remind_of,
     invite_panel,
-    is_time_for_week,
+    is_monday_mail_due,
     new_events,
+    notify_participant,
     notify_participants,
-    notify_person,
+    queue_monday_mail,
     queue_notice,
-    remind,
-    welcome,
-    write_to_officers,
+    queue_reminders,
+    queue_welcomes,
+    reminder_day,
 )
 from services.mail.dependencies import MailBase
-from services.mail.members.changes import follow_prospects
+from services.mail.members.changes import merge_joined_prospects
 
 
 class AutomaticMailEntrypoints(MailBase):
@@ -35,14 +35,16 @@ class AutomaticMailEntrypoints(MailBase):
         """Send a sign-in code or an invitation to a post, ahead of all other mail."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
-            store_secret(session, Cipher(self.settings.secrets.data_keys), body)
+            queue_secret(session, Cipher(self.settings.secrets.data_keys), body)
         return Accepted()
 
     @subscribe("membership.member_joined.v1")
     def welcome_members(self, session: Session, events: list[Event[schemas.JoinedData]]) -> None:
         joins = [event.data for event in events]
-        follow_prospects(session, {j.prospect_id: j.member_id for j in joins if j.prospect_id})
-        welcome(session, events)
+        merge_joined_prospects(
+            session, {j.prospect_id: j.member_id for j in joins if j.prospect_id}
+        )
+        queue_welcomes(session, events)
 
     @subscribe("membership.application_submitted.v1")
     def confirm_applications(
@@ -71,7 +73,7 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             seat = event.data
             person_id = seat.member_id or seat.prospect_id
-            notify_person(session, event, _kind_of(seat), seat.activity_id, person_id)
+            notify_participant(session, event, _kind_of(seat), seat.activity_id, person_id)
 
     @subscribe("training.enrolment_recorded.v1", schemas.EnrolmentData)
     @subscribe("training.seat_assigned.v1")
@@ -80,7 +82,7 @@ class AutomaticMailEntrypoints(MailBase):
     ) -> None:
         for event in new_events(session, events):
             seat = event.data
-            notify_person(session, event, _kind_of(seat), seat.session_id, seat.member_id)
+            notify_participant(session, event, _kind_of(seat), seat.session_id, seat.member_id)
 
     @subscribe("campaign.activity_moved.v1")
     def announce_moved_activities(
@@ -152,25 +154,25 @@ class AutomaticMailEntrypoints(MailBase):
     @job(600, at_start=False)
     def remind_participants(self) -> bool:
         with self.database.read_only() as session:
-            day = day_to_remind_of(session)
+            day = reminder_day(session)
         if day is None:
             return False
         for source in ("campaign", "training"):
             with suppress(Unavailable):
                 occasion_ids = self.lookups().occasions_on(source, day)
                 with self.database.transaction() as session:
-                    remind(session, source, occasion_ids, day)
+                    queue_reminders(session, source, occasion_ids, day)
         return False
 
     @job(600, at_start=False)
     def remind_officers(self) -> bool:
         with self.database.read_only() as session:
-            is_time = is_time_for_week(session)
+            is_time = is_monday_mail_due(session)
         if is_time:
             with suppress(Unavailable):
                 officers = self.lookups().officers(ROOT)
                 with self.database.transaction() as session:
-                    write_to_officers(session, officers)
+                    queue_monday_mail(session, officers)
         return False
 
 

@@ -11,7 +11,7 @@ from services.mail.messages.deliveries import add_deliveries
 from services.mail.messages.models import Message, new_message
 
 
-def store_secret(session: Session, cipher: Cipher, request: SecretMessage) -> None:
+def queue_secret(session: Session, cipher: Cipher, request: SecretMessage) -> None:
     """Queue a message, unless its id is known.
 
     Without an owner it goes to an invented id, so it takes the same steps until it is suppressed.

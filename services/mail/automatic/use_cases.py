@@ -17,7 +17,7 @@ from services.mail.messages.deliveries import add_deliveries
 from services.mail.messages.models import (
     Message,
     automatic_id,
-    history_end,
+    event_cutoff,
     morning_of,
     new_message,
     restored_at,
@@ -31,36 +31,36 @@ WEEKS = UUID("7c0e5f1a-3b52-4d86-9a47-e1d20c6b8f35")
 
 
 def new_events(session: Session, events: Sequence[Event[Data]]) -> list[Event[Data]]:
-    """Leave out the events from before this database, which may have been answered already."""
-    end = history_end(session)
+    """Skip the events before `event_cutoff`. Their mail may have been sent already."""
+    end = event_cutoff(session)
     return [event for event in events if datetime.fromisoformat(event.time) >= end]
 
 
-def welcome(session: Session, events: Sequence[Event[JoinedData]]) -> None:
-    """Welcome those who joined lately, once for each membership.
+def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> None:
+    """Queue a welcome for each recent join, once per membership.
 
     A first join with a revision is a correction. A real rejoin has the member's earlier revision.
-    An import welcomes nobody, since the other register may have done so.
+    Imported members are skipped, since the other register may have welcomed them.
     """
     for event in new_events(session, events):
         join = event.data
         may_be_new = join.revision is None or join.previous_left_on is not None
         if may_be_new and not join.imported and join.joined_on >= clock.today() - WELCOME_PERIOD:
             message_id = automatic_id(join.member_id, f"welcome {join.previous_left_on}")
-            _write_to(session, new_message(id=message_id, kind="welcome"), join.member_id)
+            _queue(session, new_message(id=message_id, kind="welcome"), join.member_id)
 
 
-def notify_person(
+def notify_participant(
     session: Session, event: Event[object], kind: str, about_id: UUID, person_id: UUID | None
 ) -> None:
-    """Write to one participant of an occasion."""
+    """Queue a message to one participant of a meeting or course session."""
     if person_id is not None:
         message = new_message(id=event.id, kind=kind, source=event.source, about_id=about_id)
-        _write_to(session, message, person_id)
+        _queue(session, message, person_id)
 
 
 def notify_participants(session: Session, event: Event[object], kind: str, about_id: UUID) -> None:
-    """Write to all participants of an occasion that was moved or cancelled."""
+    """Queue a message to all participants of a meeting or course session."""
     message = new_message(id=event.id, kind=kind, source=event.source, about_id=about_id)
     insert_ignore(session, Message, [message])
 
@@ -71,16 +71,16 @@ def queue_notice(
     """Queue a message to members or applicants, dated at the time of the event."""
     happened_at = datetime.fromisoformat(event.time)
     message = new_message(id=event.id, kind=kind, created_at=happened_at, **columns)
-    _write_to(session, message, *person_ids)
+    _queue(session, message, *person_ids)
 
 
 def alert_recipients(session: Session, events: Sequence[Event[AlertData]]) -> None:
-    """Tell the recipients that a harassment report waits. The events have only a day."""
-    first_day = clock.day_of(history_end(session))
+    """Notify the recipients of a new harassment report. The events have no time of day."""
+    first_day = clock.day_of(event_cutoff(session))
     for event in events:
         if clock.day_of(datetime.fromisoformat(event.time)) >= first_day:
             message = new_message(id=event.id, kind="report_waiting")
-            _write_to(session, message, *event.data.member_ids)
+            _queue(session, message, *event.data.member_ids)
 
 
 def invite_panel(session: Session, event: Event[DrawData]) -> None:
@@ -96,15 +96,15 @@ def invite_panel(session: Session, event: Event[DrawData]) -> None:
     insert_ignore(session, Message, [message])
 
 
-def day_to_remind_of(session: Session) -> date | None:
-    """Return tomorrow from the morning on, unless a restore hid what was sent today."""
+def reminder_day(session: Session) -> date | None:
+    """Return tomorrow's date, or None before 09:00 or if the database was restored since then."""
     morning, restored = morning_of(clock.today()), restored_at(session)
     if clock.now() < morning or (restored is not None and restored >= morning):
         return None
     return clock.today() + timedelta(days=1)
 
 
-def remind(session: Session, source: str, occasion_ids: Sequence[UUID], day: date) -> None:
+def queue_reminders(session: Session, source: str, occasion_ids: Sequence[UUID], day: date) -> None:
     """Remind the participants of each occasion, once for each day on which it is planned."""
     messages = [
         new_message(
@@ -115,23 +115,23 @@ def remind(session: Session, source: str, occasion_ids: Sequence[UUID], day: dat
     insert_ignore(session, Message, messages)
 
 
-def is_time_for_week(session: Session) -> bool:
-    """Whether it is Monday from the morning on, and this database knows what was sent since."""
+def is_monday_mail_due(session: Session) -> bool:
+    """Whether it is Monday after 09:00, and the database was not created or restored since."""
     today = clock.today()
-    return today.weekday() == 0 and history_end(session) < morning_of(today) <= clock.now()
+    return today.weekday() == 0 and event_cutoff(session) < morning_of(today) <= clock.now()
 
 
-def write_to_officers(session: Session, officers: Sequence[Officer]) -> None:
-    """Write about the week to each branch's officers, once a day."""
+def queue_monday_mail(session: Session, officers: Sequence[Officer]) -> None:
+    """Queue one message to each branch's officers. Idempotent within a day."""
     member_ids: dict[str, set[UUID]] = defaultdict(set)
     for officer in officers:
         member_ids[officer.unit].add(officer.member_id)
     for unit, ids in sorted(member_ids.items()):
         message_id = automatic_id(WEEKS, f"{unit} {clock.today()}")
-        _write_to(session, new_message(id=message_id, kind="week", unit=unit), *ids)
+        _queue(session, new_message(id=message_id, kind="week", unit=unit), *ids)
 
 
-def _write_to(session: Session, message: Message, *person_ids: UUID) -> None:
+def _queue(session: Session, message: Message, *person_ids: UUID) -> None:
     message.is_prepared = True
     if insert_ignore(session, Message, [message]):
         add_deliveries(session, message, person_ids)

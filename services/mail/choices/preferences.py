@@ -54,7 +54,7 @@ class ChoicesPatch:
 
 @dataclass(frozen=True, kw_only=True)
 class Choices:
-    """What a person wants. `week` is Monday's mail, which only a branch's officers get."""
+    """A person's choices. `week` is Monday's mail, which only a branch's officers get."""
 
     reminders: bool
     invitations: bool

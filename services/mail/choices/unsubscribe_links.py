@@ -43,7 +43,7 @@ class ChoicesRequest(ChoicesPatch, KeyRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ChoicesResponse(Choices):
-    """What the recipient wants. `group` turns off the key's message, unless it is always sent."""
+    """The recipient's choices. `group` is the choice that turns off the key's message, if any."""
 
     group: Literal["reminders", "invitations", "questions", "mailings", "week"] | None
 

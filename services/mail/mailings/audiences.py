@@ -1,4 +1,4 @@
-"""Checks and counts the members whom an officer writes to."""
+"""Validates and counts the audience of a mailing or an invitation."""
 
 from dataclasses import replace
 
@@ -26,13 +26,13 @@ def audience_of(addressees: Addressees, sender_unit: str) -> AudienceRequest:
 
 
 def check_audience(lookups: Lookups, audience: AudienceRequest) -> None:
-    """Raise Invalid for an unknown word, or for a chosen member who is not in the audience."""
+    """Raise Invalid for an unknown interest or competence, or a member outside the audience."""
     if not (audience.member_ids or audience.interest or audience.competence):
         return
     counts = lookups.audience_counts(audience)
     missing = len(audience.member_ids or ()) - sum(vars(counts).values())
     if missing > 0:
-        # The same answer for all causes, so that it tells nothing about other units' members.
+        # One error for all causes, so that it reveals nothing about other units' members.
         raise invalid(
             "member_ids",
             f"{missing} of them are not current members of the unit and list. Leave them out.",
@@ -51,10 +51,10 @@ def count_audience(
     if audience.member_ids:
         query = query.where(Choice.person_id.in_(audience.member_ids))
     with database.read_only() as session:
-        unwilling = session.scalars(query).all()
+        opted_out = session.scalars(query).all()
     unsubscribed = sum(
         lookups.audience_counts(replace(audience, member_ids=ids)).reachable
-        for ids in in_chunks(unwilling, MAX_IDS)
+        for ids in in_chunks(opted_out, MAX_IDS)
     )
     return {
         "recipients": counts.reachable - unsubscribed,

@@ -29,7 +29,7 @@ class MailingEntrypoints(MailBase):
         return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
 
     @route("POST", "/mailings/test", "mail:send")
-    def send_test_mailing(self, tree: Tree, body: schemas.Draft) -> schemas.TrialResponse:
+    def send_test_mailing(self, tree: Tree, body: schemas.Draft) -> schemas.SentTestResponse:
         """Send a mailing at once to the address of the person who has signed in, as a test."""
         tree.check_active_on(body.unit, clock.today())
         with self.database.read_only() as session:
@@ -40,14 +40,14 @@ class MailingEntrypoints(MailBase):
             raise Conflict(use_cases.UNREACHABLE)
         language, party = own[0].language, self.lookups().party_name(self.settings.mail.party)
         unit_name = PHRASES[language].format_unit(party, tree.get(body.unit))
-        use_cases.send_trial(self.settings, templates[language], body, unit_name, own[0])
-        return schemas.TrialResponse(local_mailbox=self._is_local())
+        use_cases.send_test_mail(self.settings, templates[language], body, unit_name, own[0])
+        return schemas.SentTestResponse(local_mailbox=self._is_local())
 
     @route("POST", "/mailings", "mail:send")
     def send_mailing(
         self, tree: Tree, body: schemas.MailingRequest
     ) -> Created[schemas.MessageResponse]:
-        """Send a mailing. It leaves in the background: `GET /messages/{id}` has the result."""
+        """Send a mailing. It is sent in the background: `GET /messages/{id}` has the result."""
         with self.database.read_only() as session:
             is_replay = session.get(Message, body.id) is not None
         if is_replay:
@@ -82,14 +82,14 @@ class MailingEntrypoints(MailBase):
 
     @route("GET", "/messages/<uuid:message_id>", "mail:invite")
     def get_message(self, session: Session, message: OfficersMessage) -> schemas.MessageResponse:
-        """Get a mailing or an invitation, with what became of its deliveries."""
+        """Get a mailing or an invitation, with its deliveries counted by state."""
         return use_cases.with_results(session, [message])[0]
 
     @route("POST", "/messages/<uuid:message_id>/stop", "mail:send")
     def stop_message(
         self, session: Session, message: OfficersMessage, body: schemas.StopRequest
     ) -> schemas.MessageResponse:
-        """Stop a mailing or an invitation. Messages that have left cannot be taken back."""
+        """Stop a mailing or an invitation. Sent messages cannot be recalled."""
         use_cases.stop_message(session, message)
         return use_cases.with_results(session, [message])[0]
 

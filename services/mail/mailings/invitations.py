@@ -32,7 +32,7 @@ def new_invitation(
 ) -> Message:
     """Build an invitation, or raise a Problem. The caller must reach `request.unit`."""
     tree.check_active_on(request.unit, clock.today())
-    read = _consultation if request.kind == "consultation" else _occasion
+    read = _check_consultation if request.kind == "consultation" else _check_occasion
     try:
         topic = read(lookups, tree, caller, request)
     except NotFound:
@@ -54,7 +54,9 @@ def new_invitation(
     )
 
 
-def _occasion(lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest) -> Topic:
+def _check_occasion(
+    lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
+) -> Topic:
     occasion = lookups.occasion(SOURCES[request.kind], request.about_id)
     if not occasion.open:
         caller.must_reach(tree, occasion.unit)
@@ -63,7 +65,7 @@ def _occasion(lookups: Lookups, tree: Tree, caller: Caller, request: InvitationR
     return Topic(occasion.title, [request.unit])
 
 
-def _consultation(
+def _check_consultation(
     lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
 ) -> Topic:
     question = lookups.question("campaign", request.about_id)

@@ -18,7 +18,7 @@ MAX_TEXT_LENGTH = 20_000
 
 @dataclass(frozen=True, kw_only=True)
 class Addressees(Selection):
-    """The members in `unit` and below who match the list, the words and the ids."""
+    """The members in `unit` and below who match all the filters."""
 
     unit: UnitCode
     member_ids: Annotated[list[UUID] | None, Length(1, MAX_IDS), check_distinct] = None
@@ -40,7 +40,7 @@ class AudienceResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class Draft:
-    """The text is sent as it is written. It is no template."""
+    """The text is sent as it is written. It is not a template."""
 
     unit: UnitCode
     subject: str
@@ -49,13 +49,13 @@ class Draft:
 
 @dataclass(frozen=True, kw_only=True)
 class MailingRequest(Draft, Addressees):
-    """A mailing to the members in `unit` and below who match the list, the words and the ids."""
+    """A mailing to the members in `unit` and below who match all the filters."""
 
     id: NewId = field(default_factory=new_id)
 
 
 @dataclass(frozen=True, kw_only=True)
-class TrialResponse:
+class SentTestResponse:
     local_mailbox: bool
 
 
@@ -63,10 +63,10 @@ class TrialResponse:
 class InvitationRequest(Addressees):
     """`about_id` is an activity, a course session or a consultation, as `kind` says.
 
-    The invitation goes to the members in `unit` and below who match the list, the words and the
-    ids. `text` adds the sender's own words.
+    The invitation goes to the members in `unit` and below who match all the filters.
+    `text` adds the sender's own words.
 
-    A consultation goes to whole units, since whoever picks the voters can work out a vote.
+    A consultation goes to whole units, since a sender who picks the voters could infer a vote.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -95,7 +95,7 @@ class MessageResponse:
 
     Nothing is sent before `due_at`. `deliveries` grows until `is_prepared`. `is_finished` is true
     once nothing waits; a bounce can still come later. `member_list` is null for chosen members.
-    `is_server_down` is true if the message waits because the mail server takes no mail.
+    `is_server_down` is true if the message waits because the mail server is unavailable.
     `creator` is the member who sent it, and null for another system.
     """
 

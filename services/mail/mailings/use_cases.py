@@ -39,7 +39,7 @@ from services.mail.texts.contents import Content
 from services.mail.texts.templates import Wording
 
 UNREACHABLE = "Mail cannot reach your address in the register. Have the address corrected."
-TRIAL_TIMEOUT_SECONDS = 10.0
+TEST_TIMEOUT_SECONDS = 10.0
 
 
 def check_visible(caller: Caller, tree: Tree, message: Message) -> None:
@@ -65,7 +65,9 @@ def new_mailing(lookups: Lookups, request: MailingRequest, sender_unit: str) -> 
 
 def create_message(session: Session, tree: Tree, message: Message) -> tuple[Message, bool]:
     if is_automatic_id(message.id):
-        raise Conflict("An id of version 3 is kept for automatic mail. Use a random UUID as `id`.")
+        raise Conflict(
+            "An id of version 3 is reserved for automatic mail. Use a random UUID as `id`."
+        )
     return create_one(
         session,
         message,
@@ -75,14 +77,14 @@ def create_message(session: Session, tree: Tree, message: Message) -> tuple[Mess
 
 
 def stop_message(session: Session, message: Message) -> None:
-    """Send a locked message to no more people. A finished message stays as it is."""
+    """Suppress the waiting deliveries of a locked message. A finished message is unchanged."""
     is_waiting = (Delivery.message_id == message.id) & (Delivery.state == "waiting")
     if not message.is_prepared or session.scalar(select(Delivery.id).where(is_waiting).limit(1)):
         message.stopped_at, message.is_prepared = clock.now(), True
         settle_waiting(session, Delivery.message_id == message.id, "suppressed", "stopped")
 
 
-def send_trial(
+def send_test_mail(
     settings: Config, template: Wording, draft: Draft, unit_name: str, recipient: Recipient
 ) -> None:
     """Send a mailing to its author at once, with "Test:" before its subject."""
@@ -95,7 +97,7 @@ def send_trial(
     except UnicodeError:
         raise Conflict(UNREACHABLE) from None
     try:
-        with open_transport(settings, TRIAL_TIMEOUT_SECONDS) as transport:
+        with open_transport(settings, TEST_TIMEOUT_SECONDS) as transport:
             outcome = transport.send(envelope, lambda: True)
     except ServerDown:
         outcome = None

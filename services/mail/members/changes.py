@@ -26,43 +26,43 @@ class ProspectData:
 
 
 def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
-    """Apply merges and their reversals. After a reversal, the survivor keeps what it got."""
+    """Apply merges and their reversals. After a reversal, the survivor keeps the choices."""
     lock_choices(session)
     member_ids = {event.data.member_id for event in events}
     before = follow_merges(session, MergedPerson, member_ids)
     store_merges(session, MergedPerson, events)
     after = follow_merges(session, MergedPerson, member_ids)
     # One merge can have several events. A late one must not undo what the survivor chose since.
-    _carry(session, {each for each in member_ids if after[each] != before[each]})
+    _transfer(session, {each for each in member_ids if after[each] != before[each]})
 
 
-def follow_prospects(session: Session, member_ids: Mapping[UUID, UUID]) -> None:
+def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) -> None:
     """Give members the choices that they made as prospects. The keys are the prospects' ids."""
     if member_ids:
         lock_choices(session)
         rows = [{"member_id": old, "into_id": new} for old, new in member_ids.items()]
-        _carry(session, insert_ignore(session, MergedPerson, rows, "member_id"))
+        _transfer(session, insert_ignore(session, MergedPerson, rows, "member_id"))
 
 
-def _carry(session: Session, old_ids: set[UUID]) -> None:
+def _transfer(session: Session, old_ids: set[UUID]) -> None:
     ends = follow_merges(session, MergedPerson, old_ids)
     new_ids = {each: ends[each].last_id for each in old_ids if ends[each].last_id != each}
-    _carry_choices(session, new_ids)
-    _carry_news(session, new_ids)
+    _transfer_choices(session, new_ids)
+    _transfer_waiting_mail(session, new_ids)
 
 
-def _carry_choices(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
+def _transfer_choices(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
     """A choice that either id turned off stays off."""
     query = select(Choice.person_id, Choice.name).where(Choice.person_id.in_(new_ids))
     for old_id, name in session.execute(query.where(~Choice.wanted)).all():
         save_choices(session, new_ids[old_id], {name: False})
 
 
-def _carry_news(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
+def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
     """Sign-ups move to the new id, so the messages about them that still wait must follow."""
     query = select(Delivery, Message).join(Message).where(Delivery.person_id.in_(new_ids))
-    news = query.where(Message.audience.is_(None), Message.about_id.is_not(None))
-    for delivery, message in session.execute(news.with_for_update(of=Delivery)).all():
+    notices = query.where(Message.audience.is_(None), Message.about_id.is_not(None))
+    for delivery, message in session.execute(notices.with_for_update(of=Delivery)).all():
         if delivery.state == "waiting" and delivery.person_id:
             settle_waiting(session, Delivery.id == delivery.id, "suppressed", "not_member")
             add_deliveries(session, message, [new_ids[delivery.person_id]])
@@ -77,8 +77,8 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(delete(Choice).where(Choice.person_id.in_(ids)))
     session.execute(delete(MergedPerson).where(MergedPerson.member_id.in_(ids)))
     settle_waiting(session, Delivery.person_id.in_(ids), "suppressed", "not_member")
-    theirs = update(Delivery).where(Delivery.person_id.in_(ids))
-    session.execute(theirs.values(person_id=None, address_id=None, key_digest=None, secret=None))
+    statement = update(Delivery).where(Delivery.person_id.in_(ids))
+    session.execute(statement.values(person_id=None, address_id=None, key_digest=None, secret=None))
 
 
 def _with_earlier_ids(session: Session, member_ids: Collection[UUID]) -> set[UUID]:
@@ -95,8 +95,8 @@ def _remove_from_audiences(session: Session, ids: set[str]) -> None:
         Message.audience.is_not(None)
     )
     rows = session.execute(audiences.execution_options(yield_per=1000))
-    naming = [message_id for message_id, text in rows if not ids.isdisjoint(text.split('"'))]
-    query = select(Message).where(Message.id.in_(naming)).order_by(Message.id)
+    message_ids = [message_id for message_id, text in rows if not ids.isdisjoint(text.split('"'))]
+    query = select(Message).where(Message.id.in_(message_ids)).order_by(Message.id)
     for message in session.scalars(query.with_for_update()):
         audience = dict(message.audience or {})
         if audience.get("after") in ids:

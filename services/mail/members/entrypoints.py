@@ -28,7 +28,9 @@ class MemberEntrypoints(Service):
     @subscribe("membership.member_merged.v1", MergeData)
     @subscribe("membership.merge_voided.v1", MergeData)
     @subscribe("membership.member_erased.v1", ErasedData)
-    def follow_members(self, session: Session, events: list[Event[MergeData | ErasedData]]) -> None:
+    def merge_and_erase_members(
+        self, session: Session, events: list[Event[MergeData | ErasedData]]
+    ) -> None:
         """Apply the merges of a batch first, so that an erasure also covers the merged ids."""
         merges = [event for event in events if isinstance(event.data, MergeData)]
         if merges:
@@ -38,5 +40,5 @@ class MemberEntrypoints(Service):
 
     @subscribe("membership.prospect_erased.v1")
     @subscribe("membership.prospect_withdrawn.v1")
-    def forget_prospects(self, session: Session, events: list[Event[ProspectData]]) -> None:
+    def erase_prospects(self, session: Session, events: list[Event[ProspectData]]) -> None:
         erase_people(session, {event.data.prospect_id for event in events})

@@ -19,7 +19,7 @@ from services.mail.messages.kinds import CODE, INVITATION, KINDS
 from services.mail.messages.models import Message
 
 SENDING = "sending"
-"""The stored state while the mail server takes the message. Callers see it as waiting."""
+"""The stored state during the transfer to the mail server. Callers see it as waiting."""
 
 STATES = ("waiting", "sent", "unknown", "bounced", "suppressed", "failed")
 REASONS = {
@@ -101,9 +101,9 @@ for state in STATES:
 
 
 LEASE = timedelta(seconds=20)
-"""How long other senders leave a claimed delivery alone. `begin` is what prevents duplicates."""
+"""How long other senders skip a claimed delivery. `begin` prevents duplicates even after that."""
 
-SENDING_LIMIT = timedelta(seconds=20)
+SENDING_TIMEOUT = timedelta(seconds=20)
 """How long a delivery can be SENDING before it counts as unknown. A late reply corrects that."""
 
 BEGUN = (SENDING, "unknown")
@@ -171,12 +171,12 @@ def begin(session: Session, delivery_id: UUID, address_id: UUID | None, key_dige
     waiting = update(Delivery).where(Delivery.id == delivery_id, Delivery.state == "waiting")
     waiting = waiting.where(or_(Delivery.expires_at.is_(None), Delivery.expires_at > clock.now()))
     values = {"state": SENDING, "address_id": address_id, "key_digest": key_digest}
-    begun = waiting.values(**values, due_at=clock.now() + SENDING_LIMIT).returning(Delivery.id)
+    begun = waiting.values(**values, due_at=clock.now() + SENDING_TIMEOUT).returning(Delivery.id)
     return session.connection().scalar(begun) is not None
 
 
 def mark_sent(session: Session, delivery_id: UUID, reason: str | None) -> bool:
-    """Returns False if a bounce or an erasure has moved the delivery on."""
+    """Returns False if a bounce or an erasure has changed the delivery's state."""
     begun = update(Delivery).where(Delivery.id == delivery_id, Delivery.state.in_(BEGUN))
     sent = begun.values(state="sent", reason=reason, secret=None, sent_at=clock.now())
     priority = session.connection().scalar(sent.returning(Delivery.priority))
@@ -225,7 +225,7 @@ def record_offer(session: Session, delivery: Delivery, session_id: UUID) -> None
 
 
 def record_bounce(session: Session, delivery_id: UUID, *, is_address_dead: bool) -> None:
-    """Record that a message came back after the relay had accepted it.
+    """Record that a message bounced after the relay had accepted it.
 
     Does nothing if the delivery is unknown, has bounced already, or never left.
     """

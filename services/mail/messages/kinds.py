@@ -20,9 +20,9 @@ class Kind(NamedTuple):
 
 
 KINDS = {
-    # Anybody can ask for a code, and a mark would tell that the address is a member's.
+    # Anyone can request a code, and a mark would reveal that the address is a member's.
     "sign_in_code": Kind(CODE, is_security=True, marks_address=False),
-    # A robot can ask for these, so they never hold up a sign-in code.
+    # A bot can request these, so they must not delay sign-in codes.
     "joining": Kind(INVITATION, is_security=True, marks_address=False),
     "joining_declined": Kind(URGENT, is_security=True, marks_address=False),
     "post_invitation": Kind(INVITATION, is_security=True),

@@ -14,7 +14,7 @@ from infra.events.feed_table import FeedHead
 
 
 class Message(Replayable):
-    """Something to say to an audience. It holds no address.
+    """A message to an audience. It stores no address.
 
     The id of an automatic message follows from its cause, so one cause gives one message. `source`
     is the service that knows the occasion or question `about_id`.
@@ -57,7 +57,7 @@ def new_message(audience: AudienceRequest | None = None, **values: Any) -> Messa
 
 
 def automatic_id(about_id: UUID, cause: str) -> UUID:
-    """Derive a message's id from its cause. Anybody can, so officers may not use this version."""
+    """Derive a message's id from its cause. It is predictable, so callers may not use version 3."""
     return uuid3(about_id, cause)
 
 
@@ -70,10 +70,10 @@ def morning_of(day: date) -> datetime:
 
 
 def restored_at(session: Session) -> datetime | None:
-    """Return the time of the last restore. What was due before it may have been sent."""
+    """Return the time of the last restore. Mail that was due before it may have been sent."""
     return session.scalar(select(FeedHead.restored_at))
 
 
-def history_end(session: Session) -> datetime:
+def event_cutoff(session: Session) -> datetime:
     """Return when this database was created or restored. Earlier events cause no message."""
     return restored_at(session) or session.scalars(select(FeedHead.created_at)).one()

@@ -1,4 +1,4 @@
-"""Reads delivery status notifications (RFC 3464). Anybody can send one, so nothing is trusted."""
+"""Reads delivery status notifications (RFC 3464). They are untrusted input."""
 
 import re
 from collections.abc import Mapping
@@ -39,7 +39,7 @@ def find_delivery_id(message: Message, bounce_address: Address) -> UUID | None:
 
 
 def failure_statuses(message: Message) -> list[str]:
-    """Return the status of each recipient that the server gave up on, such as `5.1.1`.
+    """Return the status of each recipient whose delivery failed, such as `5.1.1`.
 
     There can be several, if the address forwards. A delay warning or an auto-reply has none.
     """
@@ -83,7 +83,7 @@ log = structlog.get_logger(__name__)
 def record_notifications(
     database: Database, bounce_address: Address, messages: Mapping[int, bytes]
 ) -> list[int]:
-    """Commit the failures among the messages. Returns the UIDs of all sent to a return address."""
+    """Record and commit the bounces. Returns the UIDs of all messages sent to a return address."""
     handled, failures = [], []
     for [(uid, raw)] in in_chunks(messages.items(), 1):
         message = parse_headers(raw)

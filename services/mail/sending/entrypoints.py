@@ -19,22 +19,22 @@ from services.mail.sending.imap import Mailbox
 from services.mail.sending.local_mailbox import MailboxPage, MailboxQuery
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.schemas import StatusResponse, TransportResponse
-from services.mail.sending.sender import Pace, Sender
+from services.mail.sending.sender import RateLimiter, Sender
 from services.mail.sending.smtp import ServerDown, mailbox_path, open_transport
 from services.mail.texts.contents import ContentReader
 
 PROBE_TIMEOUT_SECONDS = 5.0
 
 
-_silent_until: dict[str, float] = {}
+_backoff_until: dict[str, float] = {}
 
 
-class PaceProvider(Provider):
+class RateLimiterProvider(Provider):
     def setup(self) -> None:
-        self._pace = Pace(self.resources.settings.mail.rate)
+        self._limiter = RateLimiter(self.resources.settings.mail.rate)
 
-    def get_dependency(self, worker_ctx: Any) -> Pace:
-        return self._pace
+    def get_dependency(self, worker_ctx: Any) -> RateLimiter:
+        return self._limiter
 
 
 BATCHES_PER_LOGIN = 25
@@ -43,11 +43,11 @@ _mailbox_of = cache(Mailbox)
 
 
 class SendingEntrypoints(MailBase):
-    pace = PaceProvider()
+    limiter = RateLimiterProvider()
 
     @route("GET", "/status", "ops")
     def get_mail_status(self) -> StatusResponse:
-        """Log in to the mail server and the bounce mailbox, and say how much mail waits."""
+        """Log in to the mail server and the bounce mailbox, and measure the queue."""
         try:
             with open_transport(self.settings, PROBE_TIMEOUT_SECONDS):
                 problem = None
@@ -75,11 +75,11 @@ class SendingEntrypoints(MailBase):
     def list_mailbox(self, headers: HostHeader, query: MailboxQuery) -> MailboxPage:
         """List the messages in the demo's mailbox, newest first.
 
-        Only the computer that plays the demo gets them. Elsewhere the response is 404, because
+        Only the computer that runs the demo gets them. Elsewhere the response is 404, because
         messages hold personal data, sign-in codes and invitations.
         """
         if not is_local_demo(self.settings, headers):
-            raise NotFound("Only the demo shows its mailbox, on the computer that plays it.")
+            raise NotFound("Only the demo shows its mailbox, on the computer that runs it.")
         return local_mailbox.list_messages(self.settings.home / "mailbox", query)
 
     @job(1)
@@ -88,7 +88,7 @@ class SendingEntrypoints(MailBase):
 
     @job(1)
     def send_secrets(self) -> bool:
-        """Somebody waits for a code, so secrets have a connection of their own."""
+        """A user is waiting for the code, so secrets have a connection of their own."""
         return self._send(CODE, INVITATION)
 
     @job(1)
@@ -144,15 +144,15 @@ class SendingEntrypoints(MailBase):
         deliveries.WAIT.set(seconds)
 
     def _lookups(self) -> Lookups:
-        """Unlike a request, the jobs remember which services are silent."""
-        return replace(self.lookups(), silent_until=_silent_until)
+        """The jobs share one backoff for each failing service. Requests do not."""
+        return replace(self.lookups(), backoff_until=_backoff_until)
 
     def _send(self, *priorities: int) -> bool:
         with self.database.read_only() as session:
-            if self.pace.is_paused or not deliveries.any_due(session, priorities):
+            if self.limiter.is_paused or not deliveries.any_due(session, priorities):
                 return False
             tree = self.units.tree(session)
         lookups = self._lookups()
         party = lookups.party_name(self.settings.mail.party)
         reader = ContentReader(lookups, tree, self.settings.site, party)
-        return Sender(self.settings, self.database, reader, self.pace).send_batch(priorities)
+        return Sender(self.settings, self.database, reader, self.limiter).send_batch(priorities)

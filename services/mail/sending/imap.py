@@ -26,7 +26,7 @@ class Mailbox:
     def __init__(self, server: MailServer) -> None:
         self._server = server
         self._validity: list[Any] = []
-        self._last_uid = self._kept = 0
+        self._last_uid = self._skipped = 0
 
     def read(self, handle: Handle, batches: int) -> bool:
         """Pass up to `batches` batches of new messages to `handle`. Returns whether more may wait.
@@ -70,7 +70,7 @@ class Mailbox:
         if handled:
             _delete(imap, handled)
         self._last_uid = uids[-1]
-        self._kept += len(uids) - len(handled)
+        self._skipped += len(uids) - len(handled)
         return True
 
     def _select(self, imap: imaplib.IMAP4) -> int:
@@ -79,14 +79,14 @@ class Mailbox:
             count = int(_checked(imap.select(f'"{self._server.folder or "INBOX"}"'))[-1] or 0)
         validity = imap.response("UIDVALIDITY")[1]
         if validity != self._validity:
-            self._validity, self._last_uid, self._kept = validity, 0, 0
+            self._validity, self._last_uid, self._skipped = validity, 0, 0
         return count
 
     def _next_uids(self, imap: imaplib.IMAP4, count: int) -> list[int]:
         if count == 0:
             return []
         # imaplib refuses an answer of over 1 MB, so only the start of the folder is searched.
-        criteria = [f"1:{min(count, self._kept + BATCH_SIZE)}"]
+        criteria = [f"1:{min(count, self._skipped + BATCH_SIZE)}"]
         criteria += ["NOT", "UID", f"1:{self._last_uid}"] if self._last_uid else []
         with _step("the search"):
             lines = _checked(imap.search(None, *criteria))
@@ -132,7 +132,7 @@ def _checked(response: tuple[str, list[Any]]) -> list[Any]:
 
 @contextmanager
 def _step(name: str) -> Iterator[None]:
-    """Replace the server's own words, which can quote an address or a password."""
+    """Replace the server's error text, which can quote an address or a password."""
     try:
         yield
     except OSError:

@@ -36,7 +36,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
 
 
 def _postpone(database: Database, lookups: Lookups, message: Message) -> bool:
-    """Make a message wait for the morning when its question opens. Returns whether it must."""
+    """Postpone a message until the morning when its question opens. Returns whether it did."""
     with suppress(NotFound):
         if message.source and message.about_id:
             question = lookups.question(message.source, message.about_id)
@@ -71,18 +71,18 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
             return
         if message.audience is None:
             _supersede(session, message)
-        unwilling = unsubscribed(session, KINDS[message.kind].choice, page.reachable)
-        add_deliveries(session, message, unwilling, "unsubscribed")
+        opted_out = unsubscribed(session, KINDS[message.kind].choice, page.reachable)
+        add_deliveries(session, message, opted_out, "unsubscribed")
         add_deliveries(session, message, page.no_address, "no_address")
         add_deliveries(session, message, page.bounced_before, "bounced_before")
-        add_deliveries(session, message, {*page.reachable} - unwilling)
+        add_deliveries(session, message, {*page.reachable} - opted_out)
         message.is_prepared = page.next is None
         if message.audience is not None and page.next is not None:
             message.audience = message.audience | {"after": str(page.next)}
 
 
 def _supersede(session: Session, message: Message) -> None:
-    """End the same news about the same occasion that still waits. Both would read the same."""
+    """Suppress waiting messages of the same kind and occasion, which would be duplicates."""
     is_same = (Message.about_id == message.about_id) & (Message.kind == message.kind)
     if ids := session.scalars(select(Message.id).where(is_same, Message.id != message.id)).all():
         settle_waiting(session, Delivery.message_id.in_(ids), "suppressed", "outdated")

@@ -8,7 +8,7 @@ from infra.validation.fields import Text
 class StatusResponse:
     """`mailbox` is the Maildir that gets all messages, or null if they go to a mail server.
 
-    `problem` says why that takes no mail now. `waiting` counts the deliveries that await a first
+    `problem` says why sending fails at present. `waiting` counts the deliveries that await a first
     attempt, and `wait_seconds` is the age of the oldest message among them. `bounce_problem` says
     why the bounce mailbox cannot be opened.
     """

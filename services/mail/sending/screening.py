@@ -37,7 +37,7 @@ class Screening:
 
 
 def outcome_for_all(message: Message, restored_at: datetime | None) -> Outcome | None:
-    """Return what ends every waiting delivery of a message, if anything does."""
+    """Return the outcome for all waiting deliveries of a stopped, restored or expired message."""
     if message.stopped_at is not None:
         return Outcome("suppressed", "stopped")
     if restored_at is not None and message.due_at < restored_at:
@@ -50,7 +50,7 @@ def outcome_for_all(message: Message, restored_at: datetime | None) -> Outcome |
 def screen(
     reader: ContentReader, message: Message, person_ids: Sequence[UUID], unsubscribed: set[UUID]
 ) -> Screening:
-    """Ask for the current addresses and facts. Raises Unavailable if a service is down."""
+    """Fetch the current addresses and contents. Raises Unavailable if a service is down."""
     if message.kind == "address_code" and message.about_id is not None:
         return _screen_address_code(reader, message.about_id, person_ids)
     if message.kind in TO_APPLICANTS:
@@ -65,12 +65,12 @@ def _screen_people(
     for person_id in unsubscribed:
         screening.suppress(person_id, "unsubscribed")
     recipients = []
-    willing = [each for each in person_ids if each not in unsubscribed]
-    if willing and reader.is_needless(message):
-        for person_id in willing:
+    subscribed = [each for each in person_ids if each not in unsubscribed]
+    if subscribed and reader.is_obsolete(message):
+        for person_id in subscribed:
             screening.suppress(person_id, "outdated")
-    elif willing:
-        response = _find_recipients(reader.lookups, message, willing)
+    elif subscribed:
+        response = _find_recipients(reader.lookups, message, subscribed)
         for each in response.unreachable:
             screening.suppress(each.person_id, each.obstacle)
         for recipient in response.recipients:

@@ -26,7 +26,7 @@ from services.mail.messages.models import Message, restored_at
 from services.mail.sending.composing import Composer
 from services.mail.sending.screening import add_secret, outcome_for_all, screen
 from services.mail.sending.smtp import (
-    ConnectionSpent,
+    ConnectionExhausted,
     Outcome,
     ServerDown,
     Transport,
@@ -38,7 +38,7 @@ from services.mail.texts.templates import template_for
 MAX_PAUSE_SECONDS = 30.0
 
 
-class Pace:
+class RateLimiter:
     """Shared by the senders of a process. `rate` is in messages a second; 0 holds all mail."""
 
     def __init__(self, rate: int) -> None:
@@ -57,7 +57,7 @@ class Pace:
         return math.isinf(self._interval_seconds) or time.monotonic() < self._paused_until
 
     def pause(self) -> None:
-        """Leave the server alone for a while, twice as long as the last time."""
+        """Pause sending after a failure, with exponential backoff."""
         self._pause_seconds = min(self._pause_seconds * 2 or 0.5, MAX_PAUSE_SECONDS)
         self._paused_until = time.monotonic() + self._pause_seconds
 
@@ -70,9 +70,9 @@ log = structlog.get_logger(__name__)
 BATCH_SIZE = 25
 
 BATCH_SECONDS = 3
-"""How long a batch begins new messages, and how long each is sent on the same facts.
+"""The time limit for starting a batch's messages, and again for the deliveries of each message.
 
-The rest is then screened anew. Twice this fits in a graceful stop, which so interrupts no sending.
+Unsent deliveries are released and screened again. Twice this must fit in a graceful shutdown.
 """
 
 
@@ -81,7 +81,7 @@ class Sender:
     settings: Config
     database: Database
     reader: ContentReader
-    pace: Pace
+    limiter: RateLimiter
 
     def send_batch(self, priorities: Collection[int]) -> bool:
         """Send the next due deliveries. Returns False if the mail server or a service is down."""
@@ -92,14 +92,14 @@ class Sender:
                 with self.database.transaction() as session:
                     claimed = deliveries.claim(session, priorities, limit)
                 has_progressed = self._send_claimed(transport, claimed)
-        except ConnectionSpent:
+        except ConnectionExhausted:
             has_progressed = True
         except ServerDown as error:
             outages.mail_server().failed(error, "sender")
-            self.pace.pause()
+            self.limiter.pause()
             return False
         outages.mail_server().succeeded("sender")
-        self.pace.resume()
+        self.limiter.resume()
         return has_progressed
 
     def _send_claimed(self, transport: Transport, claimed: dict[UUID, list[Delivery]]) -> bool:
@@ -107,7 +107,7 @@ class Sender:
         try:
             while claimed and time.monotonic() < deadline:
                 message_id = next(iter(claimed))
-                # The lease holds these back, so that other messages get their turn.
+                # On failure these stay leased, so that other messages are sent first.
                 with suppress(Unavailable):
                     self._send_message(transport, message_id, claimed.pop(message_id))
                     has_progressed = True
@@ -120,13 +120,13 @@ class Sender:
         with self.database.read_only() as session:
             message = session.get_one(Message, message_id)
             outcome = outcome_for_all(message, restored_at(session))
-            unwilling = unsubscribed(session, KINDS[message.kind].choice, ids)
+            opted_out = unsubscribed(session, KINDS[message.kind].choice, ids)
             composers = {each: self._composer(session, message.kind, each) for each in LANGUAGES}
         if outcome is not None:
             self._drop([each.id for each in batch], outcome)
             return
         self._drop([e.id for e in batch if not e.person_id], Outcome("suppressed", "not_member"))
-        screening = screen(self.reader, message, [*ids], unwilling)
+        screening = screen(self.reader, message, [*ids], opted_out)
         for each in batch:
             if each.expires_at and each.person_id in screening.letters:
                 cipher = Cipher(self.settings.secrets.data_keys)
@@ -169,7 +169,7 @@ class Sender:
         except Exception as error:
             self._drop([delivery_id], _composing_failure(error, composer.kind))
             return
-        self.pace.wait()
+        self.limiter.wait()
         outcome = transport.send(envelope, begin)
         if outcome and outcome.state == "sent":
             self._record_sent(delivery_id, outcome.reason, content)
@@ -189,7 +189,7 @@ class Sender:
     def _record_failure(
         self, delivery_id: UUID, states: Collection[str], outcome: Outcome, address_id: UUID | None
     ) -> None:
-        """Store an outcome, unless a bounce or an erasure has moved the delivery on."""
+        """Store an outcome, unless a bounce or an erasure has changed the delivery's state."""
         with self.database.transaction() as session:
             delivery = session.get_one(Delivery, delivery_id, with_for_update=True)
             if delivery.state not in states:

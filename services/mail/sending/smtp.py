@@ -1,4 +1,4 @@
-"""The two ways out: an SMTP server, and a Maildir.
+"""The two transports: an SMTP server, and a Maildir.
 
 Errors never quote the server's replies, which can contain addresses.
 """
@@ -24,11 +24,11 @@ LOGIN_REQUIRED = 530
 
 
 class ServerDown(OSError):
-    """The mail server takes no mail now. The message was not sent."""
+    """The mail server is unavailable. The message was not sent."""
 
 
-class ConnectionSpent(ServerDown):
-    """The server has taken messages, but takes no more on this connection."""
+class ConnectionExhausted(ServerDown):
+    """The server has accepted messages, but accepts no more on this connection."""
 
 
 class Envelope(NamedTuple):
@@ -93,7 +93,7 @@ class Maildir:
 
 
 class _Client(smtplib.SMTP):
-    """Hangs up on a reply that is no SMTP, or that never ends."""
+    """Disconnects if a reply is not valid SMTP, or times out."""
 
     last_code = 0
 
@@ -136,7 +136,7 @@ class Smtp:
         is_ascii = envelope.recipient.isascii()
         if not is_ascii and not self._client.has_extn("smtputf8"):
             return Outcome("failed", "unsupported_address")
-        with _as_server_down(ConnectionSpent if self._has_sent else ServerDown):
+        with _as_server_down(ConnectionExhausted if self._has_sent else ServerDown):
             code, reply = self._client.mail(envelope.sender, [] if is_ascii else ["SMTPUTF8"])
             if code != 250:
                 raise smtplib.SMTPSenderRefused(code, reply, "")
@@ -231,7 +231,7 @@ DEAD_ADDRESS = {"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"}
 
 
 def status_of(reply: str) -> str | None:
-    """Return the first status code in a server's reply, such as `5.1.1`."""
+    """Return the first enhanced status code (RFC 3463) in a reply, such as `5.1.1`."""
     match = STATUS.search(reply)
     return match[0] if match else None
 

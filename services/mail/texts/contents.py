@@ -21,12 +21,12 @@ from services.mail.messages.models import Message
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES, Phrases
 from services.mail.this_week.queries import read_week
-from services.mail.this_week.rules import Thing, own_first
+from services.mail.this_week.rules import Thing, sort_for_posts
 
 
 @dataclass(frozen=True)
 class Content:
-    """What one recipient is told: the template's values, and a calendar entry.
+    """The template's values and the calendar entry for one recipient.
 
     `offered_id` is the course session that the message offers.
     """
@@ -53,13 +53,13 @@ class ContentReader:
     party: str
     phrases: Phrases = PHRASES[DEFAULT_LANGUAGE]
 
-    def is_needless(self, message: Message) -> bool:
-        """Whether nobody will get the message. Raises Unavailable while its facts are missing.
+    def is_obsolete(self, message: Message) -> bool:
+        """Whether the message is outdated for everyone. Raises Unavailable if a service is down.
 
-        Ask this before any address is read, or each retry adds rows to the members' access logs.
+        Call this before any address is read, or each retry adds rows to the members' access logs.
         """
         if message.kind == "week" and message.unit:
-            return not self._things(message, message.unit)
+            return not self._read_things(message, message.unit)
         if KINDS[message.kind].is_security or message.source is None or message.about_id is None:
             return False
         try:
@@ -75,54 +75,56 @@ class ContentReader:
         contents: Contents = {}
         for language, phrases in PHRASES.items():
             if readers := [each for each in recipients if each.language == language]:
-                contents |= replace(self, phrases=phrases).read_as_phrased(message, readers)
+                contents |= replace(self, phrases=phrases).read_in_language(message, readers)
         return contents
 
-    def read_as_phrased(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
+    def read_in_language(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
         """As `read`, but in the language of `phrases` for everybody."""
         ids = [recipient.person_id for recipient in recipients]
         if message.kind == "welcome":
-            welcome = cache(self._welcome)
+            welcome = cache(self._welcome_content)
             return {each.person_id: welcome(each.unit) for each in recipients}
         if message.kind == "week" and message.unit:
-            return self._week(message, message.unit, ids)
+            return self._monday_contents(message, message.unit, ids)
         if KINDS[message.kind].is_security:
-            return {each.person_id: self._security(message, each) for each in recipients}
+            return {each.person_id: self._security_content(message, each) for each in recipients}
         if message.source is None or message.about_id is None:
-            return dict.fromkeys(ids, Content(self.own_words(message)))
+            return dict.fromkeys(ids, Content(self.sender_values(message)))
         try:
             if message.kind in QUESTIONS:
-                return self._question(message, message.source, message.about_id, ids)
-            return self._occasion(message, message.source, message.about_id, ids)
+                return self._question_contents(message, message.source, message.about_id, ids)
+            return self._occasion_contents(message, message.source, message.about_id, ids)
         except NotFound:
             return {}
 
-    def own_words(self, message: Message) -> dict[str, str]:
+    def sender_values(self, message: Message) -> dict[str, str]:
         """Return the values that an officer supplied."""
-        unit = self._name(message.unit or "")
+        unit = self._unit_name(message.unit or "")
         return {"unit": unit, "subject": message.subject or "", "text": message.text or ""}
 
-    def _security(self, message: Message, recipient: Recipient) -> Content:
+    def _security_content(self, message: Message, recipient: Recipient) -> Content:
         if message.kind == "sign_in_code":
-            # A couple can share the address, so the message tells nothing about either.
+            # A couple can share the address, so the message reveals nothing about either.
             return Content({"site": self.site, "party": self.party})
         unit, subject = message.unit or recipient.unit, message.subject or ""
-        values = {"site": self.site, "unit": self._name(unit), "unit_code": quote(unit)}
+        values = {"site": self.site, "unit": self._unit_name(unit), "unit_code": quote(unit)}
         values["post"] = self.phrases.posts.get(subject, "")
         if message.kind == "large_read":
             values["day"] = self.phrases.format_day(date.fromisoformat(subject))
         return Content(values | {"when": self.phrases.format_instant(message.created_at)})
 
-    def _welcome(self, unit: str) -> Content:
+    def _welcome_content(self, unit: str) -> Content:
         meeting = self.lookups.welcome_occasion("campaign", unit)
         introduction = self.lookups.welcome_occasion("training", unit)
-        values = (self._announce(meeting) if meeting else {}) | {"unit": self._name(unit)}
+        values = (self._invitation_values(meeting) if meeting else {}) | {
+            "unit": self._unit_name(unit)
+        }
         if introduction is None or introduction.link is None:
             return Content(values)
         values["introduction_link"] = self._with_site(introduction).link or ""
         return Content(values, offered_id=introduction.id)
 
-    def _things(self, message: Message, unit: str) -> list[Thing]:
+    def _read_things(self, message: Message, unit: str) -> list[Thing]:
         if message.due_at + WEEK_MAX_WAIT < clock.now():
             return []
         week = read_week(self.lookups, self.tree, unit, reader_unit=unit)
@@ -130,24 +132,26 @@ class ContentReader:
             raise Unavailable(f"{week.missing[0]} does not answer. Try again in a few seconds.")
         return week.things
 
-    def _week(self, message: Message, unit: str, ids: list[UUID]) -> Contents:
-        """Write to those who still hold a post, unless there is nothing to do."""
-        to_do, officers = self._things(message, unit), self.lookups.officers(unit)
+    def _monday_contents(self, message: Message, unit: str, ids: list[UUID]) -> Contents:
+        """Return the content for each current officer, unless there is nothing to do."""
+        to_do, officers = self._read_things(message, unit), self.lookups.officers(unit)
         link = f"{self.site}/?unit={quote(unit)}"
         contents: Contents = {}
         for member_id in ids:
             posts = {each.post for each in officers if each.member_id == member_id}
             if posts and to_do:
-                things = format_things(own_first(to_do, posts), self.phrases, self.site, unit)
-                values = {"unit": self._name(unit), "things": things, "overview_link": link}
+                things = format_things(sort_for_posts(to_do, posts), self.phrases, self.site, unit)
+                values = {"unit": self._unit_name(unit), "things": things, "overview_link": link}
                 contents[member_id] = Content(values)
         return contents
 
-    def _question(self, message: Message, source: str, about_id: UUID, ids: list[UUID]) -> Contents:
+    def _question_contents(
+        self, message: Message, source: str, about_id: UUID, ids: list[UUID]
+    ) -> Contents:
         question = self.lookups.question(source, about_id)
         if question.is_over:
             return {}
-        values = self.own_words(message)
+        values = self.sender_values(message)
         values |= {
             "title": question.title,
             "closes": self.phrases.format_instant(question.closes_at),
@@ -157,23 +161,29 @@ class ContentReader:
             for member_id, path in self.lookups.answer_paths(source, about_id, ids).items()
         }
 
-    def _occasion(self, message: Message, source: str, about_id: UUID, ids: list[UUID]) -> Contents:
+    def _occasion_contents(
+        self, message: Message, source: str, about_id: UUID, ids: list[UUID]
+    ) -> Contents:
         occasion, kind = self.lookups.occasion(source, about_id), message.kind
         if is_outdated(kind, occasion):
             return {}
         if kind == "meeting":
-            return dict.fromkeys(ids, Content(self._announce(occasion) | self.own_words(message)))
-        values = self._describe(source, occasion)
+            return dict.fromkeys(
+                ids, Content(self._invitation_values(occasion) | self.sender_values(message))
+            )
+        values = self._occasion_values(source, occasion)
         if kind == "course":
             # A course that is always open needs no seat, so its invitation keeps the link.
             if occasion.starts_on or occasion.link is None:
-                values = self._announce(occasion, source)
-            return dict.fromkeys(ids, Content(values | self.own_words(message), None, occasion.id))
+                values = self._invitation_values(occasion, source)
+            return dict.fromkeys(
+                ids, Content(values | self.sender_values(message), None, occasion.id)
+            )
         participants = self.lookups.participants(source, about_id)
         contents: Contents = {}
         if kind in FOR_WAITING:
-            # The link to an online meeting is for those who have a seat.
-            without_link = self._describe(source, replace(occasion, link=None))
+            # The link to an online meeting is only for participants with a seat.
+            without_link = self._occasion_values(source, replace(occasion, link=None))
             without_link["details"] += f"\n\n{self.phrases.is_waiting}"
             contents |= dict.fromkeys(participants.waiting, Content(without_link))
         if kind in FOR_SEATED:
@@ -182,16 +192,18 @@ class ContentReader:
             contents |= dict.fromkeys(participants.seated, seated)
         return {each: contents[each] for each in ids if each in contents}
 
-    def _announce(self, occasion: OccasionDetails, source: str = "campaign") -> dict[str, str]:
-        """Describe an occasion to people who have not signed up, so without its link."""
-        values = self._describe(source, replace(occasion, link=None))
+    def _invitation_values(
+        self, occasion: OccasionDetails, source: str = "campaign"
+    ) -> dict[str, str]:
+        """Describe a meeting or course for an invitation. Omit the online meeting link."""
+        values = self._occasion_values(source, replace(occasion, link=None))
         return values | {"signup_link": f"{self.site}/me/calendar"}
 
-    def _describe(self, source: str, occasion: OccasionDetails) -> dict[str, str]:
+    def _occasion_values(self, source: str, occasion: OccasionDetails) -> dict[str, str]:
         has_page = source == "campaign" and occasion.open
         page = f"{self.site}/mot-oss/{occasion.unit}" if has_page else None
         return {
-            "unit": self._name(occasion.unit),
+            "unit": self._unit_name(occasion.unit),
             "title": occasion.title,
             "when": self.phrases.format_when(occasion),
             "details": self.phrases.format_details(self._with_site(occasion), page),
@@ -202,7 +214,7 @@ class ContentReader:
         link = occasion.link or ""
         return replace(occasion, link=self.site + link) if link.startswith("/") else occasion
 
-    def _name(self, unit: str) -> str:
+    def _unit_name(self, unit: str) -> str:
         return self.phrases.format_unit(self.party, self.tree.get(unit))
 
 

@@ -1,4 +1,4 @@
-"""The week's things as the paragraphs of Monday's mail."""
+"""Formats a branch's three things to do as the paragraphs of Monday's mail."""
 
 import tomllib
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""What messages say outside their templates: units, days, times and the details of an occasion."""
+"""Formats units, days, times and the details of meetings and courses in each language."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -62,7 +62,7 @@ class Phrases:
         return f"{start} {self.until} {self.format_instant(end)}"
 
     def format_details(self, occasion: OccasionDetails, page: str | None) -> str:
-        """Say when and how to take part, then the agenda and the address of a public page."""
+        """Format the time, place or link, agenda and URL of the public page."""
         lines = [f"{self.when}: {self.format_when(occasion)}"]
         if occasion.mode != "remote" and occasion.place:
             lines.append(f"{self.where}: {occasion.place}")

@@ -136,7 +136,7 @@ class Wording(NamedTuple):
 
 
 class Fault(NamedTuple):
-    """What is wrong with a template. A page translates it by `code`, `line` and `name`."""
+    """An error in a template. A page translates it by `code`, `line` and `name`."""
 
     code: str
     message: str
@@ -154,7 +154,7 @@ BUILT_IN = {language: _read_built_in(language) for language in LANGUAGES}
 
 @lru_cache(maxsize=128)
 def find_fault(source: str, variables: Collection[str]) -> Fault | None:
-    """Return what is wrong with a template and how to repair it, or None."""
+    """Return the template's first error and its remedy, or None."""
     try:
         parts = list(ENVIRONMENT.parse(source).find_all(nodes.Node))
         for node in parts:
@@ -182,7 +182,7 @@ def _in_line(code: str, line: int, problem: str) -> Fault:
 
 
 def render(template: Wording, values: Mapping[str, str]) -> Wording:
-    """Render a sound template. The subject becomes one line, and missing values are empty."""
+    """Render a valid template. The subject becomes one line, and missing values are empty."""
     subject, text = (_compile(source).render(values) for source in template)
     text = re.sub(r"\n{3,}", "\n\n", "\n".join(text.splitlines()))
     return Wording(" ".join(subject.split()), text.strip())

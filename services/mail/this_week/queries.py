@@ -26,7 +26,7 @@ from services.mail.this_week.rules import (
     things_to_do,
 )
 
-ANSWERS: Mapping[Source, type] = {
+RESPONSE_TYPES: Mapping[Source, type] = {
     "membership": PeopleOfUnits,
     "campaign": Calendars,
     "training": NearestSeats,
@@ -34,44 +34,50 @@ ANSWERS: Mapping[Source, type] = {
 }
 ABOVE_BRANCHES = ("party", "district")
 
-Answers = dict[Source, Any]
-"""Each asked service's answer, or None if it gave none."""
+Responses = dict[Source, Any]
+"""Each service's response, or None if it was unavailable."""
 
 
 def read_week(lookups: Lookups, tree: Tree, unit: str, *, reader_unit: str) -> WeekResponse:
     is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
-    sources = [each for each in ANSWERS if is_local or each != "training"]
-    answers = _ask(lookups, WeekRequest(unit=unit, reader_unit=reader_unit), sources)
-    return WeekResponse(things=things_to_do(_facts(tree, unit, answers)), missing=_missing(answers))
+    sources = [each for each in RESPONSE_TYPES if is_local or each != "training"]
+    responses = _fetch_all(lookups, WeekRequest(unit=unit, reader_unit=reader_unit), sources)
+    return WeekResponse(
+        things=things_to_do(_facts(tree, unit, responses)), missing=_missing(responses)
+    )
 
 
 def read_undone(lookups: Lookups, tree: Tree, unit: str, *, reader_unit: str) -> UndoneResponse:
-    """Seats and goals decide nothing about what is undone, so nobody is asked about them."""
+    """Training and metrics are not called, since seats and goals never make a thing undone."""
     request = WeekRequest(unit=unit, reader_unit=reader_unit, children=True)
-    answers = _ask(lookups, request, ["membership", "campaign"])
+    responses = _fetch_all(lookups, request, ["membership", "campaign"])
     items = []
     for child in request.units(tree):
-        things = things_to_do(_facts(tree, child, answers))
+        things = things_to_do(_facts(tree, child, responses))
         items.append(UndoneOfUnit(unit=child, things=[each for each in things if each.is_undone]))
-    return UndoneResponse(items=items, missing=_missing(answers))
+    return UndoneResponse(items=items, missing=_missing(responses))
 
 
-def _ask(lookups: Lookups, request: WeekRequest, sources: list[Source]) -> Answers:
-    def ask(source: Source) -> object:
+def _fetch_all(lookups: Lookups, request: WeekRequest, sources: list[Source]) -> Responses:
+    def fetch(source: Source) -> object:
         try:
-            return lookups.week(source, request, ANSWERS[source])
+            return lookups.week(source, request, RESPONSE_TYPES[source])
         except Unavailable:
             return None
 
-    return dict(zip(sources, eventlet.GreenPool().imap(ask, sources), strict=True))
+    return dict(zip(sources, eventlet.GreenPool().imap(fetch, sources), strict=True))
 
 
-def _missing(answers: Answers) -> list[Source]:
-    return [source for source, answer in answers.items() if answer is None]
+def _missing(responses: Responses) -> list[Source]:
+    return [source for source, response in responses.items() if response is None]
 
 
-def _facts(tree: Tree, unit: str, answers: Answers) -> Facts:
-    people, calendars, goals = answers["membership"], answers["campaign"], answers.get("metrics")
+def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
+    people, calendars, goals = (
+        responses["membership"],
+        responses["campaign"],
+        responses.get("metrics"),
+    )
     calendar, branches = None, []
     if calendars and tree.check_known(unit).kind in ABOVE_BRANCHES:
         nodes = map(tree.check_known, tree.subtree(unit))
@@ -82,7 +88,7 @@ def _facts(tree: Tree, unit: str, answers: Answers) -> Facts:
     return Facts(
         today=clock.today(),
         people=people and next((each for each in people.items if each.unit == unit), None),
-        nearest=answers.get("training"),
+        nearest=responses.get("training"),
         calendar=calendar,
         branches=branches,
         goals=goals.items if goals else (),

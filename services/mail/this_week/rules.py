@@ -26,7 +26,7 @@ Source = Literal["membership", "campaign", "training", "metrics"]
 
 @dataclass(frozen=True, kw_only=True)
 class Thing:
-    """Something to do, with the facts that are its reason.
+    """A suggested action, with the figures behind it.
 
     `count` is a number of people. For `support_branches` it counts branches, and for `catch_up` it
     is what is needed each week. `day` is since when the first person has waited, the first deadline
@@ -70,7 +70,7 @@ class UndoneResponse:
 
 WEEK = timedelta(days=7)
 COURSE_NOTICE = timedelta(days=60)
-"""How long before a deadline a course is brought up, although no seats are free nearby."""
+"""How long before a deadline a course is suggested, even if no seats are free nearby."""
 
 PLANNING_HORIZON = timedelta(days=30)
 BEHIND_SHARE = 0.9
@@ -95,7 +95,7 @@ POSTS_OF_GOALS: Mapping[str, Collection[str]] = {
 
 @dataclass(frozen=True, kw_only=True)
 class Facts:
-    """What is known about a unit and the units below. What is unknown is None or empty.
+    """The rules' input for a unit and its descendants. Unknown values are None or empty.
 
     A district and the party have `branches`, the calendars of their branches. Other units have
     their own `calendar`, and the `nearest` seats.
@@ -156,19 +156,23 @@ def plan_meeting(facts: Facts) -> Thing | None:
     """Nothing is planned for the next 30 days."""
     if not facts.calendar or not _is_empty(facts.calendar, facts.today):
         return None
-    is_undone = _has_been_quiet(facts.calendar, facts.today) and _has_members(facts.calendar, facts)
+    is_undone = _has_no_recent_activity(facts.calendar, facts.today) and _has_members(
+        facts.calendar, facts
+    )
     return Thing(kind="plan_meeting", day=facts.calendar.last_on, is_undone=is_undone)
 
 
 def support_branches(facts: Facts) -> Thing | None:
     """Branches below have members, but nothing planned and nothing held in the last week."""
     empty = [each for each in facts.branches if _is_empty(each, facts.today)]
-    count = sum(_has_been_quiet(each, facts.today) and _has_members(each, facts) for each in empty)
+    count = sum(
+        _has_no_recent_activity(each, facts.today) and _has_members(each, facts) for each in empty
+    )
     return Thing(kind="support_branches", count=count, is_undone=True) if count else None
 
 
 def catch_up(facts: Facts) -> Thing | None:
-    """The main goal that is furthest behind, with what each remaining week must bring."""
+    """The main goal that is furthest behind, with the number needed in each remaining week."""
     behind = [goal for goal in facts.goals if goal.value < goal.expected * BEHIND_SHARE]
     if not behind:
         return None
@@ -193,7 +197,7 @@ def things_to_do(facts: Facts) -> list[Thing]:
     return [thing for rule in RULES if (thing := rule(facts))]
 
 
-def own_first(things: Sequence[Thing], posts: Collection[str]) -> list[Thing]:
+def sort_for_posts(things: Sequence[Thing], posts: Collection[str]) -> list[Thing]:
     """Mark the things that a holder of these posts can do, and put them first."""
     marked = []
     for thing in things:
@@ -210,5 +214,5 @@ def _is_empty(calendar: Calendar, today: date) -> bool:
     return calendar.next_on is None or calendar.next_on > today + PLANNING_HORIZON
 
 
-def _has_been_quiet(calendar: Calendar, today: date) -> bool:
+def _has_no_recent_activity(calendar: Calendar, today: date) -> bool:
     return calendar.last_on is None or calendar.last_on + WEEK < today

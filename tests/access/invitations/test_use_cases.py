@@ -16,8 +16,8 @@ from infra.organisation.tree import Node, Tree
 from services.access.invitations.models import Invitation
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite, invite_appointed, is_open
-from services.access.members.changes import RecipientData, follow_recipients
-from services.access.posts.holders import Post, follow_posts
+from services.access.members.changes import RecipientData, sync_recipients
+from services.access.posts.holders import Post, sync_posts
 from services.access.sign_in.passkeys import Passkey, remove_unused_passkeys
 
 TREE = Tree([Node("1280", "Malmö", "branch", None, None, True, date(1900, 1, 1))])
@@ -35,7 +35,7 @@ def appoint(session: Session, ago: timedelta = timedelta(), **changes: Any) -> N
         time=clock.rfc3339(clock.now() - ago),
         data=AppointmentData(assignment_id=uuid4(), **post | changes),
     )
-    follow_posts(session, [event])
+    sync_posts(session, [event])
     invite_appointed(session, TREE, [event])
 
 
@@ -43,7 +43,7 @@ def open_invitations(session: Session) -> int:
     return len(session.scalars(select(Invitation).where(is_open())).all())
 
 
-def test_history_corrections_and_tasks_invite_nobody(session: Session) -> None:
+def test_old_posts_corrections_and_tasks_cause_no_invitation(session: Session) -> None:
     appoint(session, ago=timedelta(hours=1))
     appoint(session, started_on=clock.today() - timedelta(days=31))
     appoint(session, revision=1)
@@ -61,10 +61,10 @@ def test_recipient_is_invited_until_released(session: Session, travel: Travel) -
 
     member_id = uuid4()
     named = change(is_recipient=True)
-    follow_recipients(session, TREE, [named])
+    sync_recipients(session, TREE, [named])
     assert open_invitations(session) == 1
 
-    follow_recipients(session, TREE, [change(is_recipient=False), named])
+    sync_recipients(session, TREE, [change(is_recipient=False), named])
     assert open_invitations(session) == 0
 
 

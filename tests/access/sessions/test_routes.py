@@ -20,7 +20,7 @@ def test_token_has_the_posts_of_one_unit(embedded: System) -> None:
         assert claims["exp"] - claims["iat"] <= 45
 
 
-def test_only_use_of_the_page_postpones_idle_limit(embedded: System) -> None:
+def test_only_user_activity_extends_idle_timeout(embedded: System) -> None:
     chair = signed_in(embedded)
     ok(chair.use_passkey(is_own_device=False))
     first, second, third = (
@@ -45,7 +45,7 @@ def test_person_sees_and_ends_only_own_sessions(embedded: System, device: Device
     assert device.post("/access/me/token").status_code == 401
 
 
-def test_copied_cookie_is_void_after_signing_out(embedded: System, device: Device) -> None:
+def test_copied_cookie_is_refused_after_sign_out(embedded: System, device: Device) -> None:
     chair = signed_in(embedded)
     device.http.cookies.update(chair.http.cookies)
     assert device.post("/access/me/token", **{"Sec-Fetch-Site": "same-site"}).status_code == 403

@@ -70,14 +70,14 @@ def test_session_by_code_lasts_ninety_days(sign_in: SignIn, travel: Travel) -> N
     assert not use()
 
 
-def test_restored_session_is_void(session: Session, sign_in: SignIn, travel: Travel) -> None:
+def test_restored_session_is_refused(session: Session, sign_in: SignIn, travel: Travel) -> None:
     before = sign_in(PASSKEY)
     session.execute(update(FeedHead).values(restored_at=clock.now()))
     travel(seconds=1)
     assert (before(), sign_in(PASSKEY)()) == (False, True)
 
 
-def test_demo_session_is_void_outside_the_demo(sign_in: SignIn) -> None:
+def test_demo_session_is_refused_outside_the_demo(sign_in: SignIn) -> None:
     assert not sign_in(replace(PASSKEY, method="demo"))()
 
 

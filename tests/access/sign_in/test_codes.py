@@ -98,7 +98,7 @@ def test_one_client_cannot_try_many_addresses(device: Device) -> None:
     assert 0 < int(responses[-1].headers["Retry-After"]) <= 600
 
 
-def test_couple_chooses_who_signs_in(embedded: System) -> None:
+def test_shared_address_requires_choice_of_member(embedded: System) -> None:
     anna, stranger = Member(embedded, name="Anna Ek"), Member(embedded)
     bo = Member(embedded, name="Bo Ek", email=anna.email)
     code = new_code(anna)
@@ -110,7 +110,7 @@ def test_couple_chooses_who_signs_in(embedded: System) -> None:
     assert anna.session()["member_id"] == bo.member_id
 
 
-def test_new_address_ends_codes_and_sessions_of_old(embedded: System, device: Device) -> None:
+def test_address_change_ends_codes_and_sessions(embedded: System, device: Device) -> None:
     member = signed_in(embedded, "member")
     ok(ask(device, member.email))
     code = code_sent_to(embedded, member.email)
@@ -138,7 +138,7 @@ def test_code_expires_after_fifteen_minutes(session: Session, travel: Callable[.
     assert try_code(session, cookie, message.secret) == (None, 0)
 
 
-def test_lucky_guess_at_unknown_address_fails(session: Session) -> None:
+def test_correct_code_for_unknown_address_is_refused(session: Session) -> None:
     cookie, message = create_code(session, "", [])
     assert try_code(session, cookie, message.secret) == (None, 4)
 

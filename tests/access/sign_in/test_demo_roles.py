@@ -10,16 +10,21 @@ from infra.clock import now, today
 from infra.config import DEMO_FILE
 from infra.organisation.tree import ROOT, Node, Tree
 from services.access.posts.holders import Post
-from services.access.sign_in.demo_roles import TRIALS, TRIED_BRANCH, list_trials, read_progress
+from services.access.sign_in.demo_roles import (
+    DEMO_BRANCH,
+    DEMO_ROLES,
+    list_demo_roles,
+    read_progress,
+)
 from tests.access.client import Device, Member, ok
 from tests.conftest import System
 
-TREE = Tree([Node(code, code, "branch", None, None, True, date.min) for _, code in TRIALS])
+TREE = Tree([Node(code, code, "branch", None, None, True, date.min) for _, code in DEMO_ROLES])
 
 
 def ready(session: Session, tree: Tree, progress: float) -> list[tuple[str, str]]:
     return [
-        (each.role, each.unit) for each in list_trials(session, tree, progress) if each.is_ready
+        (each.role, each.unit) for each in list_demo_roles(session, tree, progress) if each.is_ready
     ]
 
 
@@ -30,8 +35,8 @@ def test_progress_is_complete_unless_stated(tmp_path: Path, state: str, progress
 
 
 def test_roles_are_listed_before_units_exist(session: Session) -> None:
-    trials = list_trials(session, Tree([]), 0)
-    assert [(each.unit_name, each.is_ready) for each in trials] == [(None, False)] * len(TRIALS)
+    roles = list_demo_roles(session, Tree([]), 0)
+    assert [(each.unit_name, each.is_ready) for each in roles] == [(None, False)] * len(DEMO_ROLES)
 
 
 def test_only_held_posts_are_ready_before_completion(session: Session) -> None:
@@ -39,16 +44,16 @@ def test_only_held_posts_are_ready_before_completion(session: Session) -> None:
     ids = {"assignment_id": uuid4(), "member_id": uuid4()}
     session.add(Post(**ids, role="chair", unit=ROOT, started_on=today(), changed_at=now()))
     assert ready(session, TREE, 0.5) == [("chair", ROOT)]
-    assert ready(session, TREE, 1) == list(TRIALS)
+    assert ready(session, TREE, 1) == list(DEMO_ROLES)
 
 
 def begin(device: Device, role: str, **headers: str) -> requests.Response:
     device.http.headers.pop("X-Forwarded-For", None)
-    return device.post("/access/trials/begin", {"role": role, "unit": TRIED_BRANCH}, **headers)
+    return device.post("/access/demo-roles/sign-in", {"role": role, "unit": DEMO_BRANCH}, **headers)
 
 
 def test_roles_cannot_be_tried_outside_the_demo(embedded: System, device: Device) -> None:
-    assert ok(embedded.call("GET", "access", "/trials"))["roles"] == []
+    assert ok(embedded.call("GET", "access", "/demo-roles"))["roles"] == []
     assert begin(device, "volunteer").status_code == 404
 
 
@@ -59,7 +64,7 @@ def test_roles_cannot_be_tried_through_a_proxy(device: Device) -> None:
 
 @pytest.mark.usefixtures("set_progress")
 def test_new_role_ends_earlier_sessions(embedded: System, device: Device) -> None:
-    Member(embedded, TRIED_BRANCH)
+    Member(embedded, DEMO_BRANCH)
     ok(begin(device, "member"))
     ok(device.post("/access/me/token"))
     ok(device.open(ok(begin(device, "volunteer"))["key"]))

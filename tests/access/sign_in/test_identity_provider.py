@@ -14,7 +14,7 @@ from joserfc.jwk import RSAKey
 from werkzeug.wrappers import Response
 
 from infra.clock import today
-from services.access.sign_in.party_accounts import MAX_CALLERS
+from services.access.sign_in.party_accounts import MAX_CONCURRENT_CALLS
 from tests.access.client import Device
 from tests.access.sign_in.provider import (
     MEMBER_CLAIM,
@@ -180,10 +180,10 @@ def test_unresponsive_provider_does_not_block_other_requests(site: Site) -> None
         return Response()
 
     site.provider.answers[METADATA] = answer
-    with ThreadPoolExecutor(MAX_CALLERS + 5) as pool:
-        devices = [Device(site) for _ in range(MAX_CALLERS + 5)]
+    with ThreadPoolExecutor(MAX_CONCURRENT_CALLS + 5) as pool:
+        devices = [Device(site) for _ in range(MAX_CONCURRENT_CALLS + 5)]
         waiting = [pool.submit(device.post, "/access/sign-in/begin") for device in devices]
-        eventually(lambda: len(asked) == MAX_CALLERS, "all places are taken")
+        eventually(lambda: len(asked) == MAX_CONCURRENT_CALLS, "all places are taken")
         eventually(lambda: sum(each.done() for each in waiting) == 5, "the others are refused")
         assert site.call("GET", "access", "/links").ok
         assert not all(each.done() for each in waiting)

@@ -23,7 +23,7 @@ def add_passkey(member: Member, authenticator: Authenticator) -> requests.Respon
     return member.call("POST", "access", "/me/passkeys", body)
 
 
-def test_answer_of_passkey_cannot_be_replayed(system: System) -> None:
+def test_passkey_assertion_cannot_be_replayed(system: System) -> None:
     chair = signed_in(system)
     options = ok(chair.post("/access/sign-in/passkey/options"))["options"]
     # Many authenticators count nothing, so only the challenge stops a replay.
@@ -37,7 +37,7 @@ def test_answer_of_passkey_cannot_be_replayed(system: System) -> None:
     [("flags", PRESENT), ("origin", "http://localhost:1"), ("count", 0)],
     ids=["unverified", "other origin", "cloned"],
 )
-def test_doubtful_answer_is_refused(chair: Member, name: str, value: object) -> None:
+def test_invalid_passkey_assertion_is_refused(chair: Member, name: str, value: object) -> None:
     ok(chair.use_passkey())
     setattr(chair.authenticator, name, value)
     assert list(chair.use_passkey().json()["errors"]) == ["credential"]

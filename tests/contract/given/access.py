@@ -188,7 +188,7 @@ EXAMPLES = {
     "access POST /sign-in/passkey/options": Example(empty, replay="differs"),
     "access POST /sign-out": Example(empty, replay="harmless"),
     "access POST /token": Example(partial(_signed_in, "/token"), replay="differs"),
-    "access POST /trials/begin": Example(
+    "access POST /demo-roles/sign-in": Example(
         lambda _: {"role": "volunteer", "unit": "1293"}, replay="differs"
     ),
     "access GET /unit-tree/{code}": Example(path={"code": lambda given: given.district}),

@@ -6,7 +6,7 @@ from services.mail.sending.preparation import prepare_messages
 from tests.mail.office import Office
 
 
-def test_seated_are_reminded_once_while_campaign_is_down(office: Office, smtp) -> None:
+def test_course_reminder_is_sent_once_while_campaign_is_down(office: Office, smtp) -> None:
     def occasions_on(source: str, day: object) -> list:
         if source == "campaign":
             raise Unavailable

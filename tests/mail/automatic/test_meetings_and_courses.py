@@ -74,7 +74,9 @@ def obligation_status(mail: MailSystem, person: Person, kind: str = "member_educ
 
 
 @pytest.mark.parametrize("plan", [plan_meeting, plan_course])
-def test_participants_hear_of_seat_move_and_cancellation(mail: MailSystem, plan: Any) -> None:
+def test_participants_are_notified_of_seat_move_and_cancellation(
+    mail: MailSystem, plan: Any
+) -> None:
     occasion, people = plan(mail), [mail.join(UNIT) for _ in range(3)]
     first, second, third = people
     mail.settle()

@@ -45,7 +45,7 @@ def test_changed_address_is_reported_to_former_address(office: Office, smtp: Smt
     assert not smtp.received(member.email)
 
 
-def test_bounce_of_former_address_marks_nothing(office: Office) -> None:
+def test_bounce_of_former_address_publishes_no_event(office: Office) -> None:
     member, _ = change_address(office, "nobody")
     assert (office.state_of(member), office.published()) == (("bounced", "no_such_address"), [])
 

@@ -14,7 +14,7 @@ from infra.correspondence.recipients import Recipient
 from infra.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.organisation.posts import POSTS
 from infra.security.encryption import Cipher
-from services.mail.automatic.sign_in import store_secret
+from services.mail.automatic.sign_in import queue_secret
 from services.mail.members.changes import erase_people
 from services.mail.messages.deliveries import SETTLED, Delivery, claim, measure_queue
 from services.mail.messages.models import Message
@@ -28,13 +28,15 @@ from tests.support.secret_mail import CODE
 INVITATION = {"kind": "post_invitation", "secret": "/start#i=KEY", "post": "chair", "unit": "1281"}
 
 
-def hand_over(office: Office, person: Recipient | None, key: bytes = b"", **changes: Any) -> None:
+def queue_sign_in_mail(
+    office: Office, person: Recipient | None, key: bytes = b"", **changes: Any
+) -> None:
     owner = person and AddressOwner(member_id=person.person_id, address_id=person.address_id)
     values = {"id": uuid4(), "kind": "sign_in_code", "owner": owner, "secret": "48151623"}
     request = SecretMessage(**values | changes, expires_at=clock.now() + timedelta(minutes=10))
     cipher = Cipher([key.decode()] if key else office.settings.secrets.data_keys)
     with office.database.transaction() as session:
-        store_secret(session, cipher, request)
+        queue_secret(session, cipher, request)
 
 
 def secrets(office: Office) -> list[bytes]:
@@ -46,7 +48,7 @@ def test_code_is_sent_once_and_then_deleted(office: Office, smtp: SmtpServer) ->
     person, message_id = office.person(), uuid4()
     office.others.bounced.add(person.person_id)
     for _ in range(2):
-        hand_over(office, person, id=message_id)
+        queue_sign_in_mail(office, person, id=message_id)
     [stored] = secrets(office)
     assert b"48151623" not in stored
     office.send()
@@ -61,7 +63,7 @@ def test_code_is_sent_once_and_then_deleted(office: Office, smtp: SmtpServer) ->
 
 def test_invitation_names_post_unit_and_link(office: Office, smtp: SmtpServer) -> None:
     person = office.person()
-    hand_over(office, person, **INVITATION)
+    queue_sign_in_mail(office, person, **INVITATION)
     office.send()
     [mail] = smtp.received(person.email)
     assert "som ordförande i Partiet i Lund" in mail.text
@@ -69,9 +71,9 @@ def test_invitation_names_post_unit_and_link(office: Office, smtp: SmtpServer) -
     assert all(each.posts.keys() >= {*POSTS} for each in PHRASES.values())
 
 
-def test_secret_does_not_follow_changed_address(office: Office, smtp: SmtpServer) -> None:
+def test_secret_is_suppressed_after_address_change(office: Office, smtp: SmtpServer) -> None:
     person = office.person()
-    hand_over(office, replace(person, address_id=uuid4()), **INVITATION)
+    queue_sign_in_mail(office, replace(person, address_id=uuid4()), **INVITATION)
     office.send()
     assert office.state_of(person) == ("suppressed", "outdated")
     assert (smtp.received(person.email), secrets(office)) == ([], [])
@@ -81,7 +83,7 @@ def test_expired_secret_is_deleted_and_never_sent(
     office: Office, smtp: SmtpServer, travel: Callable[..., None]
 ) -> None:
     person = office.person()
-    hand_over(office, person)
+    queue_sign_in_mail(office, person)
     assert not SendingEntrypoints.delete_expired_secrets(office)
     travel(minutes=10)
     office.send()
@@ -92,14 +94,14 @@ def test_expired_secret_is_deleted_and_never_sent(
 
 def test_secret_under_lost_key_fails_its_delivery(office: Office) -> None:
     person = office.person()
-    hand_over(office, person, Fernet.generate_key())
+    queue_sign_in_mail(office, person, Fernet.generate_key())
     office.send()
     assert (office.state_of(person), secrets(office)) == (("failed", "error"), [])
 
 
 def test_erasure_deletes_waiting_secret(office: Office) -> None:
     person = office.person()
-    hand_over(office, person, **INVITATION)
+    queue_sign_in_mail(office, person, **INVITATION)
     with office.database.transaction() as session:
         erase_people(session, [person.person_id])
     assert secrets(office) == []
@@ -108,8 +110,8 @@ def test_erasure_deletes_waiting_secret(office: Office) -> None:
 def test_code_goes_before_older_urgent_mail(office: Office) -> None:
     person, code_id = office.person(), uuid4()
     office.write("moved")
-    hand_over(office, person, **INVITATION)
-    hand_over(office, person, id=code_id)
+    queue_sign_in_mail(office, person, **INVITATION)
+    queue_sign_in_mail(office, person, id=code_id)
     with office.database.transaction() as session:
         assert [*claim(session, PRIORITIES, 1)] == [code_id]
 
@@ -117,7 +119,7 @@ def test_code_goes_before_older_urgent_mail(office: Office) -> None:
 @pytest.mark.parametrize("prefix", ["", "nobody", None])
 def test_code_shows_in_no_count_or_event(office: Office, prefix: str | None) -> None:
     before = generate_latest(SETTLED)
-    hand_over(office, None if prefix is None else office.person(prefix))
+    queue_sign_in_mail(office, None if prefix is None else office.person(prefix))
     with office.database.read_only() as session:
         assert measure_queue(session) == (0, 0)
     office.send()
@@ -128,9 +130,11 @@ def test_code_shows_in_no_count_or_event(office: Office, prefix: str | None) -> 
     assert len(office.others.read_ids) == 1
 
 
-def test_codes_are_forgotten_after_one_day(office: Office, travel: Callable[..., None]) -> None:
-    hand_over(office, office.person())
-    hand_over(office, office.person(), **INVITATION)
+def test_code_messages_are_deleted_after_one_day(
+    office: Office, travel: Callable[..., None]
+) -> None:
+    queue_sign_in_mail(office, office.person())
+    queue_sign_in_mail(office, office.person(), **INVITATION)
     travel(days=1)
     with office.database.transaction() as session:
         while delete_old_messages(session):

@@ -34,45 +34,47 @@ def welcomed(session: Session) -> list:
 
 def test_only_recent_first_joins_are_welcomed(session: Session) -> None:
     recent = joined(30)
-    use_cases.welcome(session, [joined(31), joined(4000), joined(revision=1), recent])
-    use_cases.welcome(session, [joined(imported=True)])
+    use_cases.queue_welcomes(session, [joined(31), joined(4000), joined(revision=1), recent])
+    use_cases.queue_welcomes(session, [joined(imported=True)])
     assert welcomed(session) == [recent.data.member_id]
 
 
 def test_rejoin_is_welcomed_once_despite_corrections(session: Session) -> None:
     rejoin = {"member_id": uuid4(), "previous_left_on": clock.today() - timedelta(days=400)}
-    use_cases.welcome(session, [joined(revision=1, **rejoin), joined(2, revision=2, **rejoin)])
+    use_cases.queue_welcomes(
+        session, [joined(revision=1, **rejoin), joined(2, revision=2, **rejoin)]
+    )
     assert welcomed(session) == [rejoin["member_id"]]
 
 
-def test_same_event_twice_gives_one_delivery(session: Session) -> None:
+def test_redelivered_event_creates_one_delivery(session: Session) -> None:
     event = joined()
     for _ in range(2):
-        use_cases.welcome(session, [event, event._replace(id=uuid4())])
-        use_cases.notify_person(session, event, "seat", event.id, event.data.member_id)
+        use_cases.queue_welcomes(session, [event, event._replace(id=uuid4())])
+        use_cases.notify_participant(session, event, "seat", event.id, event.data.member_id)
     assert len(welcomed(session)) == 2
 
 
 def test_events_from_before_database_or_restore_send_nothing(session: Session) -> None:
-    use_cases.welcome(session, [joined()._replace(time="2026-01-01T00:00:00Z")])
+    use_cases.queue_welcomes(session, [joined()._replace(time="2026-01-01T00:00:00Z")])
     before_restore = joined()
     begin_epoch(session)
-    use_cases.welcome(session, [before_restore])
+    use_cases.queue_welcomes(session, [before_restore])
     assert welcomed(session) == []
 
 
 def test_occasion_gets_one_reminder_for_each_planned_day(session: Session) -> None:
     ids, today = [uuid4()], clock.today()
     for day in (today, today, today + timedelta(days=7)):
-        use_cases.remind(session, "campaign", ids, day)
+        use_cases.queue_reminders(session, "campaign", ids, day)
     assert len(session.scalars(select(Message)).all()) == 2
 
 
 def test_reminders_skip_nights_and_day_of_restore(session: Session, travel) -> None:
-    assert use_cases.day_to_remind_of(session) == clock.today() + timedelta(days=1)
+    assert use_cases.reminder_day(session) == clock.today() + timedelta(days=1)
     begin_epoch(session)
-    assert use_cases.day_to_remind_of(session) is None
+    assert use_cases.reminder_day(session) is None
     travel(hours=16)
-    assert use_cases.day_to_remind_of(session) is None
+    assert use_cases.reminder_day(session) is None
     travel(hours=8)
-    assert use_cases.day_to_remind_of(session) == clock.today() + timedelta(days=1)
+    assert use_cases.reminder_day(session) == clock.today() + timedelta(days=1)

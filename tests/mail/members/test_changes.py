@@ -10,7 +10,7 @@ from infra.events.event import Event
 from infra.organisation.merges import MergeData
 from services.mail.choices.preferences import Choice, MergedPerson, read_choices, save_choices
 from services.mail.choices.unsubscribe_links import get_choices, unsubscribe
-from services.mail.members.changes import ErasedData, follow_prospects
+from services.mail.members.changes import ErasedData, merge_joined_prospects
 from services.mail.members.entrypoints import MemberEntrypoints
 from services.mail.messages.deliveries import Delivery
 from tests.mail.factories import published_data, stored_delivery, stored_key, stored_message
@@ -31,14 +31,14 @@ def erased(member_id: UUID) -> Event[Any]:
 
 
 def handle(session: Session, *events: Event[Any]) -> None:
-    MemberEntrypoints().follow_members(session, list(events))
+    MemberEntrypoints().merge_and_erase_members(session, list(events))
 
 
 def turned_off(session: Session, person_id: UUID) -> set[str]:
     return {name for name, wanted in read_choices(session, person_id).items() if not wanted}
 
 
-def test_merge_keeps_off_what_either_turned_off(session: Session) -> None:
+def test_merge_keeps_opt_outs_of_both_members(session: Session) -> None:
     save_choices(session, ASA, {"questions": False})
     save_choices(session, DUPLICATE, {"questions": False, "calls": False})
     save_choices(session, DUPLICATE, {"questions": True})
@@ -72,19 +72,19 @@ def test_prospect_keeps_choices_and_links_after_joining(session: Session) -> Non
     key = stored_key(session, PROSPECT, "reminder")
     save_choices(session, PROSPECT, {"calls": False})
     handle(session, merged(DUPLICATE, ASA))
-    follow_prospects(session, {PROSPECT: DUPLICATE})
+    merge_joined_prospects(session, {PROSPECT: DUPLICATE})
     unsubscribe(session, key)
     assert turned_off(session, ASA) == {"calls", "reminders"}
 
 
-def test_waiting_news_for_participants_follows_the_person(session: Session) -> None:
+def test_waiting_participant_mail_moves_to_new_id(session: Session) -> None:
     news, sent = (stored_message(session, "cancelled", about_id=uuid4()) for _ in range(2))
     invitation = stored_message(session, "meeting", about_id=uuid4(), audience={"units": ["SE"]})
     for message, person_id in ((news, DUPLICATE), (news, PROSPECT), (invitation, DUPLICATE)):
         stored_delivery(session, message, person_id, state="waiting")
     stored_delivery(session, sent, DUPLICATE)
     handle(session, merged(DUPLICATE, ASA))
-    follow_prospects(session, {PROSPECT: BO})
+    merge_joined_prospects(session, {PROSPECT: BO})
     waiting = select(Delivery.message_id, Delivery.person_id).where(Delivery.state == "waiting")
     expected = {(news.id, ASA), (news.id, BO), (invitation.id, DUPLICATE)}
     assert set(map(tuple, session.execute(waiting))) == expected
@@ -97,7 +97,7 @@ def test_erasure_covers_earlier_ids_and_keeps_counts(session: Session) -> None:
     for key in keys.values():
         unsubscribe(session, key)
     stored_delivery(session, stored_message(session), ASA, state="waiting")
-    follow_prospects(session, {PROSPECT: DUPLICATE})
+    merge_joined_prospects(session, {PROSPECT: DUPLICATE})
     handle(session, erased(ASA), merged(DUPLICATE, ASA))
     assert session.scalars(select(Choice.person_id)).all() == [BO]
     assert session.scalars(select(MergedPerson)).all() == []
@@ -109,7 +109,7 @@ def test_erasure_covers_earlier_ids_and_keeps_counts(session: Session) -> None:
         get_choices(session, keys[ASA])
 
 
-def test_erasure_forgets_who_sent_a_mailing(session: Session) -> None:
+def test_erasure_clears_creator_of_mailing(session: Session) -> None:
     messages = [stored_message(session, creator=creator) for creator in (ASA, BO)]
     handle(session, erased(ASA))
     session.expire_all()

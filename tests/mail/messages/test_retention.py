@@ -13,7 +13,7 @@ from services.mail.messages.retention import delete_old_messages
 from tests.mail.factories import stored_delivery, stored_key, stored_message
 
 
-def test_old_messages_go_in_batches_and_choices_stay(session: Session) -> None:
+def test_retention_deletes_messages_in_batches_and_keeps_choices(session: Session) -> None:
     old, recent = (
         stored_message(session, created_at=clock.now() - timedelta(days=days))
         for days in (401, 399)

@@ -33,7 +33,7 @@ def test_only_failures_have_a_status(name: str, statuses: list[str]) -> None:
     assert read(notification(name, ID)) == (ID, statuses)
 
 
-def test_delay_that_server_gave_up_on_is_a_failure() -> None:
+def test_failed_action_with_temporary_status_is_a_failure() -> None:
     assert read(notification("delay", ID).replace(b"delayed", b"failed")) == (ID, ["4.4.1"])
 
 
@@ -56,7 +56,7 @@ def test_return_address_in_body_identifies_no_delivery(address: str) -> None:
     assert read(headers + b"\r\n\r\n" + body)[0] is None
 
 
-def test_attached_notification_is_no_failure() -> None:
+def test_attached_notification_is_ignored() -> None:
     own_id = uuid4()
     start = (
         f"To: studs+{own_id.hex}@parti.example\r\nContent-Type: multipart/mixed; boundary=b\r\n"
@@ -79,7 +79,7 @@ def test_hostile_structure_is_read_quickly() -> None:
     "parameter",
     [b"boundary*=x''%ff", b"boundary*=idna''%ff", b"boundary*0=a; boundary*=b", b"\xff"],
 )
-def test_malformed_boundary_is_no_failure(parameter: bytes) -> None:
+def test_malformed_boundary_is_ignored(parameter: bytes) -> None:
     assert read(b"Content-Type: multipart/report; " + parameter + b"\r\n\r\n--a") == (None, [])
 
 

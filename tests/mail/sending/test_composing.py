@@ -30,7 +30,7 @@ def test_name_in_subject_cannot_add_a_header(office: Office, name: str) -> None:
     assert len(message.subject.splitlines()) == 1
 
 
-def test_each_recipient_is_written_to_in_their_language(office: Office, smtp: SmtpServer) -> None:
+def test_message_uses_language_of_each_recipient(office: Office, smtp: SmtpServer) -> None:
     people = [office.person(), office.person(language="en")]
     office.write("confirmation")
     office.send()

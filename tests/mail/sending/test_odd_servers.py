@@ -59,7 +59,7 @@ def serve(office: Office) -> Iterator[Callable[[Interference], list[bytes]]]:
 
 
 @pytest.mark.parametrize("reply", [b"", b"421 Too many messages", b"452 Too many messages"])
-def test_limit_for_each_connection_is_no_outage(office: Office, serve, reply: bytes) -> None:
+def test_message_limit_per_connection_is_not_an_outage(office: Office, serve, reply: bytes) -> None:
     accepted = serve(lambda talk, _: reply if talk.accepted == 2 else None)
     people = [office.person() for _ in range(5)]
     office.write()
@@ -81,7 +81,7 @@ def test_limit_for_each_connection_is_no_outage(office: Office, serve, reply: by
         (b"DATA", b"554 No", ("failed", "refused")),
     ],
 )
-def test_trouble_with_one_recipient_stops_no_other(
+def test_failing_recipient_does_not_block_others(
     office: Office, serve, command: bytes, reply: bytes, state: tuple[str, str]
 ) -> None:
     accepted = serve(lambda talk, at: reply if at == command and b"odd" in talk.recipient else None)
@@ -96,9 +96,7 @@ def test_trouble_with_one_recipient_stops_no_other(
     assert (office.state_of(odd), office.state_of(other), len(accepted)) == (state, SENT, 1)
 
 
-def test_reply_that_drips_for_ever_times_out(
-    office: Office, serve, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_endless_reply_times_out(office: Office, serve, monkeypatch: pytest.MonkeyPatch) -> None:
     def drip(talk: Conversation, _: bytes) -> bytes:
         with suppress(OSError):
             for _ in range(500):

@@ -17,7 +17,7 @@ from tests.mail.office import Office, meeting
 
 
 @pytest.mark.parametrize("kind", ["moved", "reminder"])
-def test_same_news_that_waits_twice_is_sent_once(office: Office, smtp, kind: str) -> None:
+def test_duplicate_waiting_message_is_sent_once(office: Office, smtp, kind: str) -> None:
     person = office.person()
     office.write(kind)
     office.others.details = meeting()
@@ -43,7 +43,7 @@ def test_invitation_waits_for_morning_unless_question_closes(
         assert session.get_one(Message, message.id).due_at == midnight + timedelta(hours=due)
 
 
-def test_error_about_one_message_holds_no_other(office: Office) -> None:
+def test_failing_message_does_not_block_others(office: Office) -> None:
     participants = {"seated": [str(uuid4())], "waiting": []}
     clients = {"campaign": Mock(return_value=participants), "training": Mock()}
     clients["training"].side_effect = RemoteError("KeyError")
@@ -53,7 +53,7 @@ def test_error_about_one_message_holds_no_other(office: Office) -> None:
     assert prepare_messages(office.database, Lookups(clients, "token"))
 
 
-def test_silent_service_is_left_alone_for_a_while(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lookups_back_off_after_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
     seconds = [0]
 
     def time_out(*_: object, **__: object) -> None:
@@ -69,7 +69,7 @@ def test_silent_service_is_left_alone_for_a_while(monkeypatch: pytest.MonkeyPatc
         assert client.call_count == calls
 
 
-def test_sender_rests_while_membership_is_down(office: Office) -> None:
+def test_sender_pauses_while_membership_is_down(office: Office) -> None:
     office.person()
     office.write()
     office.others.is_down = True

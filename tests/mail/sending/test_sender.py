@@ -15,7 +15,7 @@ from samtal.begin_epoch import begin_epoch
 from services.mail.choices.preferences import Choice
 from services.mail.messages import deliveries
 from services.mail.sending import sender
-from services.mail.sending.sender import Pace
+from services.mail.sending.sender import RateLimiter
 from services.mail.sending.smtp import ServerDown, Smtp, _tls_context, open_transport
 from services.mail.texts.templates import Template
 from tests.mail.office import Office, meeting, with_smtp
@@ -56,7 +56,7 @@ def test_unanswered_message_is_unknown_and_never_repeated(
     assert [len(smtp.received(each.email)) for each in others] == [1, 1, 1]
 
 
-def test_crash_after_handing_over_is_not_repeated(
+def test_message_is_not_resent_after_crash(
     office: Office, smtp, travel, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def crash(*_: object) -> None:
@@ -132,16 +132,16 @@ def test_mail_waits_for_membership_and_then_expires(office: Office, travel) -> N
 
 
 def test_changes_while_mail_waits_suppress_it(office: Office, smtp) -> None:
-    dead, unwilling, moved, protected, reader = (office.person() for _ in range(5))
+    dead, opted_out, moved, protected, reader = (office.person() for _ in range(5))
     office.write()
     office.others.gone.add(dead.person_id)
     office.person(**vars(replace(moved, unit="1281")))
     office.person(**vars(replace(protected, protected=True)))
     with office.database.transaction() as session:
         choice = {"name": "mailings", "wanted": False, "version": 1, "changed_at": clock.now()}
-        session.add(Choice(person_id=unwilling.person_id, **choice))
+        session.add(Choice(person_id=opted_out.person_id, **choice))
     office.send()
-    suppressed = (dead, unwilling, moved, protected)
+    suppressed = (dead, opted_out, moved, protected)
     reasons = [office.state_of(each)[1] for each in suppressed]
     assert reasons == ["not_member", "unsubscribed", "left_unit", "left_unit"]
     assert not any(smtp.received(each.email) for each in suppressed)
@@ -169,7 +169,7 @@ def test_urgent_message_overtakes_earlier_mailing(office: Office, smtp) -> None:
     assert subjects == ["Ändrat: Skolan"] * 3 + ["Nytt"] * 3
 
 
-def test_waiting_list_hears_of_move_without_link(office: Office, smtp) -> None:
+def test_move_notice_to_waiting_list_omits_link(office: Office, smtp) -> None:
     seated, waiting = office.person(), office.person()
     office.others.waiting.add(waiting.person_id)
     office.write("moved")
@@ -217,7 +217,7 @@ def test_local_mailbox_gets_mail_but_makes_no_offer(office: Office, tmp_path: Pa
     assert (office.state_of(person), office.published()) == (("sent", "local_mailbox"), [])
 
 
-def test_broken_stored_template_gives_way_to_built_in(office: Office, smtp) -> None:
+def test_broken_stored_template_falls_back_to_built_in(office: Office, smtp) -> None:
     person = office.person()
     with office.database.transaction() as session:
         session.add(Template(kind="mailing", language="sv", subject="{{ oops", text="Hej"))
@@ -228,7 +228,7 @@ def test_broken_stored_template_gives_way_to_built_in(office: Office, smtp) -> N
     assert [line["event"] for line in lines] == ["template_ignored"]
 
 
-def test_address_with_a_ring_needs_server_support(office: Office, smtp, tmp_path: Path) -> None:
+def test_non_ascii_address_needs_smtputf8(office: Office, smtp, tmp_path: Path) -> None:
     local, domain = office.person("åsa"), office.person(email="asa@räksmörgås.se")
     office.write()
     office.send()
@@ -268,8 +268,8 @@ def test_mail_waits_unless_tls_and_login_succeed(
         assert len(implicit.received(person.email)) == 1
 
 
-def test_pace_keeps_within_rate() -> None:
-    pace, started = Pace(100), time.monotonic()
+def test_rate_limiter_enforces_rate() -> None:
+    pace, started = RateLimiter(100), time.monotonic()
     for _ in range(11):
         pace.wait()
     assert time.monotonic() - started >= 0.1

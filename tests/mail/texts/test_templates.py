@@ -15,7 +15,7 @@ from services.mail.texts.templates import (
 
 
 @pytest.mark.parametrize("kind", [name for name, kind in KINDS.items() if not kind.is_security])
-def test_built_in_template_is_sound(kind: str) -> None:
+def test_built_in_template_is_valid(kind: str) -> None:
     assert [find_fault(source, VARIABLES[kind]) for source in BUILT_IN["sv"][kind]] == [None, None]
 
 
@@ -75,7 +75,7 @@ def test_template_can_be_replaced_and_reset(database: Database) -> None:
         assert not templates.describe_template(session, "mailing", "sv").is_replaced
 
 
-def test_mailing_template_must_keep_words_of_sender() -> None:
+def test_mailing_template_must_include_text() -> None:
     with pytest.raises(Invalid) as error:
         templates.preview_template("mailing", "sv", TemplateRequest(subject="Hej", text="Hej"))
     assert "{{ text }}" in error.value.errors["text"][0]
@@ -89,7 +89,7 @@ def test_template_with_secret_cannot_be_replaced(kind: str) -> None:
         templates.preview_template(kind, "sv", TemplateRequest(subject="Hej", text="{{ text }}"))
 
 
-def test_welcome_must_keep_the_introduction_it_offers() -> None:
+def test_welcome_template_must_include_introduction_link() -> None:
     with pytest.raises(Invalid) as error:
         templates.preview_template("welcome", "sv", TemplateRequest(subject="Hej", text="Hej"))
     assert "{{ introduction_link }}" in error.value.errors["text"][0]

@@ -11,19 +11,19 @@ from infra.correspondence import weeks
 from infra.correspondence.recipients import Recipient
 from infra.errors import Unavailable
 from samtal.begin_epoch import begin_epoch
-from services.mail.automatic.use_cases import is_time_for_week, write_to_officers
+from services.mail.automatic.use_cases import is_monday_mail_due, queue_monday_mail
 from services.mail.choices.preferences import save_choices
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES
 from services.mail.this_week.rules import Thing
-from tests.mail.office import Office, Others
+from tests.mail.office import FakeLookups, Office
 from tests.servers.smtp import SmtpServer
 
 DAY = date(2026, 12, 21)
 
 
 @dataclass
-class Sources(Others):
+class Sources(FakeLookups):
     """Three new members wait, and nothing is planned, unless `is_done`."""
 
     posts: list[weeks.Officer] = field(default_factory=list)
@@ -61,7 +61,7 @@ def appoint(office: Office, sources: Sources, *posts: str, **changes: str) -> Re
 
 def write(office: Office, sources: Sources) -> None:
     with office.database.transaction() as session:
-        write_to_officers(session, sources.posts)
+        queue_monday_mail(session, sources.posts)
 
 
 def test_officer_gets_one_mail_with_own_links(
@@ -81,14 +81,14 @@ def test_officer_gets_one_mail_with_own_links(
     assert "/calls" not in english.text
 
 
-def test_former_and_unwilling_officers_get_nothing(office: Office, sources: Sources) -> None:
-    unwilling, former = appoint(office, sources, "chair"), appoint(office, sources, "registrar")
+def test_former_and_unsubscribed_officers_get_no_mail(office: Office, sources: Sources) -> None:
+    opted_out, former = appoint(office, sources, "chair"), appoint(office, sources, "registrar")
     write(office, sources)
     sources.posts.pop()
     with office.database.transaction() as session:
-        save_choices(session, unwilling.person_id, {"week": False})
+        save_choices(session, opted_out.person_id, {"week": False})
     assert office.send()
-    assert office.state_of(unwilling) == ("suppressed", "unsubscribed")
+    assert office.state_of(opted_out) == ("suppressed", "unsubscribed")
     assert office.state_of(former) == ("suppressed", "outdated")
 
 
@@ -112,21 +112,21 @@ def test_mail_waits_two_days_for_a_source(office: Office, sources: Sources, trav
     assert office.state_of(chair) == ("suppressed", "outdated")
 
 
-def test_week_is_written_on_monday_unless_restored_since_morning(session: Session, travel) -> None:
+def test_monday_mail_is_due_unless_restored_since_morning(session: Session, travel) -> None:
     travel(days=7 - clock.today().weekday(), hours=-8)
-    assert not is_time_for_week(session)
+    assert not is_monday_mail_due(session)
     travel(hours=8)
-    assert is_time_for_week(session)
+    assert is_monday_mail_due(session)
     begin_epoch(session)
-    assert not is_time_for_week(session)
+    assert not is_monday_mail_due(session)
     travel(days=6)
-    assert not is_time_for_week(session)
+    assert not is_monday_mail_due(session)
     travel(days=1)
-    assert is_time_for_week(session)
+    assert is_monday_mail_due(session)
 
 
 @pytest.mark.parametrize("language", PHRASES)
-def test_every_thing_of_a_branch_has_its_facts_in_words(language) -> None:
+def test_monday_mail_formats_every_kind_of_thing(language) -> None:
     seats = weeks.Seats(place="Lund", starts_on=DAY, free=None)
     things = {
         "Lund": Thing(kind="invite_to_course", count=4, day=DAY, seats=seats, may_act=True),

@@ -30,7 +30,7 @@ def test_protected_member_is_counted_only_by_own_unit(embedded: System) -> None:
     assert [(e["count"], e["is_undone"]) for e in (own, above)] == [(2, True), (1, False)]
 
 
-def test_district_sees_what_stays_undone_until_it_is_done(embedded: System) -> None:
+def test_district_sees_undone_things_until_branch_acts(embedded: System) -> None:
     def undone() -> dict[str, int]:
         embedded.settle()
         items = ok(embedded.call("GET", "mail", "/week/undone?unit=varmland"))["items"]

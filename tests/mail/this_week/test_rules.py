@@ -6,7 +6,7 @@ import pytest
 from infra.correspondence.weeks import Calendar, GoalPace, Group, NearestSeats, PeopleFacts, Seats
 from services.access.posts.scopes import SCOPES_OF_POSTS
 from services.mail.this_week import rules
-from services.mail.this_week.rules import Facts, Kind, Thing, own_first, things_to_do
+from services.mail.this_week.rules import Facts, Kind, Thing, sort_for_posts, things_to_do
 
 TODAY = date(2026, 9, 28)
 SEATS = Seats(place="Linköping", starts_on=date(2026, 10, 17), free=6)
@@ -89,13 +89,15 @@ def test_goal_furthest_behind_gets_a_weekly_number(today: date, per_week: int) -
 
 
 @pytest.mark.parametrize(("value", "expected"), [(90, 100), (0, 0)])
-def test_goal_near_its_pace_is_left_alone(value: int, expected: int) -> None:
+def test_goal_near_expected_value_needs_no_catch_up(value: int, expected: int) -> None:
     goal = GoalPace(key="conversations", value=value, target=200, expected=expected)
     assert kinds(goals=[goal]) == []
 
 
 def test_own_things_come_first() -> None:
-    things = own_first([Thing(kind="call_newcomers"), Thing(kind="plan_meeting")], ["union_leader"])
+    things = sort_for_posts(
+        [Thing(kind="call_newcomers"), Thing(kind="plan_meeting")], ["union_leader"]
+    )
     assert [(e.kind, e.may_act) for e in things] == [
         ("plan_meeting", True),
         ("call_newcomers", False),

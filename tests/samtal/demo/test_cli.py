@@ -19,7 +19,7 @@ import requests
 from infra import clock
 from infra.config import DEMO_FILE, SERVICES
 from samtal.demo import voice
-from services.access.sign_in.demo_roles import TRIALS
+from services.access.sign_in.demo_roles import DEMO_ROLES
 from tests.servers import free_ports
 from tests.support import fork_server, process
 from tests.support.process import ORGANISATION, TIMEOUT_SECONDS, Running, eventually
@@ -124,8 +124,8 @@ def test_demo_mailbox_has_mailing_and_welcome(played: Running) -> None:
 
 
 def test_every_role_can_be_tried_except_through_proxy(played: Running) -> None:
-    url = f"{played.url('access')}/trials/begin"
-    for role, unit in TRIALS:
+    url = f"{played.url('access')}/demo-roles/sign-in"
+    for role, unit in DEMO_ROLES:
         body = {"role": role, "unit": unit}
         assert requests.post(url, json=body, timeout=TIMEOUT_SECONDS).ok
     proxied = requests.post(url, json=body, headers={"Via": "proxy"}, timeout=TIMEOUT_SECONDS)

@@ -14,7 +14,7 @@ from samtal.demo.check import Expected
 from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Plan
 from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
-from services.access.sign_in.demo_roles import TRIALS
+from services.access.sign_in.demo_roles import DEMO_ROLES
 from services.metrics.goals.pace import pace_of_goal
 from services.metrics.goals.programme import GOALS
 from tests.support.process import PROJECT
@@ -126,7 +126,7 @@ def test_demo_branch_has_things_to_do(today: date) -> None:
 def test_posts_to_try_are_filled_in_first_stages() -> None:
     first = [fact for stage in story.stages(plan_of(SUMMER, 0.0005))[:3] for fact in stage.facts]
     posts = {(r.body["role"], r.body["unit"]) for r in requests_of(first) if "role" in r.body}
-    assert {role for role, _ in set(TRIALS) - posts} == {"member", "volunteer"}
+    assert {role for role, _ in set(DEMO_ROLES) - posts} == {"member", "volunteer"}
 
 
 def test_later_run_adds_facts_and_changes_none() -> None:

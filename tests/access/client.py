@@ -9,6 +9,7 @@ from uuid import uuid4
 import requests
 
 from infra.clock import today
+from services.access.sign_in.demo_roles import DEMO_BRANCH
 from tests.access.authenticator import Authenticator
 from tests.conftest import System
 from tests.support import process
@@ -51,6 +52,21 @@ class Device:
         assert response.status_code == 200, response.text
         answer: dict[str, Any] = response.json()
         return answer
+
+    def request_code(self, email: str) -> requests.Response:
+        return self.post("/access/sign-in/code", {"email": email})
+
+    def verify_code(self, code: str, **more: str) -> requests.Response:
+        return self.post("/access/sign-in/code/verify", {"code": code, **more})
+
+    def preview_invitation(self, key: str) -> requests.Response:
+        return self.post("/access/invitations/preview", {"key": key})
+
+    def use_demo_role(self, role: str, **headers: str) -> requests.Response:
+        self.http.headers.pop("X-Forwarded-For", None)
+        return self.post(
+            "/access/demo-roles/sign-in", {"role": role, "unit": DEMO_BRANCH}, **headers
+        )
 
 
 class Member(Device):
@@ -95,7 +111,7 @@ class Member(Device):
     def accept(self, key: str | None = None, *, is_own_device: bool = True) -> requests.Response:
         """Register a new passkey with an invitation, by default the next one in the mailbox."""
         key = key or invitation_sent_to(self.system, self.email)
-        options = ok(self.post("/access/invitations/preview", {"key": key}))["options"]
+        options = ok(self.preview_invitation(key))["options"]
         self.authenticator = Authenticator(self.authenticator.origin)
         body = {"credential": self.authenticator.create(options), "is_own_device": is_own_device}
         return self.post("/access/invitations/accept", {"key": key, **body})
@@ -106,9 +122,7 @@ class Member(Device):
         return self.post("/access/sign-in/passkey", body)
 
     def use_code(self) -> requests.Response:
-        ok(self.post("/access/sign-in/code", {"email": self.email}))
-        body = {"code": code_sent_to(self.system, self.email), "member_id": self.member_id}
-        return self.post("/access/sign-in/code/verify", body)
+        return self.verify_code(self.new_code(), member_id=self.member_id)
 
     def session(self, unit: str | None = None) -> dict[str, Any]:
         """The session, with a new token."""
@@ -120,6 +134,32 @@ class Member(Device):
     ) -> requests.Response:
         """Send a request with a new token."""
         return self.system.call(method, service, path, body, self.session(unit)["token"])
+
+    def new_code(self) -> str:
+        ok(self.request_code(self.email))
+        return code_sent_to(self.system, self.email)
+
+    def change_address(self) -> None:
+        url = f"{self.system.url('membership')}/members/{self.member_id}"
+        headers = {"Authorization": f"Bearer {self.system.token()}", "X-Purpose": "Ny adress"}
+        ok(
+            requests.patch(
+                url, json={"email": f"{uuid4().hex}@example.se"}, headers=headers, timeout=90
+            )
+        )
+
+    def holder_state(self) -> str:
+        return str((self.holder(self.posts[-1]) or {})["state"])
+
+    def join_evening(self, link: dict[str, Any], device_id: str | None = None) -> requests.Response:
+        body = {"link_id": link["id"], "device_id": device_id or self.id}
+        token = self.session()["token"]
+        return self.post("/access/me/evenings/join", body, Authorization=f"Bearer {token}")
+
+    def add_passkey(self, authenticator: Authenticator) -> requests.Response:
+        options = ok(self.call("POST", "access", "/me/passkeys/options", {}))["options"]
+        body = {"credential": authenticator.create(options)}
+        return self.call("POST", "access", "/me/passkeys", body)
 
 
 def signed_in(

@@ -1,4 +1,4 @@
-"""Test helper for a member who answers a consultation through a personal link."""
+"""Members who have been invited to a post or to a consultation."""
 
 from datetime import timedelta
 from typing import Any
@@ -7,8 +7,10 @@ import requests
 
 from infra import clock
 from infra.clock import today
+from tests.access.client import Member
 from tests.conftest import System
 from tests.support.answer_links import consultation_key
+from tests.support.secret_mail import invitation_sent_to
 
 UNIT, ELSEWHERE = "1287", "1214"
 """The branches Trelleborg and Svalöv. No other test sends consultations to their members."""
@@ -16,7 +18,7 @@ UNIT, ELSEWHERE = "1287", "1214"
 HOUR = timedelta(hours=1)
 
 
-class Asked:
+class Respondent:
     """Creates a member, a consultation and the member's personal link for answering it."""
 
     def __init__(self, system: System, **changes: Any) -> None:
@@ -54,3 +56,11 @@ class Asked:
         path = f"/consultations/{self.consultation_id}/answers"
         body = {"option": option, **changes}
         return self.system.call("POST", "campaign", path, body, self.token())
+
+
+def invited_member(
+    system: System, role: str = "registrar", unit: str = "1280"
+) -> tuple[Member, str]:
+    member = Member(system)
+    member.appoint(role, unit)
+    return member, invitation_sent_to(system, member.email)

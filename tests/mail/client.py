@@ -1,9 +1,13 @@
 """Drives a running Samtal that sends to a real mail server."""
 
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Any, NamedTuple
 from uuid import uuid4
 
+import requests
+
+from infra import clock
 from tests.conftest import System
 from tests.servers.smtp import Received, SmtpServer
 from tests.support.people import somebody
@@ -52,3 +56,26 @@ class MailSystem(System):
 
         counts = eventually(finished, "the message is finished")["deliveries"]
         return {(each["state"], each["reason"]): each["count"] for each in counts}
+
+    def count_audience(self, unit: str, token: str | None = None, names: str = "all") -> dict:
+        body = {"unit": unit, "member_list": names}
+        return self.call("POST", "mail", "/audience", body, token=token).json()
+
+    def plan_meeting(self, unit: str, **changes: object) -> str:
+        start = clock.now() + timedelta(days=5)
+        body = {
+            "unit": unit,
+            "kind": "theme_meeting",
+            "title": "Skolan",
+            "mode": "physical",
+            "place": "Folkets hus",
+            "starts_at": clock.rfc3339(start),
+            "ends_at": clock.rfc3339(start + timedelta(hours=2)),
+        }
+        return self.post("campaign", "/activities", body | changes)["id"]
+
+
+def call_without_token(system: System, method: str, path: str, **options: Any) -> requests.Response:
+    """Send a request to the public address, without a token."""
+    url = f"{system.url('access')}/mail{path}"
+    return requests.request(method, url, allow_redirects=False, timeout=90, **options)

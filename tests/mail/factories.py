@@ -1,7 +1,8 @@
-"""Messages and deliveries as they are stored after sending."""
+"""Stored messages and deliveries, members and their events."""
 
 import re
 from contextlib import closing
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
@@ -12,12 +13,15 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
+from infra.events.event import Event
 from infra.events.outbox import OutboxRow
 from infra.security import url_keys
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK
 from services.mail.messages.models import Message
+from tests.access.client import ok
 from tests.conftest import System
+from tests.support.people import somebody
 from tests.support.process import eventually
 
 
@@ -68,3 +72,14 @@ def key_sent_to(system: System, address: str) -> str:
 def published_data(session: Session, name: str) -> list[dict[str, Any]]:
     events = map(orjson.loads, session.scalars(select(OutboxRow.body).order_by(OutboxRow.id)))
     return [event["data"] for event in events if event["type"] == f"mail.{name}.v1"]
+
+
+def create_member(system: System, unit: str, days_ago: int, **changes: object) -> str:
+    member = {**somebody(), "unit": unit, "source": "digital", **changes}
+    member["joined_on"] = str(clock.today() - timedelta(days=days_ago))
+    return str(ok(system.call("POST", "membership", "/members", member))["id"])
+
+
+def membership_event(name: str, data: object) -> Event[Any]:
+    time = clock.rfc3339(clock.now())
+    return Event(uuid4(), "membership", f"membership.{name}.v1", time, data, 1, "")

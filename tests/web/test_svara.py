@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 from infra import clock
 from infra.clock import today
 from tests.access.client import ok
-from tests.access.factories import UNIT, Asked
+from tests.access.factories import UNIT, Respondent
 from tests.conftest import System
 from tests.support.answer_links import panel_tokens
 from tests.support.process import eventually
@@ -18,13 +18,13 @@ STORED = """async () => [document.cookie, ...Object.values({...localStorage, ...
     ...(await indexedDB.databases()).map((each) => each.name), ...(await caches.keys())].join("")"""
 
 
-def address(asked: Asked) -> str:
+def address(asked: Respondent) -> str:
     return f"/svara#r={asked.key}"
 
 
-def ended(system: System) -> Asked:
+def ended(system: System) -> Respondent:
     """A member of a consultation that has closed."""
-    asked = Asked(system)
+    asked = Respondent(system)
     ok(system.call("POST", "campaign", f"/consultations/{asked.consultation_id}/close", {}))
     return asked
 
@@ -52,7 +52,7 @@ def open_anew(page: Page, link: str) -> None:
 def test_confirmed_answer_survives_lost_response_and_counts_once(
     browser: Browser, embedded: System
 ) -> None:
-    asked = Asked(embedded)
+    asked = Respondent(embedded)
     sent: list[str | None] = []
 
     def lose_first_response(route: Route) -> None:
@@ -85,7 +85,7 @@ def test_confirmed_answer_survives_lost_response_and_counts_once(
 
 
 def test_second_phone_learns_that_first_answer_counts(page: Page, embedded: System) -> None:
-    asked = Asked(embedded)
+    asked = Respondent(embedded)
     page.goto(address(asked))
     expect(page.get_by_role("heading", name="Vilket?")).to_be_visible()
     assert asked.answer(0).ok
@@ -116,7 +116,7 @@ def test_closed_question_refuses_late_answer_and_shows_results(
 def test_link_that_cannot_be_answered_says_why(page: Page, embedded: System) -> None:
     day = clock.now() + timedelta(days=1)
     times = {"opens_at": day, "closes_at": day + timedelta(days=1)}
-    asked = Asked(embedded, **{name: clock.rfc3339(time) for name, time in times.items()})
+    asked = Respondent(embedded, **{name: clock.rfc3339(time) for name, time in times.items()})
     for fragment in ("#r=", f"#r={asked.key[:-1]}", f"#p={'x' * 63}"):
         open_anew(page, f"/svara{fragment}")
         expect(page.locator("h1")).to_have_text("Länken är ofullständig")

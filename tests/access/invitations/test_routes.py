@@ -3,61 +3,44 @@
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
-import requests
-
 from infra.clock import now, rfc3339
 from tests.access.authenticator import PRESENT, Authenticator
 from tests.access.client import Member, ok, signed_in
-from tests.access.sign_in.test_codes import change_address
+from tests.access.factories import invited_member
 from tests.conftest import System
 from tests.support.process import eventually
-from tests.support.secret_mail import invitation_sent_to
-
-
-def state_of(member: Member) -> str:
-    return str((member.holder(member.posts[-1]) or {})["state"])
-
-
-def invited(system: System, role: str = "registrar", unit: str = "1280") -> tuple[Member, str]:
-    member = Member(system)
-    member.appoint(role, unit)
-    return member, invitation_sent_to(system, member.email)
-
-
-def preview(member: Member, key: str) -> requests.Response:
-    return member.post("/access/invitations/preview", {"key": key})
 
 
 def test_appointment_mails_invitation_that_works_once(system: System) -> None:
-    member, key = invited(system)
-    shown = [ok(preview(member, key)) for _ in range(4)]
+    member, key = invited_member(system)
+    shown = [ok(member.preview_invitation(key)) for _ in range(4)]
     assert [shown[0][name] for name in ("name", "role", "unit_name")] == [
         member.name,
         "registrar",
         "Malmö",
     ]
-    eventually(lambda: state_of(member) == "invited", "the chair sees the invitation")
+    eventually(lambda: member.holder_state() == "invited", "the chair sees the invitation")
     origin = member.authenticator.origin
     bodies = [{"key": key, "credential": Authenticator(origin).create(e["options"])} for e in shown]
     with ThreadPoolExecutor(4) as pool:
         responses = pool.map(lambda body: member.post("/access/invitations/accept", body), bodies)
     assert sorted(each.status_code for each in responses) == [200, 404, 404, 404]
-    assert (member.session()["unit"], state_of(member)) == ("1280", "passkey")
+    assert (member.session()["unit"], member.holder_state()) == ("1280", "passkey")
 
 
 def test_refused_passkey_leaves_invitation_open(embedded: System) -> None:
-    member, key = invited(embedded)
+    member, key = invited_member(embedded)
     member.authenticator.flags = PRESENT
-    credential = member.authenticator.create(ok(preview(member, key))["options"])
+    credential = member.authenticator.create(ok(member.preview_invitation(key))["options"])
     refused = member.post("/access/invitations/accept", {"key": key, "credential": credential})
     assert (refused.status_code, member.accept(key).status_code) == (422, 200)
 
 
 def test_higher_post_needs_a_new_invitation(embedded: System) -> None:
-    member, key = invited(embedded)
+    member, key = invited_member(embedded)
     ok(member.accept(key))
     member.appoint("study_organiser", "1280")
-    assert state_of(member) == "passkey"
+    assert member.holder_state() == "passkey"
     member.appoint("registrar", "skane")
     assert member.session("skane")["unit"] == "1280"
     lower = member.authenticator
@@ -68,22 +51,22 @@ def test_higher_post_needs_a_new_invitation(embedded: System) -> None:
 
 
 def test_invitation_ends_with_its_post(embedded: System) -> None:
-    member, key = invited(embedded, unit="skane")
+    member, key = invited_member(embedded, unit="skane")
     member.appoint("registrar", "1280")
     member.step_down(member.posts[0])
-    assert (preview(member, key).status_code, state_of(member)) == (404, "uninvited")
+    assert (member.preview_invitation(key).status_code, member.holder_state()) == (404, "uninvited")
 
 
 def test_invitation_ends_with_its_address(embedded: System) -> None:
-    member, key = invited(embedded)
-    change_address(member)
-    assert preview(member, key).status_code == 404
+    member, key = invited_member(embedded)
+    member.change_address()
+    assert member.preview_invitation(key).status_code == 404
 
 
 def test_chair_sees_that_holder_has_no_address(embedded: System) -> None:
     member = Member(embedded, email=None)
     member.appoint("registrar", "1280")
-    eventually(lambda: state_of(member) == "no_address", "the invitation is given up")
+    eventually(lambda: member.holder_state() == "no_address", "the invitation is given up")
 
 
 def test_new_invitation_ends_passkeys_sessions_and_links(embedded: System) -> None:

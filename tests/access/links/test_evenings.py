@@ -6,10 +6,9 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-import requests
 
 from infra.clock import STOCKHOLM
-from tests.access.client import Device, Member, ok, signed_in
+from tests.access.client import Device, ok, signed_in
 from tests.conftest import System
 
 NewLink = Callable[..., dict[str, Any]]
@@ -77,12 +76,6 @@ def test_revoking_link_signs_out_its_devices(
 BRANCH, NEIGHBOUR = "1256", "1257"
 
 
-def join(member: Member, link: dict[str, Any], device_id: str | None = None) -> requests.Response:
-    body = {"link_id": link["id"], "device_id": device_id or member.id}
-    token = member.session()["token"]
-    return member.post("/access/me/evenings/join", body, Authorization=f"Bearer {token}")
-
-
 def test_member_joins_only_shared_evenings_of_own_branch(
     embedded: System, new_link: NewLink
 ) -> None:
@@ -94,8 +87,8 @@ def test_member_joins_only_shared_evenings_of_own_branch(
 
     listed = {each["link_id"] for each in ok(member.call("GET", "access", "/me/evenings"))["items"]}
     assert listed & {each["id"] for each in (own, *others)} == {own["id"]}
-    assert {join(member, link).status_code for link in others} == {404}
-    ok(join(member, own))
+    assert {member.join_evening(link).status_code for link in others} == {404}
+    ok(member.join_evening(own))
     phone = member.token()
     assert phone["unit"] == BRANCH
     assert phone["subject"] != member.member_id
@@ -106,9 +99,9 @@ def test_phones_are_limited_per_evening_and_per_member(embedded: System, new_lin
     small, large = (new_link(unit=BRANCH, devices=devices) for devices in (2, 50))
 
     statuses = [
-        join(member, link, device_id).status_code
+        member.join_evening(link, device_id).status_code
         for link, device_id in [(small, member.id)]
         + [(link, str(uuid4())) for link in (small, small, large, large)]
     ]
     assert statuses == [200, 200, 409, 200, 429]
-    ok(join(member, small))
+    ok(member.join_evening(small))

@@ -17,20 +17,20 @@ def data_url(kind: str, content: bytes) -> str:
     return f"data:image/{kind};base64,{b64encode(content).decode()}"
 
 
-def get(system: System, **headers: str) -> requests.Response:
+def get_branding(system: System, **headers: str) -> requests.Response:
     return requests.get(f"{system.url('access')}/access/organisation", headers=headers, timeout=90)
 
 
-def put(system: System, token: str | None = None, **changes: object) -> requests.Response:
+def put_branding(system: System, token: str | None = None, **changes: object) -> requests.Response:
     body = {"name": "Provpartiet", "colour": "#ffdd00", "logo": None, **changes}
     return system.call("PUT", "access", "/organisation", body, token)
 
 
 @pytest.fixture(autouse=True)
 def restore(embedded: System) -> Iterator[None]:
-    before = get(embedded).json()
+    before = get_branding(embedded).json()
     yield
-    assert put(embedded, **before).json() == before
+    assert put_branding(embedded, **before).json() == before
 
 
 @pytest.mark.parametrize(
@@ -39,10 +39,10 @@ def restore(embedded: System) -> Iterator[None]:
     ids=["png", "jpeg", "webp"],
 )
 def test_settings_are_read_without_token(embedded: System, kind: str, content: bytes) -> None:
-    tag, logo = get(embedded).headers["ETag"], data_url(kind, content)
-    assert get(embedded, **{"If-None-Match": tag}).status_code == 304
-    assert put(embedded, logo=logo).status_code == 200
-    changed = get(embedded, **{"If-None-Match": tag}).json()
+    tag, logo = get_branding(embedded).headers["ETag"], data_url(kind, content)
+    assert get_branding(embedded, **{"If-None-Match": tag}).status_code == 304
+    assert put_branding(embedded, logo=logo).status_code == 200
+    changed = get_branding(embedded, **{"If-None-Match": tag}).json()
     assert changed == {"name": "Provpartiet", "colour": "#ffdd00", "logo": logo}
 
 
@@ -60,7 +60,7 @@ def test_settings_are_read_without_token(embedded: System, kind: str, content: b
     ],
 )
 def test_unsafe_logo_or_colour_is_refused(embedded: System, field: str, value: str) -> None:
-    response = put(embedded, **{field: value})
+    response = put_branding(embedded, **{field: value})
     assert (response.status_code, list(response.json()["errors"])) == (422, [field])
 
 
@@ -70,6 +70,6 @@ def test_only_party_chair_changes_settings_until_signed_out(
 ) -> None:
     chair = signed_in(embedded, "chair", unit)
     token = chair.session()["token"]
-    assert put(embedded, token).status_code == status
+    assert put_branding(embedded, token).status_code == status
     chair.post("/access/sign-out")
-    assert put(embedded, token).status_code == 403
+    assert put_branding(embedded, token).status_code == 403

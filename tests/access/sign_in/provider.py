@@ -109,7 +109,7 @@ def _as_json(body: object) -> Response:
     return Response(json.dumps(body), content_type="application/json")
 
 
-class Site(System):
+class ProviderSystem(System):
     """A running Samtal that uses the test provider for sign-in."""
 
     def __init__(self, provider: Provider, running: process.Running) -> None:
@@ -175,7 +175,7 @@ def open_posts(device: Device) -> list[tuple[str, str]] | None:
 
 
 @contextmanager
-def running_site(home: Path) -> Iterator[Site]:
+def system_with_provider(home: Path) -> Iterator[ProviderSystem]:
     """Start the membership and access services with a dedicated identity provider."""
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     provider = Provider()
@@ -188,5 +188,5 @@ def running_site(home: Path) -> Iterator[Site]:
     }
     with provider.running():
         running = fork_server.start(["membership", "access"], home, env, ports=ports)
-        yield Site(provider, running)
+        yield ProviderSystem(provider, running)
         running.close()

@@ -5,7 +5,6 @@ from concurrent.futures import ThreadPoolExecutor
 from uuid import uuid4
 
 import jwt
-import requests
 from sqlalchemy.orm import Session
 
 from infra.clock import today
@@ -17,37 +16,14 @@ from tests.support.process import eventually
 from tests.support.secret_mail import code_sent_to, texts_sent_to
 
 
-def ask(device: Device, email: str) -> requests.Response:
-    return device.post("/access/sign-in/code", {"email": email})
-
-
-def verify(device: Device, code: str, **more: str) -> requests.Response:
-    return device.post("/access/sign-in/code/verify", {"code": code, **more})
-
-
-def new_code(member: Member) -> str:
-    ok(ask(member, member.email))
-    return code_sent_to(member.system, member.email)
-
-
 def other_than(code: str) -> str:
     return f"{(int(code) + 1) % 10**6:06}"
 
 
-def change_address(member: Member) -> None:
-    url = f"{member.system.url('membership')}/members/{member.member_id}"
-    headers = {"Authorization": f"Bearer {member.system.token()}", "X-Purpose": "Ny adress"}
-    ok(
-        requests.patch(
-            url, json={"email": f"{uuid4().hex}@example.se"}, headers=headers, timeout=90
-        )
-    )
-
-
 def test_code_opens_own_pages_but_no_post(embedded: System) -> None:
     chair = signed_in(embedded)
-    ok(ask(chair, chair.email.upper()))
-    assert ok(verify(chair, code_sent_to(embedded, chair.email)))["is_signed_in"]
+    ok(chair.request_code(chair.email.upper()))
+    assert ok(chair.verify_code(code_sent_to(embedded, chair.email)))["is_signed_in"]
     session = chair.session("1280")
     claims = jwt.decode(session["token"], options={"verify_signature": False})
     assert (claims["sub"], claims["scope"], claims["unit"]) == (chair.member_id, "me", "")
@@ -56,25 +32,29 @@ def test_code_opens_own_pages_but_no_post(embedded: System) -> None:
 
 def test_code_works_once_and_in_one_browser(embedded: System, device: Device) -> None:
     member = Member(embedded)
-    code = new_code(member)
-    ok(ask(device, f"{uuid4().hex}@example.se"))
-    assert [verify(each, code).status_code for each in (device, member, member)] == [422, 200, 422]
+    code = member.new_code()
+    ok(device.request_code(f"{uuid4().hex}@example.se"))
+    assert [each.verify_code(code).status_code for each in (device, member, member)] == [
+        422,
+        200,
+        422,
+    ]
 
 
 def test_earlier_code_works_after_asking_again(embedded: System) -> None:
     member = Member(embedded)
-    first, _ = new_code(member), new_code(member)
-    assert verify(member, first).ok
+    first, _ = member.new_code(), member.new_code()
+    assert member.verify_code(first).ok
 
 
 def test_parallel_guesses_get_five_attempts_in_all(system: System) -> None:
     member = Member(system)
-    code = new_code(member)
+    code = member.new_code()
     with ThreadPoolExecutor(8) as pool:
-        responses = list(pool.map(lambda _: verify(member, other_than(code)), range(8)))
+        responses = list(pool.map(lambda _: member.verify_code(other_than(code)), range(8)))
     left = sorted(response.json()["attempts_left"] for response in responses)
     assert left == [0, 0, 0, 0, 1, 2, 3, 4]
-    assert verify(member, code).status_code == 422
+    assert member.verify_code(code).status_code == 422
 
 
 def test_unknown_address_gets_the_same_responses(embedded: System) -> None:
@@ -82,10 +62,12 @@ def test_unknown_address_gets_the_same_responses(embedded: System) -> None:
 
     def responses(email: str) -> list[object]:
         device = Device(embedded)
-        asked = [ask(device, email), verify(device, "000000")]
-        asked += [ask(Device(embedded), email) for _ in range(5)]
-        assert [each.status_code for each in asked] == [200, 422, 200, 200, 200, 200, 429]
-        return [(each.text if each.status_code != 429 else "", set(each.headers)) for each in asked]
+        responses = [device.request_code(email), device.verify_code("000000")]
+        responses += [Device(embedded).request_code(email) for _ in range(5)]
+        assert [each.status_code for each in responses] == [200, 422, 200, 200, 200, 200, 429]
+        return [
+            (each.text if each.status_code != 429 else "", set(each.headers)) for each in responses
+        ]
 
     assert responses(unknown) == responses(member.email)
     code_sent_to(embedded, member.email)
@@ -93,7 +75,7 @@ def test_unknown_address_gets_the_same_responses(embedded: System) -> None:
 
 
 def test_one_client_cannot_try_many_addresses(device: Device) -> None:
-    responses = [ask(device, f"{uuid4().hex}@example.se") for _ in range(61)]
+    responses = [device.request_code(f"{uuid4().hex}@example.se") for _ in range(61)]
     assert [each.status_code for each in responses] == [200] * 60 + [429]
     assert 0 < int(responses[-1].headers["Retry-After"]) <= 600
 
@@ -101,29 +83,31 @@ def test_one_client_cannot_try_many_addresses(device: Device) -> None:
 def test_shared_address_requires_choice_of_member(embedded: System) -> None:
     anna, stranger = Member(embedded, name="Anna Ek"), Member(embedded)
     bo = Member(embedded, name="Bo Ek", email=anna.email)
-    code = new_code(anna)
-    choice = ok(verify(anna, code))
+    code = anna.new_code()
+    choice = ok(anna.verify_code(code))
     assert {each["name"] for each in choice["people"]} == {"Anna Ek", "Bo Ek"}
     assert anna.post("/access/me/token").status_code == 401
-    assert list(verify(anna, code, member_id=stranger.member_id).json()["errors"]) == ["member_id"]
-    ok(verify(anna, code, member_id=bo.member_id))
+    assert list(anna.verify_code(code, member_id=stranger.member_id).json()["errors"]) == [
+        "member_id"
+    ]
+    ok(anna.verify_code(code, member_id=bo.member_id))
     assert anna.session()["member_id"] == bo.member_id
 
 
 def test_address_change_ends_codes_and_sessions(embedded: System, device: Device) -> None:
     member = signed_in(embedded, "member")
-    ok(ask(device, member.email))
+    ok(device.request_code(member.email))
     code = code_sent_to(embedded, member.email)
-    change_address(member)
-    assert verify(device, code).status_code == 422
+    member.change_address()
+    assert device.verify_code(code).status_code == 422
     eventually(lambda: member.post("/access/me/token").status_code == 401, "the session ends")
 
 
 def test_member_who_leaves_is_signed_out(embedded: System) -> None:
     member = signed_in(embedded, "member")
-    code, leaving = new_code(member), {"left_on": str(today()), "reason": "own_request"}
+    code, leaving = member.new_code(), {"left_on": str(today()), "reason": "own_request"}
     ok(embedded.call("POST", "membership", f"/members/{member.member_id}/leave", leaving))
-    assert verify(member, code).status_code == 422
+    assert member.verify_code(code).status_code == 422
     eventually(lambda: member.post("/access/me/token").status_code == 401, "the session ends")
 
 

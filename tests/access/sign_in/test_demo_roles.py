@@ -3,7 +3,6 @@ from pathlib import Path
 from uuid import uuid4
 
 import pytest
-import requests
 from sqlalchemy.orm import Session
 
 from infra.clock import now, today
@@ -47,28 +46,23 @@ def test_only_held_posts_are_ready_before_completion(session: Session) -> None:
     assert ready(session, TREE, 1) == list(DEMO_ROLES)
 
 
-def begin(device: Device, role: str, **headers: str) -> requests.Response:
-    device.http.headers.pop("X-Forwarded-For", None)
-    return device.post("/access/demo-roles/sign-in", {"role": role, "unit": DEMO_BRANCH}, **headers)
-
-
 def test_roles_cannot_be_tried_outside_the_demo(embedded: System, device: Device) -> None:
     assert ok(embedded.call("GET", "access", "/demo-roles"))["roles"] == []
-    assert begin(device, "volunteer").status_code == 404
+    assert device.use_demo_role("volunteer").status_code == 404
 
 
 @pytest.mark.usefixtures("set_progress")
 def test_roles_cannot_be_tried_through_a_proxy(device: Device) -> None:
-    assert begin(device, "volunteer", Via="1.1 proxy").status_code == 404
+    assert device.use_demo_role("volunteer", Via="1.1 proxy").status_code == 404
 
 
 @pytest.mark.usefixtures("set_progress")
 def test_new_role_ends_earlier_sessions(embedded: System, device: Device) -> None:
     Member(embedded, DEMO_BRANCH)
-    ok(begin(device, "member"))
+    ok(device.use_demo_role("member"))
     ok(device.post("/access/me/token"))
-    ok(device.open(ok(begin(device, "volunteer"))["key"]))
+    ok(device.open(ok(device.use_demo_role("volunteer"))["key"]))
     assert device.post("/access/me/token").status_code == 401
     device.token()
-    ok(begin(device, "member"))
+    ok(device.use_demo_role("member"))
     assert device.post("/access/token").status_code == 401

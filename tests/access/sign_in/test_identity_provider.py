@@ -19,13 +19,13 @@ from tests.access.client import Device
 from tests.access.sign_in.provider import (
     MEMBER_CLAIM,
     SECRET,
-    Site,
+    ProviderSystem,
     authorize,
     begin,
     come_back,
     open_posts,
-    running_site,
     sign_in,
+    system_with_provider,
 )
 from tests.support.process import eventually
 
@@ -35,47 +35,51 @@ METADATA = "/.well-known/openid-configuration"
 
 
 @pytest.fixture(scope="module")
-def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+def shared_system(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ProviderSystem]:
     home = tmp_path_factory.mktemp("party-accounts")
-    with running_site(home) as site:
-        site.add_officer("anna", "1280", "welcome_officer")
-        yield site
+    with system_with_provider(home) as system:
+        system.add_officer("anna", "1280", "welcome_officer")
+        yield system
 
 
 @pytest.fixture
-def site(running: Site) -> Site:
-    running.provider.reset()
-    return running
+def system(shared_system: ProviderSystem) -> ProviderSystem:
+    shared_system.provider.reset()
+    return shared_system
 
 
 @pytest.fixture
-def browser(site: Site) -> Device:
-    return Device(site)
+def browser(system: ProviderSystem) -> Device:
+    return Device(system)
 
 
-def test_party_account_opens_all_posts_of_its_member(site: Site, browser: Device) -> None:
-    site.add_officer("bo", "1281", "welcome_officer", "programme_officer")
+def test_party_account_opens_all_posts_of_its_member(
+    system: ProviderSystem, browser: Device
+) -> None:
+    system.add_officer("bo", "1281", "welcome_officer", "programme_officer")
     assert sign_in(browser, "bo") == "/start#account"
     session = browser.post("/access/me/token").json()
     claims = jwt.decode(session["token"], options={"verify_signature": False})
-    assert (claims["sub"], claims["unit"]) == (site.members["bo"], "1281")
+    assert (claims["sub"], claims["unit"]) == (system.members["bo"], "1281")
     assert {"membership:welcome", "campaign:write"} < set(claims["scope"].split())
     lasts = datetime.fromisoformat(session["ends_at"]) - datetime.now(UTC)
     assert timedelta(minutes=20) < lasts <= timedelta(minutes=30)
 
 
-def test_officer_who_steps_down_keeps_only_own_pages(site: Site, browser: Device) -> None:
-    site.add_officer("eva", "1283", "welcome_officer")
+def test_officer_who_steps_down_keeps_only_own_pages(
+    system: ProviderSystem, browser: Device
+) -> None:
+    system.add_officer("eva", "1283", "welcome_officer")
     sign_in(browser, "eva")
-    path = f"/assignments/{site.posts['eva', 'welcome_officer']}/end"
-    assert site.call("POST", "membership", path, {"ended_on": str(today())}).ok
+    path = f"/assignments/{system.posts['eva', 'welcome_officer']}/end"
+    assert system.call("POST", "membership", path, {"ended_on": str(today())}).ok
     eventually(lambda: open_posts(browser) == [], "the post ends")
-    assert sign_in(Device(site), "eva") == "/start#account"
+    assert sign_in(Device(system), "eva") == "/start#account"
 
 
-def test_account_without_current_member_is_refused(site: Site, browser: Device) -> None:
-    site.provider.add("former", **{MEMBER_CLAIM: str(uuid4())})
-    site.provider.add("staff", **{MEMBER_CLAIM: "4711"})
+def test_account_without_current_member_is_refused(system: ProviderSystem, browser: Device) -> None:
+    system.provider.add("former", **{MEMBER_CLAIM: str(uuid4())})
+    system.provider.add("staff", **{MEMBER_CLAIM: "4711"})
     for name in ("former", "staff", "guest"):
         assert sign_in(browser, name) == "/start#problem=no_member"
         assert open_posts(browser) is None
@@ -86,8 +90,10 @@ def test_cancelled_sign_in_redirects_to_start_page(browser: Device) -> None:
     assert come_back(browser, address) == "/start#problem=cancelled"
 
 
-def test_authorisation_code_works_only_in_original_browser(site: Site, browser: Device) -> None:
-    address, other = authorize(browser, begin(browser), "anna"), Device(site)
+def test_authorisation_code_works_only_in_original_browser(
+    system: ProviderSystem, browser: Device
+) -> None:
+    address, other = authorize(browser, begin(browser), "anna"), Device(system)
     # Guard against login CSRF: the other browser must not be signed in as anna.
     assert come_back(other, address) == "/start#problem=expired"
     begin(other)
@@ -120,17 +126,17 @@ def test_unknown_authorisation_code_is_refused(browser: Device) -> None:
     ids=" ".join,
 )
 def test_id_token_with_invalid_claims_is_refused(
-    site: Site, browser: Device, claims: dict[str, Any]
+    system: ProviderSystem, browser: Device, claims: dict[str, Any]
 ) -> None:
-    site.provider.claims = claims
+    system.provider.claims = claims
     assert sign_in(browser, "anna") == "/start#problem=refused"
     assert open_posts(browser) is None
 
 
-def test_sign_in_tolerates_small_clock_skew(site: Site, browser: Device) -> None:
+def test_sign_in_tolerates_small_clock_skew(system: ProviderSystem, browser: Device) -> None:
     for minutes in (-4, 4):
         now = int(time.time()) + minutes * 60
-        site.provider.claims = {"iat": now, "exp": now + 60}
+        system.provider.claims = {"iat": now, "exp": now + 60}
         assert sign_in(browser, "anna") == "/start#account"
 
 
@@ -140,9 +146,9 @@ def test_sign_in_tolerates_small_clock_skew(site: Site, browser: Device) -> None
     ids=["secret", "rsa"],
 )
 def test_id_token_signed_with_wrong_key_is_refused(
-    site: Site, browser: Device, key: str | bytes
+    system: ProviderSystem, browser: Device, key: str | bytes
 ) -> None:
-    site.provider.key = key
+    system.provider.key = key
     assert sign_in(browser, "anna") == "/start#problem=refused"
 
 
@@ -159,19 +165,19 @@ def test_id_token_signed_with_wrong_key_is_refused(
     ids=["html", "error", "list", "empty", "large", "redirect"],
 )
 def test_broken_provider_is_reported_as_unavailable(
-    site: Site, browser: Device, answer: Response
+    system: ProviderSystem, browser: Device, answer: Response
 ) -> None:
     for path in (METADATA, "/oauth2/token", "/jwks"):
-        site.provider.reset()
+        system.provider.reset()
         address = authorize(browser, begin(browser), "anna")
-        site.provider.answers[path] = lambda: answer
+        system.provider.answers[path] = lambda: answer
         assert come_back(browser, address) == "/start#problem=unavailable", path
-    site.provider.answers[METADATA] = lambda: answer
+    system.provider.answers[METADATA] = lambda: answer
     response = browser.post("/access/sign-in/begin")
     assert (response.status_code, response.headers["Retry-After"]) == (503, "1")
 
 
-def test_unresponsive_provider_does_not_block_other_requests(site: Site) -> None:
+def test_unresponsive_provider_does_not_block_other_requests(system: ProviderSystem) -> None:
     silence, asked = threading.Event(), []
 
     def answer() -> Response:
@@ -179,18 +185,18 @@ def test_unresponsive_provider_does_not_block_other_requests(site: Site) -> None
         silence.wait()
         return Response()
 
-    site.provider.answers[METADATA] = answer
+    system.provider.answers[METADATA] = answer
     with ThreadPoolExecutor(MAX_CONCURRENT_CALLS + 5) as pool:
-        devices = [Device(site) for _ in range(MAX_CONCURRENT_CALLS + 5)]
+        devices = [Device(system) for _ in range(MAX_CONCURRENT_CALLS + 5)]
         waiting = [pool.submit(device.post, "/access/sign-in/begin") for device in devices]
         eventually(lambda: len(asked) == MAX_CONCURRENT_CALLS, "all places are taken")
         eventually(lambda: sum(each.done() for each in waiting) == 5, "the others are refused")
-        assert site.call("GET", "access", "/links").ok
+        assert system.call("GET", "access", "/links").ok
         assert not all(each.done() for each in waiting)
         assert {each.result().status_code for each in waiting} == {503}
         silence.set()
-    site.provider.reset()
-    begin(Device(site))
+    system.provider.reset()
+    begin(Device(system))
 
 
 def test_cross_site_sign_in_requests_are_refused(browser: Device) -> None:
@@ -198,29 +204,29 @@ def test_cross_site_sign_in_requests_are_refused(browser: Device) -> None:
     assert response.status_code == 403
 
 
-def test_sign_in_does_not_log_secrets(site: Site, browser: Device) -> None:
+def test_sign_in_does_not_log_secrets(system: ProviderSystem, browser: Device) -> None:
     address = authorize(browser, begin(browser), "anna")
-    assert site.provider.asked["scope"] == "openid"
-    assert site.provider.asked["prompt"] == "login"
+    assert system.provider.asked["scope"] == "openid"
+    assert system.provider.asked["prompt"] == "login"
     come_back(browser, address)
     cookie = browser.http.cookies["samtal_sign_in"]
     code = address.partition("code=")[2].partition("&")[0]
-    other = Device(site)
+    other = Device(system)
     come_back(other, authorize(other, begin(other), "anna").replace("code=", "not_a_code="))
-    log = site.process.log.read_text(encoding="utf-8")
+    log = system.process.log.read_text(encoding="utf-8")
     assert "sign_in_failed" in log
-    for secret in (cookie, code, site.provider.asked["state"], "anna", SECRET):
+    for secret in (cookie, code, system.provider.asked["state"], "anna", SECRET):
         assert secret not in log
 
 
-def test_merge_moves_officer_role_to_surviving_account(site: Site) -> None:
-    site.add_officer("kim", "1284", "welcome_officer")
-    site.add_officer("kimmo", "1285", "welcome_officer")
-    path = f"/members/{site.members['kim']}/merge"
-    assert site.call("POST", "membership", path, {"into": site.members["kimmo"]}).ok
+def test_merge_moves_officer_role_to_surviving_account(system: ProviderSystem) -> None:
+    system.add_officer("kim", "1284", "welcome_officer")
+    system.add_officer("kimmo", "1285", "welcome_officer")
+    path = f"/members/{system.members['kim']}/merge"
+    assert system.call("POST", "membership", path, {"into": system.members["kimmo"]}).ok
     problem = "/start#problem=no_member"
-    eventually(lambda: sign_in(Device(site), "kim") == problem, "the merged id opens nothing")
-    other = Device(site)
-    eventually(site.is_current, "access knows of the merge")
+    eventually(lambda: sign_in(Device(system), "kim") == problem, "the merged id opens nothing")
+    other = Device(system)
+    eventually(system.is_current, "access knows of the merge")
     assert sign_in(other, "kimmo") == "/start#account"
     assert open_posts(other) == [("welcome_officer", "1284"), ("welcome_officer", "1285")]

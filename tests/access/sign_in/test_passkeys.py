@@ -3,7 +3,6 @@
 import json
 
 import pytest
-import requests
 
 from tests.access.authenticator import PRESENT, Authenticator
 from tests.access.client import Member, ok, signed_in
@@ -15,12 +14,6 @@ from tests.support.secret_mail import texts_sent_to
 @pytest.fixture
 def chair(embedded: System) -> Member:
     return signed_in(embedded)
-
-
-def add_passkey(member: Member, authenticator: Authenticator) -> requests.Response:
-    options = ok(member.call("POST", "access", "/me/passkeys/options", {}))["options"]
-    body = {"credential": authenticator.create(options)}
-    return member.call("POST", "access", "/me/passkeys", body)
 
 
 def test_passkey_assertion_cannot_be_replayed(system: System) -> None:
@@ -47,7 +40,7 @@ def test_other_key_with_same_id_is_refused(chair: Member, embedded: System) -> N
     forger = signed_in(embedded)
     forger.authenticator.id = chair.authenticator.id
     assert forger.use_passkey().status_code == 422
-    assert add_passkey(forger, forger.authenticator).status_code == 409
+    assert forger.add_passkey(forger.authenticator).status_code == 409
 
 
 def test_malformed_credential_names_the_field(chair: Member) -> None:
@@ -63,7 +56,7 @@ def test_malformed_credential_names_the_field(chair: Member) -> None:
 
 def test_second_passkey_works_until_it_is_removed(chair: Member, embedded: System) -> None:
     first, second = chair.authenticator, Authenticator(chair.authenticator.origin)
-    added = ok(add_passkey(chair, second))
+    added = ok(chair.add_passkey(second))
     assert added["reach"] == "1280"
     eventually(lambda: len(texts_sent_to(embedded, chair.email)) == 2, "both passkeys are reported")
     chair.authenticator = second

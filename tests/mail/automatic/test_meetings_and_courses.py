@@ -40,9 +40,8 @@ def hybrid_evening() -> dict[str, Any]:
 
 
 def plan_meeting(mail: MailSystem) -> Occasion:
-    body = {"kind": "theme_meeting", "title": "Skolan", "description": AGENDA, "limit": 1}
-    planned = mail.post("campaign", "/activities", hybrid_evening() | body | {"place": "Aulan"})
-    return Occasion("campaign", f"/activities/{planned['id']}", "place")
+    activity_id = mail.plan_meeting(**hybrid_evening(), description=AGENDA, limit=1, place="Aulan")
+    return Occasion("campaign", f"/activities/{activity_id}", "place")
 
 
 def plan_course(mail: MailSystem) -> Occasion:

@@ -1,31 +1,22 @@
-from collections.abc import Iterator
 from datetime import timedelta
 from uuid import uuid4
 
-import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import Database
 from infra.events.event import Event
 from samtal.begin_epoch import begin_epoch
 from services.mail.automatic import use_cases
 from services.mail.automatic.schemas import JoinedData
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
-
-
-@pytest.fixture
-def session(database: Database) -> Iterator[Session]:
-    with database.transaction() as session:
-        yield session
+from tests.mail.factories import membership_event
 
 
 def joined(days_ago: int = 0, **changes) -> Event[JoinedData]:
     values = {"member_id": uuid4(), "joined_on": clock.today() - timedelta(days=days_ago)}
-    time = clock.rfc3339(clock.now())
-    return Event(uuid4(), "membership", "", time, JoinedData(**values | changes), 1, "")
+    return membership_event("member_joined", JoinedData(**values | changes))
 
 
 def welcomed(session: Session) -> list:

@@ -22,31 +22,12 @@ pytestmark = pytest.mark.long
 SENT = ("sent", None)
 
 
-def audience(mail: MailSystem, unit: str, token: str | None = None, names: str = "all") -> dict:
-    body = {"unit": unit, "member_list": names}
-    return mail.call("POST", "mail", "/audience", body, token=token).json()
-
-
-def plan_meeting(mail: MailSystem, unit: str, **changes: object) -> str:
-    start = clock.now() + timedelta(days=5)
-    body = {
-        "unit": unit,
-        "kind": "theme_meeting",
-        "title": "Skolan",
-        "mode": "physical",
-        "place": "Folkets hus",
-        "starts_at": clock.rfc3339(start),
-        "ends_at": clock.rfc3339(start + timedelta(hours=2)),
-    }
-    return mail.post("campaign", "/activities", body | changes)["id"]
-
-
 def test_mailing_reports_each_delivery_and_remembers_bounces(mail: MailSystem) -> None:
     reader = mail.join("2580")
     others = [mail.join("2580", prefix) for prefix in ("nobody", "blocked")]
     mail.join("2580", email=None)
     counts = {"no_address": 1, "unsubscribed": 0, "local_mailbox": False}
-    assert audience(mail, "2580") == {"recipients": 3, "bounced_before": 0, **counts}
+    assert mail.count_audience("2580") == {"recipients": 3, "bounced_before": 0, **counts}
 
     request = {"id": str(uuid4()), "text": "Hemligt <b>program</b> {{ 7*7 }}"}
     message = mail.send_mailing("2580", **request)
@@ -59,7 +40,7 @@ def test_mailing_reports_each_delivery_and_remembers_bounces(mail: MailSystem) -
     assert mail.send_mailing("2580", **request)["is_finished"]
     (received,) = mail.smtp.received(reader.email)
     assert received.text.startswith("Hemligt <b>program</b> {{ 7*7 }}\n")
-    eventually(lambda: audience(mail, "2580")["bounced_before"] == 1, "the address is marked")
+    eventually(lambda: mail.count_audience("2580")["bounced_before"] == 1, "the address is marked")
 
     outputs = mail.running["mail"].log.read_text() + mail.call("GET", "mail", "/events").text
     for secret in ("Hemligt", "Nytt fr", reader.email, *(each.email for each in others)):
@@ -76,7 +57,7 @@ def test_audience_never_exceeds_reach_of_sender(mail: MailSystem) -> None:
             mail.call("POST", "mail", "/mailings", draft | {"unit": unit}, branch).status_code
             == 403
         )
-        assert audience(mail, unit, branch)["status"] == 403
+        assert mail.count_audience(unit, branch)["status"] == 403
 
     assert mail.result(mail.send_mailing("2581", district)["id"]) == {SENT: 1}
     assert not mail.smtp.received(hidden.email)
@@ -108,8 +89,8 @@ def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> No
 def test_invitation_reaches_only_chosen_members_within_reach(mail: MailSystem) -> None:
     chosen, other, outsider = mail.join("2583"), mail.join("2583"), mail.join("2584")
     welcomer = mail.token("mail:invite", "2583")
-    closed = plan_meeting(mail, "2584", open=False, closed_reason="Styrelse")
-    request = {"kind": "meeting", "about_id": plan_meeting(mail, "2583"), "unit": "2583"}
+    closed = mail.plan_meeting("2584", open=False, closed_reason="Styrelse")
+    request = {"kind": "meeting", "about_id": mail.plan_meeting("2583"), "unit": "2583"}
 
     def invite(**changes: object):
         return mail.call("POST", "mail", "/invitations", request | changes, welcomer)
@@ -130,7 +111,7 @@ def test_invitation_reaches_only_chosen_members_within_reach(mail: MailSystem) -
 
 
 def test_new_member_is_welcomed_with_next_open_meeting(mail: MailSystem) -> None:
-    plan_meeting(mail, "2560", title="Fika för nya")
+    mail.plan_meeting("2560", title="Fika för nya")
     old = mail.join("2560")
     new = mail.join("2560", name="Maja Prov", joined_on=str(clock.today()))
     welcome = mail.wait_for_mail(new, "Välkommen till Exempelpartiet i Älvsbyn")
@@ -139,7 +120,7 @@ def test_new_member_is_welcomed_with_next_open_meeting(mail: MailSystem) -> None
     assert re.search(r"\nhttp\S+/me/introduction\n", welcome.text)
     assert "List-Unsubscribe" not in welcome.email
     assert not mail.smtp.received(old.email)
-    assert audience(mail, "2560", names="new")["recipients"] == 1
+    assert mail.count_audience("2560", names="new")["recipients"] == 1
 
 
 def test_mail_has_language_of_member_and_name_from_settings(mail: MailSystem) -> None:

@@ -13,21 +13,23 @@ from services.mail.choices.unsubscribe_links import get_choices, unsubscribe
 from services.mail.members.changes import ErasedData, merge_joined_prospects
 from services.mail.members.entrypoints import MemberEntrypoints
 from services.mail.messages.deliveries import Delivery
-from tests.mail.factories import published_data, stored_delivery, stored_key, stored_message
+from tests.mail.factories import (
+    membership_event,
+    published_data,
+    stored_delivery,
+    stored_key,
+    stored_message,
+)
 
 ASA, DUPLICATE, PROSPECT, BO = (uuid4() for _ in range(4))
 
 
-def event(name: str, data: object) -> Event[Any]:
-    return Event(uuid4(), "membership", f"membership.{name}.v1", "", data, 1, "")
-
-
 def merged(member_id: UUID, into_id: UUID) -> Event[Any]:
-    return event("member_merged", MergeData(member_id=member_id, into_id=into_id))
+    return membership_event("member_merged", MergeData(member_id=member_id, into_id=into_id))
 
 
 def erased(member_id: UUID) -> Event[Any]:
-    return event("member_erased", ErasedData(member_id=member_id))
+    return membership_event("member_erased", ErasedData(member_id=member_id))
 
 
 def handle(session: Session, *events: Event[Any]) -> None:
@@ -62,7 +64,10 @@ def test_old_link_follows_merge_until_it_is_voided(session: Session) -> None:
     keys = stored_key(session, DUPLICATE, mailing), stored_key(session, DUPLICATE, "reminder")
     handle(session, merged(DUPLICATE, ASA))
     unsubscribe(session, keys[0])
-    handle(session, event("merge_voided", MergeData(member_id=DUPLICATE, into_id=ASA, revision=1)))
+    handle(
+        session,
+        membership_event("merge_voided", MergeData(member_id=DUPLICATE, into_id=ASA, revision=1)),
+    )
     unsubscribe(session, keys[1])
     assert turned_off(session, ASA) == {"mailings"}
     assert turned_off(session, DUPLICATE) == {"reminders"}

@@ -3,16 +3,11 @@
 from datetime import timedelta
 from typing import Any
 
-from infra.clock import now, rfc3339, today
+from infra.clock import now, rfc3339
 from tests.access.client import ok
 from tests.conftest import System
+from tests.mail.factories import create_member
 from tests.support.people import somebody
-
-
-def join(system: System, unit: str, days_ago: int, **changes: object) -> str:
-    member = {**somebody(), "unit": unit, "source": "digital", **changes}
-    member["joined_on"] = str(today() - timedelta(days=days_ago))
-    return str(ok(system.call("POST", "membership", "/members", member))["id"])
 
 
 def things(system: System, unit: str, reader: str) -> dict[str, Any]:
@@ -24,8 +19,8 @@ def things(system: System, unit: str, reader: str) -> dict[str, Any]:
 
 
 def test_protected_member_is_counted_only_by_own_unit(embedded: System) -> None:
-    join(embedded, "1760", 2)
-    join(embedded, "1760", 9, protected=True)
+    create_member(embedded, "1760", 2)
+    create_member(embedded, "1760", 9, protected=True)
     own, above = (things(embedded, "1760", each)["call_newcomers"] for each in ("1760", "varmland"))
     assert [(e["count"], e["is_undone"]) for e in (own, above)] == [(2, True), (1, False)]
 
@@ -37,7 +32,7 @@ def test_district_sees_undone_things_until_branch_acts(embedded: System) -> None
         [branch] = [each for each in items if each["unit"] == "1761"]
         return {each["kind"]: each["count"] for each in branch["things"]}
 
-    join(embedded, "1761", 9)
+    create_member(embedded, "1761", 9)
     prospect = {"unit": "1761", "source": "conversation", "name": "Nyfiken Nilsson"}
     prospect |= {"phone": somebody()["phone"], "consent_at": rfc3339(now())}
     ok(embedded.call("POST", "membership", "/prospects", prospect))

@@ -2458,7 +2458,7 @@ operations:
     tags:
     - name: membership
     description: Reads `member_id`, `held_on`.
-  mail.announce_activity_changes.campaign.activity_cancelled.v1:
+  mail.announce_cancelled_activities.campaign.activity_cancelled.v1:
     action: receive
     channel:
       $ref: '#/channels/campaign.activity_cancelled.v1'
@@ -2494,7 +2494,7 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `activity_id`, `kind`, `held_on`, `members`, `guests`, `version`.
-  mail.announce_activity_changes.campaign.activity_moved.v1:
+  mail.announce_moved_activities.campaign.activity_moved.v1:
     action: receive
     channel:
       $ref: '#/channels/campaign.activity_moved.v1'
@@ -2674,7 +2674,7 @@ operations:
     tags:
     - name: training
     description: Reads `offer_id`, `member_id`, `session_id`, `offered_on`.
-  access.follow_addresses.membership.address_changed.v1:
+  access.sign_out_former_addresses.membership.address_changed.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.address_changed.v1'
@@ -2701,7 +2701,7 @@ operations:
     tags:
     - name: mail
     description: Reads `request_id`, `member_id`.
-  mail.answer_applicants.membership.application_declined.v1:
+  mail.notify_declined_applicants.membership.application_declined.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.application_declined.v1'
@@ -2710,7 +2710,7 @@ operations:
     tags:
     - name: mail
     description: Reads `application_id`.
-  mail.answer_applicants.membership.application_submitted.v1:
+  mail.confirm_applications.membership.application_submitted.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.application_submitted.v1'
@@ -2719,7 +2719,7 @@ operations:
     tags:
     - name: mail
     description: Reads `application_id`.
-  access.follow_posts.membership.assignment_ended.v1:
+  access.sync_posts.membership.assignment_ended.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.assignment_ended.v1'
@@ -2746,7 +2746,7 @@ operations:
     tags:
     - name: training
     description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
-  access.follow_posts.membership.assignment_started.v1:
+  access.sync_posts.membership.assignment_started.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.assignment_started.v1'
@@ -2774,7 +2774,7 @@ operations:
     tags:
     - name: training
     description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`.
-  access.follow_posts.membership.assignment_voided.v1:
+  access.sync_posts.membership.assignment_voided.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.assignment_voided.v1'
@@ -2820,7 +2820,7 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `key`, `reopened_on`.
-  access.follow_posts.membership.member_erased.v1:
+  access.sync_posts.membership.member_erased.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.member_erased.v1'
@@ -2838,7 +2838,7 @@ operations:
     tags:
     - name: campaign
     description: Reads `member_id`.
-  mail.follow_members.membership.member_erased.v1:
+  mail.merge_and_erase_members.membership.member_erased.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.member_erased.v1'
@@ -2946,7 +2946,7 @@ operations:
     tags:
     - name: campaign
     description: Reads `member_id`, `into_id`, `revision`.
-  mail.follow_members.membership.member_merged.v1:
+  mail.merge_and_erase_members.membership.member_merged.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.member_merged.v1'
@@ -3056,7 +3056,7 @@ operations:
     tags:
     - name: campaign
     description: Reads `member_id`, `revision`.
-  mail.follow_members.membership.merge_voided.v1:
+  mail.merge_and_erase_members.membership.merge_voided.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.merge_voided.v1'
@@ -3129,7 +3129,7 @@ operations:
     tags:
     - name: campaign
     description: Reads `prospect_id`.
-  mail.forget_prospects.membership.prospect_erased.v1:
+  mail.erase_prospects.membership.prospect_erased.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.prospect_erased.v1'
@@ -3174,7 +3174,7 @@ operations:
     tags:
     - name: campaign
     description: Reads `prospect_id`.
-  mail.forget_prospects.membership.prospect_withdrawn.v1:
+  mail.erase_prospects.membership.prospect_withdrawn.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.prospect_withdrawn.v1'
@@ -3201,7 +3201,7 @@ operations:
     tags:
     - name: mail
     description: Reads `unit`, `day`, `chair_ids`.
-  access.follow_posts.membership.recipient_changed.v1:
+  access.sync_posts.membership.recipient_changed.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.recipient_changed.v1'
@@ -3486,7 +3486,7 @@ operations:
     tags:
     - name: mail
     description: Reads `session_id`, `member_id`.
-  mail.announce_session_changes.training.session_cancelled.v1:
+  mail.announce_cancelled_sessions.training.session_cancelled.v1:
     action: receive
     channel:
       $ref: '#/channels/training.session_cancelled.v1'
@@ -3495,7 +3495,7 @@ operations:
     tags:
     - name: mail
     description: Reads `session_id`.
-  mail.announce_session_changes.training.session_moved.v1:
+  mail.announce_moved_sessions.training.session_moved.v1:
     action: receive
     channel:
       $ref: '#/channels/training.session_moved.v1'

@@ -10,9 +10,6 @@ from marshmallow import fields
 from infra.validation.fields import Text, Word
 from infra.validation.schema import UNSET
 
-DIFFERS = "Differs from what is stored."
-"""The error message for a field whose value differs from the stored one."""
-
 
 @dataclass(frozen=True, kw_only=True)
 class Result:

@@ -31,6 +31,9 @@ Reply = TypeVar("Reply")
 
 CALL_TIMEOUT_SECONDS = 8.0
 
+JOINING = "Registering a member"
+"""The purpose for the access log when a registration matches an existing member."""
+
 
 class VaultsProvider(Provider):
     """Provides `self.vaults`, which encrypts personal data with the configured keys."""

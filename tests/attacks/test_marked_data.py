@@ -142,7 +142,6 @@ def look_and_go(site: Site, person: Person, member_id: str) -> None:
         assert site.tell("GET", "membership", path, **headers).status_code == 422
     for shown in (path, f"/members?unit={site.unit}", f"{path}/export"):
         assert person.name in site.ask("GET", "membership", shown, **WHY).text
-    assert site.tell("GET", "membership", f"{path}/access-log", **WHY).status_code == 200
     for correction in (person.personal(), {"name": {person.name: 1}}, {person.email: 1}):
         site.tell("PATCH", "membership", path, correction, **WHY)
     for leaving in ({**LEAVING, "reason": person.name}, LEAVING, {**LEAVING, "reason": "unpaid"}):

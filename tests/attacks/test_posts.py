@@ -26,6 +26,7 @@ from tests.attacks.test_links import Phone, link_request
 from tests.conftest import System
 from tests.support.process import eventually
 from tests.support.secret_mail import code_sent_to, invitation_sent_to
+from tests.support.uploads import Uploader
 
 pytestmark = EMBEDDED
 
@@ -58,11 +59,9 @@ def takeover(way: str, victim: Member, accomplice: Member) -> tuple[str, Any]:
     """Return a request that hands the victim's post to the accomplice, or takes it away."""
     theirs, other = (f"/members/{each.member_id}" for each in (victim, accomplice))
     address = {"email": f"{uuid4().hex}@example.se"}
-    rows = {"items": [{"id": victim.member_id, **address}], "update": True}
     leaving = {"left_on": str(clock.today()), "reason": "exclusion"}
     return {
         "address": (f"membership PATCH {theirs}", address),
-        "import": ("membership POST /members/batch", rows),
         "merge_away": (f"membership POST {theirs}/merge", {"into": accomplice.member_id}),
         "merge_into": (f"membership POST {other}/merge", {"into": victim.member_id}),
         "appoint": ("membership POST /assignments", appointment(accomplice, CHAIR, DISTRICT)),
@@ -71,17 +70,31 @@ def takeover(way: str, victim: Member, accomplice: Member) -> tuple[str, Any]:
     }[way]
 
 
+def import_address(system: System, token: str, victim: Member) -> bool:
+    """Import a file with a new address for the victim, and return whether it was changed."""
+    content = f"id;email\n{victim.member_id};{uuid4().hex}@example.se".encode()
+    announcement = {"unit": BRANCH, "name": "adress.csv", "size": len(content)}
+    if send(system, token, "membership POST /imports", announcement).status_code in (401, 403):
+        return False
+    uploader = Uploader(system.running["membership"], token)
+    import_id = uploader.upload(content, BRANCH)
+    uploader.preview(import_id)
+    return bool(uploader.apply(import_id)["counts"]["changed"])
+
+
 @pytest.mark.parametrize("way", WAYS)
 def test_only_a_peer_can_take_over_a_district_chair(
     system: System, officer: Officers, attackers: list[Member], way: str
 ) -> None:
     victim, peer = officer(CHAIR, DISTRICT), officer(CHAIR, DISTRICT)
-    request = takeover(way, victim, Member(system, BRANCH))
+    accomplice = Member(system, BRANCH)
 
     def succeeds(token: str) -> bool:
-        answer = send(system, token, *request)
+        if way == "import":
+            return import_address(system, token, victim)
+        answer = send(system, token, *takeover(way, victim, accomplice))
         assert answer.status_code < 500
-        return answer.ok and not answer.json().get("rejected")
+        return answer.ok
 
     mailbox_reader = other_browser(victim)
     ok(mailbox_reader.use_code())

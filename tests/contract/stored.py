@@ -31,7 +31,6 @@ PLUMBING = {
     "handled",
     "cursor",
     # A daily job counts the segments, and it may run during a test.
-    "segment_count",
     "segment_published",
     "counting",
     # A job updates the yearly volunteer counts.

@@ -43,9 +43,6 @@ REASONS = {
 BEING_REMOVED = {
     "campaign GET /consultations/{}/results.csv",
     "campaign POST /visits",
-    "membership GET /funnel",
-    "membership GET /members/{}/access-log",
-    "membership GET /segments",
 }
 
 ANY = "*"

@@ -14,8 +14,7 @@ from pika.exceptions import ChannelClosedByBroker
 from infra.config import SERVICES
 from tests.conftest import System
 from tests.e2e.subscriber_process import Subscriber
-from tests.membership.privacy.test_audit_routes import read
-from tests.membership.requests import post_member
+from tests.membership.client import PURPOSE, Client
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage
 from tests.servers import PostgresServer, RabbitServer, free_ports
@@ -190,8 +189,11 @@ def test_membership_collects_an_export_with_restricted_permissions(
     restricted: RestrictedSystem,
 ) -> None:
     membership = restricted.system.running["membership"]
-    path = f"/members/{post_member(membership)['id']}/export"
-    assert read(membership, path, restricted.system.token()).json()["metrics"]["posts"] == []
+    path = f"/members/{Client.of(membership).post_member()['id']}/export"
+    assert (
+        Client.of(membership).get(path, restricted.system.token(), PURPOSE)["metrics"]["posts"]
+        == []
+    )
 
 
 def test_only_access_and_mail_reach_an_internal_method(restricted: RestrictedSystem) -> None:

@@ -15,14 +15,13 @@ from infra.security.encryption import Cipher
 from services.membership.member_record.vault import BlindIndex, Vault
 from services.membership.organisation.organisation_file import reference_units
 from services.membership.organisation.units import load_edition
+from tests.membership.client import Client
 from tests.membership.factories.members import clear_published, small_edition
 from tests.servers import PostgresServer
-from tests.support import fork_server
 from tests.support.databases import copied, new_database
-from tests.support.process import Running
 
 RESET_TABLES = (
-    "member, unit, outbox, prospect, prospect_ask, segment_count, journey, journey_owed, "
+    "member, unit, outbox, prospect, prospect_ask, journey, journey_owed, "
     "panel_drawn, panel_draw, panel_used_token, panel_tally, panel_wave"
 )
 
@@ -83,7 +82,7 @@ def small_postgresql(module_postgresql: Database) -> Database:
     """Like `small_database`, but on PostgreSQL, for tests of race conditions."""
     with module_postgresql.transaction() as session:
         session.execute(text(f"TRUNCATE {RESET_TABLES} CASCADE"))
-        session.execute(text("UPDATE counting SET run = 0, shown = 0"))
+        session.execute(text("UPDATE counting SET run = 0"))
         session.execute(text("UPDATE counting SET counted_on = NULL, begun_at = NULL"))
         load_edition(session, small_edition(), national=False)
         clear_published(session)
@@ -123,8 +122,8 @@ def vault() -> Vault:
 
 
 @pytest.fixture(scope="module")
-def membership(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+def membership(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Client]:
     """The membership service in its own process. Each test file gets a fresh one."""
-    running = fork_server.start(["membership"], tmp_path_factory.mktemp("membership"))
+    running = Client.start(tmp_path_factory.mktemp("membership"))
     yield running
     running.close()

@@ -11,10 +11,9 @@ import pytest
 
 from infra import clock
 from services.membership.organisation.organisation_file import reference_units
+from tests.membership.client import Client
 from tests.membership.factories.members import Row
-from tests.membership.requests import feed_head, post
-from tests.support import fork_server, people
-from tests.support.process import Running
+from tests.support import people
 
 TODAY = clock.today()
 TOMORROW = (TODAY + timedelta(days=1)).isoformat()
@@ -43,36 +42,36 @@ def union(**changes: Any) -> Row:
 
 
 @pytest.fixture
-def nothing_happens(membership: Running) -> Iterator[None]:
+def nothing_happens(membership: Client) -> Iterator[None]:
     """Assert that the test stores no member and publishes no event."""
-    before = feed_head(membership), count_listed_members(membership)
+    before = membership.feed_head(), count_listed_members(membership)
     yield
-    assert (feed_head(membership), count_listed_members(membership)) == before
+    assert (membership.feed_head(), count_listed_members(membership)) == before
 
 
-def count_listed_members(membership: Running) -> int:
+def count_listed_members(membership: Client) -> int:
     """Return the number of members."""
     seen, cursor = 0, ""
     while True:
-        page = membership.call("GET", "membership", f"/members?limit=500{cursor}").json()
+        page = membership.send("GET", f"/members?limit=500{cursor}").json()
         seen += len(page["items"])
         if page["next"] is None:
             return seen
         cursor = f"&cursor={page['next']}"
 
 
-def post_new_person(membership: Running, **changes: Any) -> Row:
+def post_new_person(membership: Client, **changes: Any) -> Row:
     """Create a member."""
-    status, member = post(membership, "/members", join_body(**changes))
+    status, member = membership.post("/members", join_body(**changes))
     assert status == 201
     return member
 
 
-def test_first_start_loads_whole_organisation(membership: Running) -> None:
+def test_first_start_loads_whole_organisation(membership: Client) -> None:
     seen: list[Row] = []
     cursor = ""
     while True:
-        page = membership.call("GET", "membership", f"/units?limit=100{cursor}").json()
+        page = membership.send("GET", f"/units?limit=100{cursor}").json()
         seen += page["items"]
         if page["next"] is None:
             break
@@ -84,18 +83,18 @@ def test_first_start_loads_whole_organisation(membership: Running) -> None:
     assert len([row for row in seen if row["kind"] == "branch"]) == 290
 
 
-def test_units_are_listed_by_kind_and_by_parent(membership: Running) -> None:
-    districts = membership.call("GET", "membership", "/units?kind=district&limit=500").json()
-    skane = membership.call("GET", "membership", "/units?parent=skane&limit=500").json()
+def test_units_are_listed_by_kind_and_by_parent(membership: Client) -> None:
+    districts = membership.send("GET", "/units?kind=district&limit=500").json()
+    skane = membership.send("GET", "/units?parent=skane&limit=500").json()
 
     assert len(districts["items"]) == 26
     assert len(skane["items"]) == 33
 
 
-def test_district_token_can_read_any_unit(membership: Running) -> None:
+def test_district_token_can_read_any_unit(membership: Client) -> None:
     token = membership.token("membership:read", "skane")
 
-    answer = membership.call("GET", "membership", "/units/0114", token=token)
+    answer = membership.send("GET", "/units/0114", token=token)
 
     assert answer.json() == {
         "code": "0114",
@@ -109,15 +108,13 @@ def test_district_token_can_read_any_unit(membership: Running) -> None:
     }
 
 
-def test_unit_can_be_registered_changed_and_closed(membership: Running) -> None:
+def test_unit_can_be_registered_changed_and_closed(membership: Client) -> None:
     body = {"code": "0180-soder", "name": "Söder", "kind": "association", "parent": "0180"}
-    first = post(membership, "/units", body)
-    again = post(membership, "/units", body)
-    conflict = post(membership, "/units", {**body, "name": "Norr"})
+    first = membership.post("/units", body)
+    again = membership.post("/units", body)
+    conflict = membership.post("/units", {**body, "name": "Norr"})
     patch = {"on": TODAY.isoformat(), "name": "Söders S-förening", "open": False}
-    closed, repeated = (
-        membership.call("PATCH", "membership", "/units/0180-soder", patch) for _ in range(2)
-    )
+    closed, repeated = (membership.send("PATCH", "/units/0180-soder", patch) for _ in range(2))
 
     assert (first[0], again[0], conflict[0]) == (201, 200, 409)
     assert first[1] == again[1]
@@ -127,45 +124,45 @@ def test_unit_can_be_registered_changed_and_closed(membership: Running) -> None:
 
 @pytest.mark.parametrize("code", ["1280-ssu", "norra-skane"])
 def test_branch_cannot_register_unit_code_outside_its_own_prefix(
-    membership: Running, code: str
+    membership: Client, code: str
 ) -> None:
     token = membership.token("membership:appoint", "1281")
     body = {"code": code, "name": "Ny", "kind": "association", "parent": "1281"}
-    response = membership.call("POST", "membership", "/units", body, token)
+    response = membership.send("POST", "/units", body, token)
     assert (response.status_code, set(response.json()["errors"])) == (422, {"code"})
 
 
-def test_member_can_join_newly_registered_unit_immediately(membership: Running) -> None:
+def test_member_can_join_newly_registered_unit_immediately(membership: Client) -> None:
     token = membership.token("membership:write membership:appoint membership:read", "skane")
     code = f"1281-{uuid4().hex[:8]}"
     body = {"code": code, "name": "Ny", "kind": "association", "parent": "1281"}
 
-    created = membership.call("POST", "membership", "/units", body, token)
-    member = membership.call("POST", "membership", "/members", join_body(unit=code), token)
+    created = membership.send("POST", "/units", body, token)
+    member = membership.send("POST", "/members", join_body(unit=code), token)
     closing = {"on": TODAY.isoformat(), "open": False}
-    closed = membership.call("PATCH", "membership", f"/units/{code}", closing, token)
+    closed = membership.send("PATCH", f"/units/{code}", closing, token)
 
     assert (created.status_code, member.status_code, closed.status_code) == (201, 201, 409)
     assert "1 members" in closed.json()["detail"]
 
 
-def test_member_can_join_transfer_and_leave(membership: Running) -> None:
+def test_member_can_join_transfer_and_leave(membership: Client) -> None:
     body = join_body(id=str(uuid4()), union=union(), interests=["skola"], affiliations=["ssu"])
-    first, again = (post(membership, "/members", body) for _ in range(2))
-    conflict = post(membership, "/members", {**body, "name": "Other"})
+    first, again = (membership.post("/members", body) for _ in range(2))
+    conflict = membership.post("/members", {**body, "name": "Other"})
     path = f"/members/{body['id']}"
     moved = [
-        post(membership, f"{path}/transfer", {"unit": "0114", "on": "2024-08-01"}) for _ in range(2)
+        membership.post(f"{path}/transfer", {"unit": "0114", "on": "2024-08-01"}) for _ in range(2)
     ]
     gone = [
-        post(membership, f"{path}/leave", {"left_on": "2024-09-01", "reason": "unpaid"})
+        membership.post(f"{path}/leave", {"left_on": "2024-09-01", "reason": "unpaid"})
         for _ in range(2)
     ]
-    other = post(membership, f"{path}/leave", {"left_on": "2024-09-02", "reason": "unpaid"})
+    other = membership.post(f"{path}/leave", {"left_on": "2024-09-02", "reason": "unpaid"})
 
     assert (first[0], again[0], conflict[0], other[0]) == (201, 200, 409, 409)
     assert [status for status, _ in moved + gone] == [200] * 4
-    assert membership.call("GET", "membership", path).json() == {
+    assert membership.send("GET", path).json() == {
         "id": body["id"],
         "unit": "0114",
         "status": "left",
@@ -184,7 +181,7 @@ def test_member_can_join_transfer_and_leave(membership: Running) -> None:
     }
 
 
-def test_responses_events_and_logs_omit_personal_data(membership: Running) -> None:
+def test_responses_events_and_logs_omit_personal_data(membership: Client) -> None:
     member = post_new_person(
         membership,
         name="Sigbritt Hemlig",
@@ -196,11 +193,11 @@ def test_responses_events_and_logs_omit_personal_data(membership: Running) -> No
     )
     token = membership.token("membership:read membership:personal")
 
-    shown = membership.call("GET", "membership", f"/members/{member['id']}", token=token).text
-    refused = membership.call(
-        "POST", "membership", "/members", join_body(name="Sigbritt Hemlig", email="hemlig")
+    shown = membership.send("GET", f"/members/{member['id']}", token=token).text
+    refused = membership.send(
+        "POST", "/members", join_body(name="Sigbritt Hemlig", email="hemlig")
     ).text
-    events = membership.call("GET", "membership", "/events?limit=5000").text
+    events = membership.send("GET", "/events?limit=5000").text
     output = shown + refused + events + membership.log.read_text(encoding="utf-8")
     # Strip ids and timestamps, which could contain the secret digits by chance.
     seen = ID_OR_TIME.sub("", output)
@@ -209,15 +206,15 @@ def test_responses_events_and_logs_omit_personal_data(membership: Running) -> No
         assert secret not in seen
 
 
-def test_members_are_listed_by_unit_and_status(membership: Running) -> None:
+def test_members_are_listed_by_unit_and_status(membership: Client) -> None:
     ids = {post_new_person(membership, unit="2584")["id"] for _ in range(3)}
     gone = post_new_person(membership, unit="2584")["id"]
-    post(membership, f"/members/{gone}/leave", {"left_on": "2024-09-01", "reason": "death"})
+    membership.post(f"/members/{gone}/leave", {"left_on": "2024-09-01", "reason": "death"})
 
-    members = membership.call("GET", "membership", "/members?unit=norrbotten&status=member").json()
-    left = membership.call("GET", "membership", "/members?unit=2584&status=left").json()
-    first = membership.call("GET", "membership", "/members?unit=2584&limit=3").json()
-    rest = membership.call("GET", "membership", f"/members?unit=2584&cursor={first['next']}").json()
+    members = membership.send("GET", "/members?unit=norrbotten&status=member").json()
+    left = membership.send("GET", "/members?unit=2584&status=left").json()
+    first = membership.send("GET", "/members?unit=2584&limit=3").json()
+    rest = membership.send("GET", f"/members?unit=2584&cursor={first['next']}").json()
 
     assert {row["id"] for row in members["items"]} == ids
     assert [row["id"] for row in left["items"]] == [gone]
@@ -295,22 +292,22 @@ BAD_MEMBERS: list[tuple[str, Any]] = [
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_invalid_fields_are_reported_in_single_and_batch_registration(membership: Running) -> None:
+def test_invalid_fields_are_reported_in_single_and_batch_registration(membership: Client) -> None:
     for field, value in BAD_MEMBERS:
-        status, problem = post(membership, "/members", join_body(**{field: value}))
+        status, problem = membership.post("/members", join_body(**{field: value}))
         assert (field, status) == (field, 422)
         assert {name.split(".")[0] for name in problem["errors"]} == {field}, (field, value)
 
     items = [join_body(**{field: value}) for field, value in BAD_MEMBERS]
-    answer = post(membership, "/members/batch", {"items": items})[1]
+    answer = membership.post("/members/batch", {"items": items})[1]
     assert answer["rejected"] == len(BAD_MEMBERS)
     for (field, _), result in zip(BAD_MEMBERS, answer["results"], strict=True):
         assert {name.split(".")[0] for name in result["errors"]} == {field}
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_empty_registration_reports_all_missing_fields(membership: Running) -> None:
-    status, problem = post(membership, "/members", {})
+def test_empty_registration_reports_all_missing_fields(membership: Client) -> None:
+    status, problem = membership.post("/members", {})
 
     assert status == 422
     assert set(problem["errors"]) == {"unit", "joined_on", "source", "name"}
@@ -333,25 +330,25 @@ def test_empty_registration_reports_all_missing_fields(membership: Running) -> N
     ],
 )
 def test_invalid_leave_or_transfer_request_returns_422(
-    membership: Running, path: str, body: Row, fields: set[str]
+    membership: Client, path: str, body: Row, fields: set[str]
 ) -> None:
     member = post_new_person(membership)
 
-    status, problem = post(membership, f"/members/{member['id']}/{path}", body)
+    status, problem = membership.post(f"/members/{member['id']}/{path}", body)
 
     assert (status, set(problem["errors"])) == (422, fields)
-    stored = membership.call("GET", "membership", f"/members/{member['id']}").json()
+    stored = membership.send("GET", f"/members/{member['id']}").json()
     assert stored == member
 
 
-def test_unknown_id_returns_404(membership: Running) -> None:
+def test_unknown_id_returns_404(membership: Client) -> None:
     path = f"/members/{uuid4()}"
 
-    assert membership.call("GET", "membership", path).status_code == 404
+    assert membership.send("GET", path).status_code == 404
     leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
-    assert post(membership, f"{path}/leave", leaving)[0] == 404
-    assert post(membership, f"{path}/transfer", {"unit": "0114", "on": "2024-09-01"})[0] == 404
-    assert membership.call("GET", "membership", "/members/7").status_code == 404
+    assert membership.post(f"{path}/leave", leaving)[0] == 404
+    assert membership.post(f"{path}/transfer", {"unit": "0114", "on": "2024-09-01"})[0] == 404
+    assert membership.send("GET", "/members/7").status_code == 404
 
 
 BAD_UNITS: list[tuple[Row, set[str]]] = [
@@ -375,11 +372,11 @@ BAD_UNITS: list[tuple[Row, set[str]]] = [
 @pytest.mark.parametrize(("changes", "fields"), BAD_UNITS)
 @pytest.mark.usefixtures("nothing_happens")
 def test_registering_invalid_unit_returns_field_errors(
-    membership: Running, changes: Row, fields: set[str]
+    membership: Client, changes: Row, fields: set[str]
 ) -> None:
     good = {"code": "1280-by", "name": "By", "kind": "association", "parent": "1280"}
 
-    status, problem = post(membership, "/units", {**good, **changes} if changes else {})
+    status, problem = membership.post("/units", {**good, **changes} if changes else {})
 
     assert (status, set(problem["errors"])) == (422, fields)
 
@@ -400,22 +397,22 @@ def test_registering_invalid_unit_returns_field_errors(
 )
 @pytest.mark.usefixtures("nothing_happens")
 def test_invalid_change_to_unit_returns_field_errors(
-    membership: Running, body: Row, fields: set[str]
+    membership: Client, body: Row, fields: set[str]
 ) -> None:
-    answer = membership.call("PATCH", "membership", "/units/1280", body)
+    answer = membership.send("PATCH", "/units/1280", body)
 
     assert (answer.status_code, set(answer.json()["errors"])) == (422, fields)
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_invalid_organisation_file_is_rejected_entirely(membership: Running) -> None:
+def test_invalid_organisation_file_is_rejected_entirely(membership: Client) -> None:
     units = [asdict(unit) for unit in reference_units()]
     without = [row for row in units if row["code"] != "1280"]
     many = [{"code": f"u{number}", "name": "U", "kind": "branch"} for number in range(5001)]
     nested = [{**units[0], "name": 7}]
 
     refused = [
-        post(membership, "/units/editions", {"units": edition})
+        membership.post("/units/editions", {"units": edition})
         for edition in (without, many, nested, "all", [7], [])
     ]
 
@@ -425,15 +422,15 @@ def test_invalid_organisation_file_is_rejected_entirely(membership: Running) -> 
 
 @pytest.mark.long
 def test_accepted_member_survives_process_kill(tmp_path: Any) -> None:
-    before = fork_server.start(["membership"], tmp_path)
+    before = Client.start(tmp_path)
     try:
         member = post_new_person(before)
         before.kill()
-        after = fork_server.start(["membership"], tmp_path, ports=before.ports)
+        after = Client.start(tmp_path, ports=before.ports)
         try:
             stored = after.call("GET", "membership", f"/members/{member['id']}").json()
             assert stored == member
-            assert feed_head(after) == 323
+            assert after.feed_head() == 323
             assert after.stop() == 0
         finally:
             after.close()

@@ -14,7 +14,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
-from tests.membership.privacy.test_audit_routes import read
+from tests.membership.client import PURPOSE, Client
 from tests.support.process import eventually
 from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
@@ -113,10 +113,10 @@ def test_curious_person_comes_to_a_meeting_and_joins(
     (member,) = ok(embedded.call("GET", "membership", f"/members?unit={EDA}"))["items"]
     assert prospects(embedded, EDA) == []
     embedded.settle()
-    history = read(
-        embedded.running["membership"], f"/members/{member['id']}/history", embedded.token()
+    history = Client.of(embedded.running["membership"]).get(
+        f"/members/{member['id']}/history", embedded.token(), PURPOSE
     )
-    assert "Språkkafé" in history.text
+    assert "Språkkafé" in str(history)
     sign_in(page, embedded, unit="SE")
     expect_on_board(
         page, embedded, f"unit={EDA}", members_recruited=1, members_total=1, local_activities=1

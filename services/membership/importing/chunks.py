@@ -144,7 +144,7 @@ class Chunk:
         """Return each row's result, and the members about whom the results say something."""
         caller = self.upload.uploader
         reaches = partial(caller.reaches, self.tree)
-        register = RegisterImport(self.session, self.tree, self.vault, reaches, True, preview)
+        register = RegisterImport(self.session, self.tree, self.vault, reaches, preview)
         results = [self._refusal(content) for content in contents]
         valid = [each for each, result in zip(contents, results, strict=True) if result is None]
         outcomes = register.store([restore_row(content["values"]) for content in valid])

@@ -16,7 +16,7 @@ from infra.rpc.internal import internal
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import JOINING, EntrypointsBase
 from services.membership.joining import applications, interest_form
 from services.membership.joining.applications import Application, delete_expired
 from services.membership.joining.interest_form import wishes_of
@@ -26,7 +26,6 @@ from services.membership.joining.prospects.asks import (
     contact_prospect,
     void_ask,
 )
-from services.membership.joining.prospects.funnel import recruitment_funnel
 from services.membership.joining.prospects.models import PERSONAL_FIELDS, Prospect
 from services.membership.joining.prospects.queries import list_prospects_to_contact, members_like
 from services.membership.joining.prospects.use_cases import change_prospect, prospect_revision
@@ -41,7 +40,6 @@ from services.membership.member_record.queries import list_in_union
 from services.membership.member_record.views import contact_of
 from services.membership.posts.assignments import VoidRequest
 from services.membership.register import admissions
-from services.membership.register.joins import JOINING
 
 REGISTERING = "Registering a prospect"
 
@@ -147,12 +145,6 @@ class JoiningEntrypoints(EntrypointsBase):
             prospect = self._get_prospect(session, ask.prospect_id, lock=True)
             void_ask(session, prospect, ask)
         return prospect
-
-    @route("GET", "/funnel", "membership:read")
-    def get_funnel(self, query: schemas.FunnelQuery) -> schemas.FunnelResponse:
-        """Show how many prospects in a unit and its sub-units were asked, joined or declined."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return recruitment_funnel(session, tree, query.unit, query.first_day, query.last_day)
 
     @route("POST", "/interest", None, max_body=MAX_BODY)
     def register_interest(

@@ -15,7 +15,6 @@ from infra.validation.query_strings import Paging
 ACCESS_KINDS = (
     "read",
     "list",
-    "access_log",
     "export",
     "patch",
     "duplicate",
@@ -109,9 +108,7 @@ def log_access(
     session.execute(insert(Access), [{"member_id": each, **common} for each in members])
 
 
-def accesses_to_member(
-    session: Session, ids: Collection[UUID], query: Paging, *, oldest_first: bool = True
-) -> Page[Access]:
-    """Return a page of access log entries for these member ids."""
+def accesses_to_member(session: Session, ids: Collection[UUID], query: Paging) -> Page[Access]:
+    """Return a page of access log entries for these member ids, newest first."""
     statement = select(Access).where(Access.member_id.in_(ids))
-    return page(session, statement, (Access.id,), query, ascending=oldest_first)
+    return page(session, statement, (Access.id,), query)

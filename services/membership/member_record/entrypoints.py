@@ -7,7 +7,6 @@ from infra.events.event import Event
 from infra.http import Created, route
 from infra.organisation.tree import ROOT
 from infra.service import subscribe
-from infra.validation.query_strings import UnitQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_record import vocabulary
 from services.membership.member_record.genders import GenderRequest, set_gender
@@ -20,7 +19,6 @@ from services.membership.member_record.vocabulary import (
     WordResponse,
     add_interests,
 )
-from services.membership.register.segments.counting import SegmentsResponse, segments_of_unit
 
 
 class MemberRecordEntrypoints(EntrypointsBase):
@@ -49,12 +47,6 @@ class MemberRecordEntrypoints(EntrypointsBase):
             member.check_visible()
             set_gender(member, body.gender, vault)
         return body
-
-    @route("GET", "/segments", "membership:read")
-    def get_segments(self, query: UnitQuery) -> SegmentsResponse:
-        """Show the latest segment counts for a unit and its sub-units."""
-        with self.read_only_in(query.unit) as (session, _):
-            return segments_of_unit(session, query.unit)
 
     @subscribe("campaign.topic_added.v1")
     def add_topics(self, session: Session, events: list[Event[TopicData]]) -> None:

@@ -139,13 +139,14 @@ class Matches:
         ]
 
     def blocking(
-        self, tree: Tree, unit: str, indexes: Indexes, *, is_import: bool = False
+        self, tree: Tree, unit: str, indexes: Indexes, *, include_hidden: bool = False
     ) -> list[Match]:
         """Return the matches that prevent the caller from registering the person in `unit`."""
         return [
             (name, member)
             for name, member in self.of(indexes)
-            if member.status != "merged" and blocks(tree, member, unit, is_import=is_import)
+            if member.status != "merged"
+            and blocks(tree, member, unit, include_hidden=include_hidden)
         ]
 
 
@@ -155,19 +156,18 @@ def caller_unit() -> str | None:
     return None if unit == ROOT else unit
 
 
-def blocks(tree: Tree, record: Record, unit: str, *, is_import: bool = False) -> bool:
+def blocks(tree: Tree, record: Record, unit: str, *, include_hidden: bool = False) -> bool:
     """Return whether an existing record of the same person blocks a request in `unit`.
 
     A blocked request fails as a duplicate. A record that the caller is not allowed to see never
     blocks a request. The person can then be registered twice, and appears in the list of possible
     duplicates.
 
-    An import by a unit above is the exception. Its file has every member, so it would otherwise
-    store an unprotected copy of each protected identity.
+    With `include_hidden`, a protected identity in a unit below the caller's blocks it too.
     """
     caller = context.current().unit
     is_hidden = record.protected and caller not in (None, record.unit)
-    if is_hidden and not is_import:
+    if is_hidden and not include_hidden:
         return False
     if (top := caller_unit()) and not tree.within(record.unit, top):
         return False
@@ -295,13 +295,16 @@ class ErasedPeople:
             for row in session.scalars(select(ErasedIndex).where(ErasedIndex.mark.in_(marks))):
                 self._rows[row.mark].append(row)
 
-    def includes(self, tree: Tree, member: Member, joined_on: date, *, is_import: bool) -> bool:
+    def includes(
+        self, tree: Tree, member: Member, joined_on: date, *, include_hidden: bool
+    ) -> bool:
         """Return whether the person was erased and this registration would restore them.
 
         A person who rejoins after the erased membership ended does not match.
         """
         return any(
-            joined_on < row.new_from and blocks(tree, row, member.unit, is_import=is_import)
+            joined_on < row.new_from
+            and blocks(tree, row, member.unit, include_hidden=include_hidden)
             for mark in identifying_indexes(member).values()
             for row in self._rows.get(mark, ())
         )

@@ -2,6 +2,9 @@
 
 Every use case that changes who a member is, or their address, membership or unit, calls
 `check_may_change` first. Jobs have no caller, and pass every check here.
+
+A holder cannot share an address, since invitations go there. Only members whose address the caller
+could look up count. Otherwise a refusal would reveal whether an address belongs to a member.
 """
 
 from collections.abc import Collection
@@ -29,6 +32,9 @@ APPOINT_SCOPE = "membership:appoint"
 PARTY_CHAIRS_LOCK = 20261227
 
 IS_HELD = Assignment.role.in_(POSTS) & Assignment.ended_on.is_(None)
+
+IS_HOLDER = exists().where(IS_HELD, Assignment.member_id == Member.id) | receives_reports(Member.id)
+"""A filter for the members who hold a post or receive harassment reports."""
 
 
 def check_may_change(
@@ -80,11 +86,6 @@ def check_chair_remains(session: Session, removed: Collection[Assignment]) -> No
             raise Conflict("This is the party's last chair. Appoint another chair first.")
 
 
-def is_holder() -> ColumnElement[bool]:
-    """Build a filter for the members who hold a post or receive harassment reports."""
-    return exists().where(IS_HELD, Assignment.member_id == Member.id) | receives_reports(Member.id)
-
-
 def _post_units(session: Session, member: Member, left_on: date | None) -> set[str]:
     days = [day for day in (member.left_on, left_on) if day is not None]
     posts = select(Assignment.unit).where(
@@ -130,7 +131,7 @@ def check_holders_address(session: Session, member: Member) -> None:
         return
     session.flush()
     if sharers := session.scalars(_sharers(session, member.id)).all():
-        holders = select(Member.id).where(Member.id.in_([member.id, *sharers]), is_holder())
+        holders = select(Member.id).where(Member.id.in_([member.id, *sharers]), IS_HOLDER)
         if session.scalar(holders.limit(1)):
             raise SharedAddress
 
@@ -142,7 +143,7 @@ def holders_addresses(
     marks = {member.email_mark for member in members} - {None}
     if not marks or not _reads_addresses():
         return set()
-    query = select(Member.email_mark).where(Member.email_mark.in_(marks), is_holder())
+    query = select(Member.email_mark).where(Member.email_mark.in_(marks), IS_HOLDER)
     return set(session.scalars(query.where(_is_seen(session, tree))))
 
 

@@ -83,26 +83,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         vault = self.open_vault()
         with self.database.read_only() as session:
             ids = merged_ids_of(session, get_own_member(session).id)
-            page = accesses_to_member(session, ids, query, oldest_first=False)
+            page = accesses_to_member(session, ids, query)
             tree = self.unit_tree(session)
             return Page(describe_accesses(session, vault, tree, page.items), page.next)
-
-    @route("GET", "/members/<uuid:member_id>/access-log", "membership:personal")
-    def list_access_log(
-        self, member_id: UUID, query: AccessQuery, headers: RequiredPurpose
-    ) -> Page[AccessResponse]:
-        """List the accesses to a member's personal data, oldest first.
-
-        This request is also logged.
-        """
-        vault = self.open_vault()
-        with self.open_view(headers.purpose) as view:
-            self.get_reachable(view.session, Member, member_id)
-            view.log([member_id], "access_log")
-            ids = merged_ids_of(view.session, member_id)
-            page = accesses_to_member(view.session, ids, query)
-            tree = self.unit_tree(view.session)
-            return Page(describe_accesses(view.session, vault, tree, page.items), page.next)
 
     @route(
         "GET", "/members/<uuid:member_id>/export", "membership:personal", response=ExportResponse

@@ -30,7 +30,7 @@ from services.membership.joining.applications import (
 from services.membership.member_record.identities import Erased, lock_identities
 from services.membership.member_record.member import MemberPatch, MemberRequest
 from services.membership.member_record.vault import Vault
-from services.membership.register.joins import join_all
+from services.membership.register.joins import JoinRules, prepare_joins, store_joins
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.updates import update_member
 
@@ -77,11 +77,19 @@ def approve(session: Session, tree: Tree, vault: Vault, application: Application
     details = details_of(vault, application)
     known = find_member(session, tree, vault, details)
     if known is None or known.relation == "same_address":
-        request = _member_request(session, vault, application, details)
-        join_all(session, tree, [request], vault, way="application")[0].result()
+        _admit(session, tree, vault, _member_request(session, vault, application, details))
     elif known.relation == "former_member":
         _readmit(session, tree, vault, application, known.member_id)
     application.set_status("joined")
+
+
+def _admit(session: Session, tree: Tree, vault: Vault, request: MemberRequest) -> None:
+    [new] = prepare_joins(session, vault, [request])
+    # Anybody can put a stranger's name and phone into an application, so those identify nobody.
+    new.member.name_phone_mark = None
+    _, created = JoinRules(session, tree, [new]).accept(new)
+    if created:
+        store_joins(session, vault, [new])
 
 
 def _member_request(

@@ -1,6 +1,6 @@
 import time
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from functools import partial
 from operator import attrgetter
 from typing import Annotated, Any
@@ -8,7 +8,6 @@ from uuid import UUID
 
 import structlog
 from nameko.extensions import DependencyProvider
-from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.correspondence.recipients import FormerAddress, FormerAddressRequest
@@ -17,16 +16,13 @@ from infra.database.paging import Page
 from infra.errors import Conflict, invalid
 from infra.http import Created, route
 from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
-from infra.ids import new_id
 from infra.organisation.tree import ROOT
 from infra.rpc.internal import internal
 from infra.service.job import job
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
-from services.membership.dependencies import EntrypointsBase
-from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.importing.rows.use_cases import RegisterImport, matched_ids
+from services.membership.dependencies import JOINING, EntrypointsBase
 from services.membership.member_record import queries
 from services.membership.member_record.access_log import log_access
 from services.membership.member_record.identities import Duplicate, lock_identities
@@ -67,7 +63,7 @@ from services.membership.register.duplicates import (
     PairResponse,
     PairsResponse,
 )
-from services.membership.register.joins import JOINING, check_recent_join, join, join_all
+from services.membership.register.joins import check_recent_join, join, join_all
 from services.membership.register.memberships import (
     LeaveRequest,
     RejoinRequest,
@@ -85,7 +81,6 @@ from services.membership.register.segments.counting import (
     holders_of_posts,
     members_to_count,
     next_members,
-    store_counts,
 )
 from services.membership.register.union_contacts import (
     UnionChoice,
@@ -108,20 +103,9 @@ PAUSE_SECONDS = 0.1
 
 @dataclass(frozen=True, kw_only=True)
 class MembersBatch(Batch):
-    """A batch of people to register, compare or update.
+    """A batch of people to register."""
 
-    With `compare`, an item that differs from the stored member is rejected, and the error lists the
-    differing fields. With `update`, the differences are applied, including transfers, leaving and
-    rejoining. Both modes require the `X-Purpose` header. In both, an id or a number is enough to
-    identify an existing member.
-
-    With `dry_run`, nothing is stored, and the response shows what would happen.
-    """
-
-    items: Annotated[list[Any], BatchItems(MemberRequest, RegisterRow)]
-    compare: bool = False
-    update: bool = False
-    dry_run: bool = False
+    items: Annotated[list[Any], BatchItems(MemberRequest)]
 
 
 class StoppingProvider(DependencyProvider):
@@ -270,14 +254,21 @@ class RegisterEntrypoints(EntrypointsBase):
         return describe_member(MemberResponse, member)
 
     @route("POST", "/members/batch", "membership:write")
-    def join_batch(self, body: MembersBatch, headers: OptionalPurpose) -> BatchResponse:
-        """Register, compare or update up to 1,000 people. Each item gets its own result."""
-        if not (body.compare or body.update):
-            return store_items(MemberRequest, body.items, partial(self._store, body, None))
-        self.caller.require(PERSONAL_SCOPE)
-        if headers.purpose is None:
-            raise invalid("X-Purpose", "Send this header with the reason for the import.")
-        return store_items(RegisterRow, body.items, partial(self._store, body, headers.purpose))
+    def join_batch(self, body: MembersBatch) -> BatchResponse:
+        """Register up to 1,000 people. Each item gets its own result."""
+        vault = self.open_vault()
+
+        def store(part: LoadedItems[MemberRequest]) -> list[Outcome[Member]]:
+            with self.database.transaction() as session:
+                tree = self.unit_tree(session, lock=True)
+                part.check(lambda item: self.caller.must_reach(tree, item.unit))
+                reaches = partial(self.caller.reaches, tree)
+                outcomes = join_all(session, tree, part.good, vault, reaches)
+            problems = [outcome.problem for outcome in outcomes]
+            self.log_duplicates([each for each in problems if isinstance(each, Duplicate)], JOINING)
+            return outcomes
+
+        return store_items(MemberRequest, body.items, store)
 
     @route("GET", "/members/<uuid:member_id>/address", "membership:appoint")
     def get_member_address(self, member_id: UUID) -> AddressResponse:
@@ -442,7 +433,7 @@ class RegisterEntrypoints(EntrypointsBase):
         if run is not None:
             with self.database.read_only() as session:
                 holders = holders_of_posts(session)
-            for _ in self._count(run, Tally(clock.today(), self.settings.young_age, holders)):
+            for _ in self._run_count(run, Tally(clock.today(), self.settings.young_age, holders)):
                 if self.stopping():
                     with self.database.transaction() as session:
                         abandon_run(session, run)
@@ -461,58 +452,12 @@ class RegisterEntrypoints(EntrypointsBase):
             self.count_segments()
         return False
 
-    def _store(
-        self, batch: MembersBatch, purpose: str | None, part: LoadedItems[Any]
-    ) -> list[Outcome[Member]]:
-        """Store one chunk of the batch in its own transaction.
-
-        If `purpose` is None, the items are new registrations. Otherwise they are imported rows to
-        compare with or apply to existing members.
-        """
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            tree = self.tree.get(session, lock=True)
-            part.check(lambda item: self.caller.must_reach(tree, item.unit or self.caller.unit))
-            reaches = partial(self.caller.reaches, tree)
-            if purpose is None:
-                outcomes = join_all(session, tree, part.good, vault, reaches)
-            else:
-                register = RegisterImport(
-                    session, tree, vault, reaches, batch.update, batch.dry_run
-                )
-                outcomes = register.store(part.good)
-            if batch.dry_run:
-                session.rollback()
-            elif purpose is not None:
-                self._log_matches(session, outcomes, purpose, batch)
-        if batch.dry_run and purpose is not None:
-            with self.database.transaction() as session:
-                self._log_matches(session, outcomes, purpose, batch)
-        problems = [outcome.problem for outcome in outcomes]
-        self.log_duplicates([each for each in problems if isinstance(each, Duplicate)], JOINING)
-        return _with_random_ids(outcomes) if batch.dry_run else outcomes
-
-    def _log_matches(
-        self, session: Session, outcomes: Sequence[Outcome[Member]], why: str, batch: MembersBatch
-    ) -> None:
-        what = "patch" if batch.update else "duplicate"
-        log_access(
-            session, who=self.caller.subject, members=matched_ids(outcomes), purpose=why, what=what
-        )
-
-    def _count(self, run: int, tally: Tally) -> Iterator[None]:
+    def _run_count(self, run: int, tally: Tally) -> Iterator[None]:
         """Count all segments, yielding after each step so that a shutdown can interrupt."""
         started = time.monotonic()
         yield from self._count_members(tally)
-        with self.database.read_only() as session:
-            tree = self.tree.get(session)
-            tally.count_prospects(session, tree)
-        for rows in tally.word_rows(tree):
-            with self.database.transaction() as session:
-                store_counts(session, run, rows)
-            yield
         with self.database.transaction() as session:
-            finished = finish_run(session, run, tally.today, tally.numbers(tree))
+            finished = finish_run(session, run, tally.today, tally.numbers(self.unit_tree(session)))
         if finished:
             ms = round(1000 * (time.monotonic() - started))
             log.info("segments_counted", members=tally.members, ms=ms)
@@ -529,13 +474,3 @@ class RegisterEntrypoints(EntrypointsBase):
                 return
             last_id = members[-1].id
             time.sleep(PAUSE_SECONDS)
-
-
-def _with_random_ids(outcomes: list[Outcome[Member]]) -> list[Outcome[Member]]:
-    """Replace the ids of members created in a dry run with random ids.
-
-    A real member id can be derived from the personal number. If the person joined later, the caller
-    could recognise them by that id.
-    """
-    random_ids = {each.id: new_id() for each in outcomes if each.created}
-    return [replace(each, id=random_ids.get(each.id, each.id)) for each in outcomes]

@@ -1,11 +1,12 @@
-"""Registers new members, singly or in batches.
+"""Registers new members, in three steps: `prepare_joins`, `JoinRules` and `store_joins`.
 
-A replayed request returns the stored member.
+Admissions, imports and their previews combine the same steps in their own modules.
 """
 
 from collections.abc import Collection, Sequence
 from datetime import timedelta
-from typing import Literal, NamedTuple
+from functools import cached_property
+from typing import NamedTuple
 from uuid import UUID
 
 from sqlalchemy import select
@@ -13,9 +14,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.database import insert_ignore
-from infra.database.idempotent_create import Outcome, create_all
+from infra.database.idempotent_create import ID_IN_USE, Outcome
 from infra.database.queries import rows_by_id
-from infra.errors import Problem, invalid
+from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
 from infra.ids import new_id
 from infra.organisation.tree import Tree, check_open_unit
@@ -23,6 +24,7 @@ from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import (
+    ClaimedProspects,
     claim_prospect,
     lock_prospects,
     mark_joined,
@@ -50,30 +52,18 @@ from services.membership.member_record.member import (
 )
 from services.membership.member_record.permissions import Reaches, reaches_all
 from services.membership.member_record.vault import Vault
-from services.membership.member_record.vocabulary import check_known_words, known_words
+from services.membership.member_record.vocabulary import Words, check_known_words, known_words
 from services.membership.posts.holders import SharedAddress, holders_addresses
-
-JOINING = "Registering a member"
-"""The purpose for the access log when a registration matches an existing member."""
-
 
 RECENT_DAYS = 30
 """The maximum age of a join date, in days, for callers without `membership:write`."""
 
 
-Way = Literal["registration", "import", "preview", "application"]
-"""A preview is an import that the caller rolls back. It must not reveal a protected identity.
-
-Anybody can put a stranger's name and phone into an application, so those identify nobody.
-"""
-
-
 class Join(NamedTuple):
-    """A registration request, with the new member's id and a hash of the request."""
+    """A request, and the unsaved member that it describes."""
 
-    id: UUID
     request: MemberRequest
-    digest: bytes
+    member: Member
 
 
 def join(
@@ -88,7 +78,11 @@ def join(
     `created` is False for a replayed request. Raises Duplicate if the person matches a current or
     former member who is visible to the caller.
     """
-    return join_all(session, tree, [request], vault, reaches)[0].result()
+    [new] = prepare_joins(session, vault, [request])
+    member, created = JoinRules(session, tree, [new], reaches).accept(new)
+    if created:
+        store_joins(session, vault, [new])
+    return member, created
 
 
 def join_all(
@@ -97,38 +91,114 @@ def join_all(
     requests: Sequence[MemberRequest],
     vault: Vault,
     reaches: Reaches = reaches_all,
-    way: Way = "registration",
 ) -> list[Outcome[Member]]:
-    """Register a batch of members in order, with one outcome per request.
+    """Register a batch of members in order, with one outcome per request."""
+    rules = JoinRules(session, tree, prepare_joins(session, vault, requests), reaches)
+    outcomes = rules.accept_all()
+    store_joins(session, vault, rules.accepted)
+    return outcomes
 
-    If a request names a prospect, the caller needs access to that prospect's unit. A request
-    without an id counts as a replay if all its fields match an earlier request.
-    """
+
+def prepare_joins(session: Session, vault: Vault, requests: Sequence[MemberRequest]) -> list[Join]:
+    """Take the lock that serialises joins, and build each request's member."""
     lock_identities(session)
-    words = known_words(session, requests)
-    prospects = lock_prospects(session, {request.prospect_id for request in requests}, reaches)
+    joins = [Join(request, _new_member(vault, request)) for request in requests]
+    without_id = [member for request, member in joins if request.id is None]
+    stored = rows_by_id(session, Member, [member.id for member in without_id])
+    for member in without_id:
+        if member.id in stored and stored[member.id].digest != member.digest:
+            # The derived id belongs to an erased member.
+            member.id = new_id()
+    return joins
 
-    def check(join: Join) -> None:
-        _check(tree, join.request)
-        check_known_words(words, join.request)
+
+class JoinRules:
+    """Decides who may join. The number of queries does not depend on the number of joins.
+
+    With `include_hidden`, a protected identity of another unit also counts as a duplicate.
+    """
+
+    def __init__(
+        self,
+        session: Session,
+        tree: Tree,
+        joins: Sequence[Join],
+        reaches: Reaches = reaches_all,
+        *,
+        include_hidden: bool = False,
+    ) -> None:
+        self.accepted: list[Join] = []
+        self._session, self._tree, self._joins = session, tree, joins
+        self._reaches, self._include_hidden = reaches, include_hidden
+        members = [member for _, member in joins]
+        people = [identifying_indexes(member) for member in members]
+        self._by_id = rows_by_id(session, Member, [member.id for member in members])
+        self._matches, self._erased = Matches(session, people), ErasedPeople(session, people)
+        self._holders_addresses = holders_addresses(session, tree, members)
+        chosen_ids = [request.id for request, _ in joins if request.id]
+        self._prospect_ids = _ids_of_prospects_alone(session, chosen_ids)
+
+    def accept(self, new: Join) -> tuple[Member, bool]:
+        """Return (member, is new), or raise the refusal. A replay gets the earlier member."""
+        request, member = new
+        earlier = self._by_id.get(member.id)
+        if earlier is not None and earlier.digest == member.digest:
+            return earlier, False
+        _check_dates(request)
+        check_open_unit(self._tree, request.unit, HOME_KINDS)
+        if request.interests or request.competences:
+            check_known_words(self._words, request)
         # Other services know people by id alone, so the member would get the prospect's history.
-        if join.id in prospect_ids and join.id != join.request.prospect_id:
+        if member.id in self._prospect_ids and member.id != request.prospect_id:
             raise invalid("id", "This id is in use. Send a new one.")
-        claim_prospect(prospects, join.request.prospect_id, join.id)
+        if request.prospect_id is not None:
+            claim_prospect(self._prospects, request.prospect_id, member.id)
+        if earlier is not None:
+            raise Conflict(ID_IN_USE)
+        self._check_new_person(member)
+        self._by_id[member.id] = member
+        self._matches.add(member)
+        self.accepted.append(new)
+        return member, True
 
-    joins, known = _assign_ids(session, requests, vault, way)
-    prospect_ids = ids_of_prospects_alone(session, [each.id for each in requests if each.id])
-    return create_all(
-        joins,
-        check=check,
-        # Skip members who are already stored, because encrypting their data would slow down a
-        # repeated import.
-        insert=lambda valid: _insert(
-            session, tree, [j for j in valid if j.id not in known], vault, way
-        ),
-        stored=lambda ids: known | rows_by_id(session, Member, ids - known.keys()),
-        is_replay=lambda member, join: member.digest == join.digest,
-    )
+    def accept_all(self) -> list[Outcome[Member]]:
+        outcomes = []
+        for new in self._joins:
+            try:
+                outcomes.append(Outcome(new.member.id, *self.accept(new)))
+            except Problem as problem:
+                outcomes.append(Outcome(new.member.id, problem=problem))
+        return outcomes
+
+    def _check_new_person(self, member: Member) -> None:
+        tree, hidden = self._tree, self._include_hidden
+        indexes = identifying_indexes(member)
+        if matches := self._matches.blocking(tree, member.unit, indexes, include_hidden=hidden):
+            raise Duplicate(matches)
+        if self._erased.includes(tree, member, member.joined_on, include_hidden=hidden):
+            raise Erased
+        if member.email_mark in self._holders_addresses and member.status == "member":
+            raise SharedAddress
+
+    @cached_property
+    def _words(self) -> Words:
+        return known_words(self._session, [request for request, _ in self._joins])
+
+    @cached_property
+    def _prospects(self) -> ClaimedProspects:
+        ids = {request.prospect_id for request, _ in self._joins}
+        return lock_prospects(self._session, ids, self._reaches)
+
+
+def store_joins(session: Session, vault: Vault, joins: Sequence[Join]) -> None:
+    """Store and publish the joins that `JoinRules` accepted."""
+    members = [member for _, member in joins]
+    insert_ignore(session, Member, members)
+    index_names(session, vault, {member.id: request.name for request, member in joins})
+    if former_prospects := [member.id for member in members if member.prospect_id]:
+        mark_joined(session, former_prospects)
+    # Former members imported from another register are never counted, so they get no event.
+    outbox.append(session, *(_joined(member) for member in members if member.status == "member"))
 
 
 def check_recent_join(request: MemberRequest) -> None:
@@ -143,7 +213,7 @@ def check_recent_join(request: MemberRequest) -> None:
         raise invalid("joined_on", f"Use one of the last {RECENT_DAYS} days, {remedy}")
 
 
-def _check(tree: Tree, request: MemberRequest) -> None:
+def _check_dates(request: MemberRequest) -> None:
     joined_on = request.joined_on
     check_not_future("joined_on", joined_on)
     check_personal_dates(request)
@@ -153,49 +223,16 @@ def _check(tree: Tree, request: MemberRequest) -> None:
     check_not_before("paid_until", request.paid_until, joined_on, "the member joined")
     check_not_future("left_on", request.left_on)
     check_not_before("left_on", request.left_on, joined_on, "the member joined")
-    check_open_unit(tree, request.unit, HOME_KINDS)
 
 
-def _assign_ids(
-    session: Session, requests: Sequence[MemberRequest], vault: Vault, way: Way
-) -> tuple[list[Join], dict[UUID, Member]]:
-    """Choose a member id for each request.
-
-    Returns one `Join` per request, and a dict of the members already stored under the derived ids.
-
-    A request without an id gets one derived from a hash of the whole request. A replay therefore
-    gets the same id. A random id is used instead if the request does not identify the person, or if
-    the derived id belongs to an erased member.
-    """
-    digests = [_digest(vault, request) for request in requests]
-    derived_ids = {
-        digest: UUID(bytes=vault.index("member.id", digest.hex())[:16], version=4)
-        for digest, request in zip(digests, requests, strict=True)
-        if request.id is None and _identifies_person(request)
-    }
-    known = rows_by_id(session, Member, derived_ids.values())
-    ids = {
-        digest: each
-        for digest, each in derived_ids.items()
-        if each not in known or (known[each].digest == digest and not _is_secret(known[each], way))
-    }
-    joins = [
-        Join(request.id or ids.get(digest) or new_id(), request, digest)
-        for request, digest in zip(requests, digests, strict=True)
-    ]
-    return joins, known
-
-
-def _is_secret(member: Member, way: Way) -> bool:
-    return way == "preview" and member.is_hidden
-
-
-def _identifies_person(request: MemberRequest) -> bool:
-    """Return whether the request has a field that identifies the person.
+def _choose_id(vault: Vault, request: MemberRequest, digest: bytes) -> UUID:
+    """Derive the id from a request that identifies the person, so that a replay gets the same.
 
     Name and join date are not enough, because two people can share both.
     """
-    return any((request.personal_number, request.member_number, request.email, request.phone))
+    if any((request.personal_number, request.member_number, request.email, request.phone)):
+        return UUID(bytes=vault.index("member.id", digest.hex())[:16], version=4)
+    return new_id()
 
 
 def _digest(vault: Vault, request: MemberRequest) -> bytes:
@@ -205,58 +242,10 @@ def _digest(vault: Vault, request: MemberRequest) -> bytes:
     return vault.digest("join", values)
 
 
-def _insert(
-    session: Session, tree: Tree, joins: list[Join], vault: Vault, way: Way
-) -> dict[UUID, Member | Problem]:
-    members = [_new_member(join, vault, way) for join in joins]
-    if way == "application":
-        for member in members:
-            member.name_phone_mark = None
-    refused = _refuse_known_people(session, tree, members, way)
-    new = insert_ignore(session, Member, [each for each in members if each.id not in refused])
-    created = [member for member in members if member.id in new]
-    if way != "preview":
-        names = {join.id: join.request.name for join in joins if join.id in new}
-        index_names(session, vault, names)
-        mark_joined(session, [member.id for member in created if member.prospect_id])
-        # Former members imported from another register are never counted, so they get no event.
-        outbox.append(session, *(_joined(each, way) for each in created if each.status == "member"))
-    return {**refused, **{member.id: member for member in created}}
-
-
-def _refuse_known_people(
-    session: Session, tree: Tree, members: list[Member], way: Way
-) -> dict[UUID, Problem]:
-    """Return an error, by member id, for each person who cannot be registered.
-
-    A person is refused if they are already registered, were erased, appear earlier in the batch, or
-    have a post holder's address. The caller treats members whose id is already in the database as
-    replays or conflicts.
-    """
-    people = [identifying_indexes(member) for member in members]
-    matches, erased = Matches(session, people), ErasedPeople(session, people)
-    ids = [member.id for member in members]
-    existing_ids = set(session.scalars(select(Member.id).where(Member.id.in_(ids))))
-    holder_marks = holders_addresses(session, tree, members)
-    refused: dict[UUID, Problem] = {}
-    for member, indexes in zip(members, people, strict=True):
-        if member.id in existing_ids:
-            continue
-        if blocking := matches.blocking(tree, member.unit, indexes, is_import=way == "import"):
-            refused[member.id] = Duplicate(blocking)
-        elif erased.includes(tree, member, member.joined_on, is_import=way == "import"):
-            refused[member.id] = Erased()
-        elif member.email_mark in holder_marks and member.status == "member":
-            refused[member.id] = SharedAddress()
-        else:
-            matches.add(member)
-    return refused
-
-
-def _new_member(join: Join, vault: Vault, way: Way) -> Member:
-    request, personal = join.request, personal_part(join.request)
+def _new_member(vault: Vault, request: MemberRequest) -> Member:
+    personal, digest = personal_part(request), _digest(vault, request)
     return Member(
-        id=join.id,
+        id=request.id or _choose_id(vault, request, digest),
         unit=request.unit,
         joined_unit=request.unit,
         joined_on=request.joined_on,
@@ -268,27 +257,25 @@ def _new_member(join: Join, vault: Vault, way: Way) -> Member:
         left_on=request.left_on,
         leave_reason=request.reason,
         unpublished_until=request.left_on,
-        imported_on=clock.today() if way == "import" else None,
         personal=vault.encrypt(personal),
-        digest=join.digest,
+        digest=digest,
         **{name: getattr(request, name) for name in UPDATABLE_COLUMNS},
         **identity_indexes_of(vault, personal),
     )
 
 
-def _joined(member: Member, way: Way) -> MemberJoined:
-    was_prospect = True if member.prospect_id else None
+def _joined(member: Member) -> MemberJoined:
     return from_attributes(
         MemberJoined,
         member,
         member_id=member.id,
         rejoined=False,
-        was_prospect=was_prospect,
-        imported=True if way == "import" else None,
+        was_prospect=True if member.prospect_id else None,
+        imported=True if member.imported_on else None,
     )
 
 
-def ids_of_prospects_alone(session: Session, ids: Collection[UUID]) -> set[UUID]:
+def _ids_of_prospects_alone(session: Session, ids: Collection[UUID]) -> set[UUID]:
     """Return those of the ids that a prospect has, and no member."""
     if not ids:
         return set()

@@ -11,6 +11,7 @@ from nameko.exceptions import IncorrectSignature, MethodNotFound, RemoteError
 
 from infra.security.caller import Person
 from tests.infra.rpc.conftest import Callee
+from tests.membership.client import Client
 from tests.support.rpc import stock_proxy
 
 NAME = "Signe Hemlig"
@@ -52,12 +53,12 @@ def test_only_the_first_sender_gets_a_replay(callee: Callee, membership: Any) ->
         assert refusal(rpc.membership.join, body=body).exc_type == "Conflict"
 
 
-def test_personal_data_needs_a_purpose_and_is_logged(membership: Any) -> None:
+def test_personal_data_needs_a_purpose_and_is_logged(membership: Any, callee: Callee) -> None:
     member_id, why = membership.join(body=joining())["id"], {"X-Purpose": "Välkomstsamtal"}
     assert NAME not in str(membership.get_member(member_id=member_id))
     assert NAME in str(membership.get_member(member_id=member_id, headers=why))
     assert "X-Purpose: " in refusal(membership.export_member, member_id=member_id).value
-    rows = membership.list_access_log(member_id=member_id, headers={"X-Purpose": "Insyn"})["items"]
+    rows = Client.of(callee.membership).access_log(member_id)
     assert ("test", "Välkomstsamtal") in [(row["who"], row["purpose"]) for row in rows]
 
 

@@ -48,7 +48,7 @@ class Changes:
         """Import a row for the member, and return its status."""
         row = load(RegisterRow, {"id": str(member_id), **fields})
         with self.database.transaction() as session:
-            register = RegisterImport(session, load_tree(session), self.vault, reaches_all, True)
+            register = RegisterImport(session, load_tree(session), self.vault, reaches_all)
             (outcome,) = register.store([row])
         if outcome.problem is not None:
             raise outcome.problem

@@ -4,7 +4,7 @@ from base64 import b64encode
 from collections import Counter
 from contextlib import contextmanager
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import partial
 from itertools import zip_longest
 from unittest.mock import Mock
@@ -40,6 +40,7 @@ from tests.infra.tables.spreadsheets import SAVED
 from tests.membership.factories.members import (
     JOINED,
     count_members,
+    create_member,
     published_events,
     seed_member,
 )
@@ -285,6 +286,34 @@ def test_import_has_the_uploaders_rights(
         assert set(session.execute(select(Access.who, Access.who_posts))) == {
             (caller.subject, role)
         }
+
+
+def test_preview_shows_no_id_of_a_new_member(database: Database, vault: Vault) -> None:
+    (row,) = Upload(database, vault, line("1")).preview().rows
+
+    assert (row.status, row.member_id) == ("created", None)
+
+
+@pytest.mark.parametrize(
+    ("paid_until", "status", "logged"),
+    [
+        ("2030-12-31", "unchanged", ["duplicate"]),
+        ("2001-12-31", "rejected", ["duplicate"]),
+        ("2031-12-31", "changed", ["duplicate", "patch"]),
+    ],
+)
+def test_row_that_matches_a_member_is_logged(
+    database: Database, vault: Vault, paid_until: str, status: str, logged: list[str]
+) -> None:
+    member = create_member(database, vault, member_number="7", paid_until=date(2030, 12, 31))
+    content = f"member_number;paid_until\n7;{paid_until}".encode()
+
+    upload = Upload(database, vault, content=content).preview().apply()
+
+    with database.read_only() as session:
+        entries = select(Access.what).filter_by(member_id=member.id).order_by(Access.id)
+        assert session.scalars(entries).all() == logged
+    assert upload.statuses == [status]
 
 
 def test_imported_joins_and_posts_are_marked_for_mail(database: Database, vault: Vault) -> None:

@@ -22,53 +22,55 @@ from services.membership.importing.schemas import FilePartRequest, ImportRequest
 from services.membership.member_record.vault import Vault
 from services.membership.service import MembershipService
 from tests.infra.tables.spreadsheets import SAVED
-from tests.support import fork_server
-from tests.support.process import TIMEOUT_SECONDS, Running, eventually
+from tests.membership.client import Client
+from tests.support.process import eventually
 from tests.support.uploads import WAIT_SECONDS, Uploader
 
 
-def read(membership: Running, path: str, token: str | None = None):
-    headers = {"Authorization": f"Bearer {token or membership.token()}", "X-Purpose": "Import"}
-    url = f"{membership.url('membership')}/imports{path}"
-    return membership.http.get(url, headers=headers, timeout=TIMEOUT_SECONDS)
-
-
-def test_sample_file_is_previewed_and_applied(membership: Running) -> None:
+def test_sample_file_is_previewed_and_applied(membership: Client) -> None:
     uploader = Uploader(membership, membership.token(unit="1293"))
-    import_id = uploader.upload(read(membership, "/sample.csv").content, "1293")
+    import_id = uploader.upload(membership.with_purpose("/imports/sample.csv").content, "1293")
     counts = {"created": 5, "changed": 0, "ended": 0, "rejected": 1, "unchanged": 0}
 
     assert uploader.preview(import_id)["counts"] == counts
-    assert membership.call("GET", "membership", "/members?unit=1293").json()["items"] == []
+    assert membership.send("GET", "/members?unit=1293").json()["items"] == []
     applied = uploader.apply(import_id)
 
     assert (applied["status"], applied["counts"], applied["rows_done"]) == ("applied", counts, 6)
-    amir = read(membership, f"/{import_id}/rows?status=created").json()["items"][1]
+    amir = membership.with_purpose(f"/imports/{import_id}/rows?status=created").json()["items"][1]
     assert (amir["number"], amir["values"]["name"]) == (3, "Amir Exempelsson")
-    stored = read(membership, f"/../members/{amir['member_id']}").json()["personal"]
+    stored = membership.with_purpose(f"/imports/../members/{amir['member_id']}").json()["personal"]
     assert (stored["street"], stored["language"]) == ("Provvägen 2", "en")
-    rejected = read(membership, f"/{import_id}/rejected.csv").content.decode("utf-8-sig")
+    rejected = membership.with_purpose(f"/imports/{import_id}/rejected.csv").content.decode(
+        "utf-8-sig"
+    )
     (row,) = csv.DictReader(rejected.splitlines(), delimiter=";")
     assert (row["Medlemsnr"], row["problem"]) == ("EX-6", "email: Not an e-mail address.")
 
 
-def test_import_is_hidden_from_units_above(membership: Running) -> None:
+def test_import_is_hidden_from_units_above(membership: Client) -> None:
     import_id = Uploader(membership, membership.token(unit="1281")).announce(b"x", "1281")
     colleague = membership.token(unit="1281", subject="colleague")
     district = membership.token(unit="skane", subject="district")
 
-    assert [each["is_mine"] for each in read(membership, "", colleague).json()["items"]] == [False]
-    assert read(membership, "", district).json()["items"] == []
+    assert [
+        each["is_mine"]
+        for each in membership.with_purpose("/imports", token=colleague).json()["items"]
+    ] == [False]
+    assert membership.with_purpose("/imports", token=district).json()["items"] == []
     for path in ("", "/table", "/rows", "/rejected.csv"):
-        assert read(membership, f"/{import_id}{path}", district).status_code == 403
+        assert (
+            membership.with_purpose(f"/imports/{import_id}{path}", token=district).status_code
+            == 403
+        )
     path = f"/imports/{import_id}"
-    assert membership.call("POST", "membership", f"{path}/apply", {}, colleague).status_code == 403
-    assert membership.call("POST", "membership", f"{path}/cancel", {}, colleague).ok
+    assert membership.send("POST", f"{path}/apply", {}, colleague).status_code == 403
+    assert membership.send("POST", f"{path}/cancel", {}, colleague).ok
 
 
-def test_file_of_200_mb_is_refused_before_its_upload(membership: Running) -> None:
+def test_file_of_200_mb_is_refused_before_its_upload(membership: Client) -> None:
     body = {"unit": "SE", "name": "film.mp4", "size": 200_000_000}
-    response = membership.call("POST", "membership", "/imports", body)
+    response = membership.send("POST", "/imports", body)
     assert response.status_code == 413
     assert "larger than 30 MB" in response.json()["errors"]["size"][0]
 
@@ -77,13 +79,13 @@ def test_file_of_200_mb_is_refused_before_its_upload(membership: Running) -> Non
     ("offset", "content", "field"),
     [(0, "!!!!", "content"), (0, "åäöå", "content"), (0, "eA==", "content"), (1, "eHl6", "offset")],
 )
-def test_wrong_part_is_refused(membership: Running, offset: int, content: str, field: str) -> None:
+def test_wrong_part_is_refused(membership: Client, offset: int, content: str, field: str) -> None:
     path = f"/imports/{Uploader(membership).announce(b'xyz')}/parts"
-    response = membership.call("POST", "membership", path, {"offset": offset, "content": content})
+    response = membership.send("POST", path, {"offset": offset, "content": content})
     assert (response.status_code, list(response.json()["errors"])) == (422, [field])
 
 
-def test_workbook_that_needs_gigabytes_fails_alone(membership: Running, tmp_path: Path) -> None:
+def test_workbook_that_needs_gigabytes_fails_alone(membership: Client, tmp_path: Path) -> None:
     file, far = tmp_path / "far.xlsx", b'<row r="100000"><c r="ZZ100000"><v>1</v></c></row>'
     with ZipFile(SAVED / "opened_csv.xlsx") as source, ZipFile(file, "w") as archive:
         for name in source.namelist():
@@ -127,17 +129,25 @@ def test_import_survives_a_stop_and_a_kill(tmp_path: Path) -> None:
     rows = [f"{number};Åsa Ek;1280;2020-01-01" for number in range(500)]
     content = "\n".join(["Medlemsnr;Namn;Kommun;Medlem sedan", *rows]).encode()
     fields = {"fields": ["member_number", "name", "unit", "joined_on"]}
-    with closing(fork_server.start(["membership"], tmp_path)) as running:
+    with closing(Client.start(tmp_path)) as running:
         import_id = Uploader(running).upload(content)
         Uploader(running).call("POST", f"/{import_id}/preview", fields)
-        eventually(lambda: read(running, f"/{import_id}").json()["rows_done"], "rows", WAIT_SECONDS)
+        eventually(
+            lambda: running.with_purpose(f"/imports/{import_id}").json()["rows_done"],
+            "rows",
+            WAIT_SECONDS,
+        )
         assert running.stop() == 0
-    with closing(fork_server.start(["membership"], tmp_path)) as running:
+    with closing(Client.start(tmp_path)) as running:
         assert Uploader(running).wait(import_id)["counts"]["created"] == 500
         Uploader(running).call("POST", f"/{import_id}/apply", {})
-        eventually(lambda: read(running, f"/{import_id}").json()["rows_done"], "rows", WAIT_SECONDS)
+        eventually(
+            lambda: running.with_purpose(f"/imports/{import_id}").json()["rows_done"],
+            "rows",
+            WAIT_SECONDS,
+        )
         running.kill()
-    with closing(fork_server.start(["membership"], tmp_path)) as running:
+    with closing(Client.start(tmp_path)) as running:
         state = Uploader(running).wait(import_id)
         members = running.call("GET", "membership", "/member-list/counts").json()["all"]
     assert (state["status"], state["counts"]["created"], members) == ("applied", 500, 500)

@@ -23,12 +23,12 @@ from services.membership.joining.interest_form import (
     wishes_of,
     withdraw_interest,
 )
-from services.membership.joining.prospects.funnel import recruitment_funnel
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.retention import delete_old_prospects
 from services.membership.joining.prospects.use_cases import claim_prospect, lock_prospects
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
+from services.membership.welcome.curious_to_active import describe_path
 from tests.membership.factories.members import published_events
 from tests.membership.factories.prospects import create_prospect
 from tests.support.concurrency import during
@@ -66,9 +66,11 @@ class Form:
             wishes = wishes_of(session, session.scalars(query).all())
         return {key: [each.wish for each in of_one] for key, of_one in wishes.items()}
 
-    def in_funnel(self) -> int:
+    def counted(self) -> int:
         with self.database.read_only() as session:
-            return recruitment_funnel(session, load_tree(session), "1280").remainder.prospects
+            return describe_path(
+                session, load_tree(session), "1280", clock.today().year
+            ).steps.interested
 
 
 @pytest.fixture
@@ -93,9 +95,9 @@ def test_withdrawing_one_request_does_not_remove_other_requests(
     requests = {wish: form.send(wish=wish) for wish in wishes}
 
     form.withdraw(requests["join"])
-    assert (list(form.wishes().values()), form.in_funnel()) == ([["come"]], 1)
+    assert (list(form.wishes().values()), form.counted()) == ([["come"]], 1)
     form.withdraw(requests["come"])
-    assert (form.wishes(), form.in_funnel()) == ({}, 0)
+    assert (form.wishes(), form.counted()) == ({}, 0)
 
 
 def test_withdrawn_request_does_not_extend_retention(
@@ -117,7 +119,7 @@ def test_withdrawal_does_not_delete_prospect_that_officer_registered(form: Form)
 
     form.withdraw(stranger)
 
-    assert (form.wishes(), form.in_funnel()) == ({prospect.id: []}, 1)
+    assert (form.wishes(), form.counted()) == ({prospect.id: []}, 1)
 
 
 def test_signup_is_kept_until_last_request_is_withdrawn(form: Form) -> None:
@@ -142,7 +144,7 @@ def test_genuine_request_is_kept_when_phone_number_is_spammed(
 ) -> None:
     flood = [form.send(name=f"Namn {n}", wish="know_more", **contact) for n in range(12)]
     form.send(**contact)
-    assert form.in_funnel() == MAX_PROSPECTS_PER_NUMBER
+    assert form.counted() == MAX_PROSPECTS_PER_NUMBER
 
     for request in flood:
         form.withdraw(request)
@@ -210,7 +212,7 @@ def test_discarding_prospect_erases_personal_data(form: Form) -> None:
     form.discard(spam)
     form.discard(spam)
 
-    assert (form.wishes(), form.in_funnel()) == ({}, 0)
+    assert (form.wishes(), form.counted()) == ({}, 0)
     assert [name for name, _ in published_events(form.database)].count("prospect_withdrawn") == 1
     with form.database.transaction() as session:
         assert session.get_one(Prospect, spam).personal is None
@@ -236,4 +238,4 @@ def test_request_survives_concurrent_withdrawal_by_stranger(
         lambda session: register_interest(session, load_tree(session), own, vault),
     )
 
-    assert (list(form.wishes().values()), form.in_funnel()) == ([["join"]], 1)
+    assert (list(form.wishes().values()), form.counted()) == ([["join"]], 1)

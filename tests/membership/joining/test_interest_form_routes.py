@@ -11,6 +11,7 @@ import pytest
 
 from infra.clock import today
 from tests.conftest import System
+from tests.membership.client import PURPOSE, Client
 
 UNIT = "1286"
 PHONE = "+46701740607"
@@ -26,10 +27,9 @@ def register(system: System, **changes: Any) -> Any:
 
 def prospects(system: System) -> dict[str, str]:
     """Return the names of the unit's prospects by id."""
-    url = f"{system.url('membership')}/prospects?unit={UNIT}"
-    headers = {"Authorization": f"Bearer {system.token()}", "X-Purpose": "Test"}
-    running = system.running["membership"]
-    items = running.http.get(url, headers=headers, timeout=90).json()["items"]
+    items = Client.of(system.running["membership"]).get(f"/prospects?unit={UNIT}", purpose=PURPOSE)[
+        "items"
+    ]
     return {item["id"]: item["contact"]["name"] for item in items}
 
 
@@ -123,8 +123,8 @@ def test_recruitment_statistics_do_not_reveal_member_phone_numbers(embedded: Sys
     assert embedded.call("POST", "membership", "/members", {**member, "phone": "+46701740691"}).ok
 
     def count() -> int:
-        funnel = embedded.call("GET", "membership", "/funnel?unit=1287").json()
-        return int(funnel["remainder"]["not_yet_asked"])
+        counts = embedded.call("GET", "membership", "/call-list/counts?unit=1287").json()
+        return int(counts["prospects"])
 
     for phone in ("+46701740690", "+46701740691"):
         before = count()

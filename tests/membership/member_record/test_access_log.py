@@ -22,10 +22,9 @@ from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 from services.membership.privacy.readers import export_accesses
 from services.membership.register.duplicates import merged_ids_of
-from tests.membership.factories.members import Row, create_member
-from tests.membership.requests import token_of
+from tests.membership.client import Client, token_of
+from tests.membership.factories.members import create_member
 from tests.support import people
-from tests.support.process import Running
 
 ALL = Paging(limit=100, cursor=None)
 READING = "membership:read"
@@ -40,30 +39,19 @@ PERSONAL_DATA = {
 
 
 def get_with_purpose(
-    membership: Running, path: str, why: str | None = WHY, scopes: str = SEEING, unit: str = "SE"
+    membership: Client, path: str, why: str | None = WHY, scopes: str = SEEING, unit: str = "SE"
 ) -> requests.Response:
     """Send a GET request with an X-Purpose header. Pass `why=None` to omit the header."""
-    headers = {"Authorization": f"Bearer {membership.token(scopes, unit)}"}
-    if why is not None:
-        headers["X-Purpose"] = why
-    return membership.http.get(membership.url("membership") + path, headers=headers, timeout=90)
+    return membership.send("GET", path, token=membership.token(scopes, unit), purpose=why)
 
 
-def post_with_personal_data(membership: Running, unit: str = "1280", **told: Any) -> str:
+def post_with_personal_data(membership: Client, unit: str = "1280", **told: Any) -> str:
     """Create a member and return its id."""
     person = {**people.somebody(), **PERSONAL_DATA, **told}
     body = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", **person}
-    answer = membership.call("POST", "membership", "/members", body)
+    answer = membership.send("POST", "/members", body)
     assert answer.status_code == 201, answer.text
     return str(answer.json()["id"])
-
-
-def log_of(membership: Running, member_id: str) -> list[Row]:
-    """Return the member's access log, omitting the entry for this request itself."""
-    items: list[Row] = get_with_purpose(membership, f"/members/{member_id}/access-log").json()[
-        "items"
-    ]
-    return items[:-1]
 
 
 def note(database: Database, member_id: UUID, **changes: str) -> None:
@@ -73,7 +61,7 @@ def note(database: Database, member_id: UUID, **changes: str) -> None:
         log_access(session, members=[member_id], **entry)
 
 
-def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Running) -> None:
+def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Client) -> None:
     person = people.somebody()
     member_id = post_with_personal_data(membership, **person)
 
@@ -91,7 +79,7 @@ def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Runni
         "affiliations": ["s-kvinnor"],
         "protected": False,
     }
-    (row,) = log_of(membership, member_id)
+    (row,) = membership.get("/me/access-log", membership.sign_in({"id": member_id}))["items"]
     assert row.pop("at").endswith("Z")
     assert row == {
         "member_id": member_id,
@@ -102,7 +90,7 @@ def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Runni
     }
 
 
-def test_read_without_purpose_omits_personal_data_and_logs_nothing(membership: Running) -> None:
+def test_read_without_purpose_omits_personal_data_and_logs_nothing(membership: Client) -> None:
     member_id = post_with_personal_data(membership)
 
     for scopes in (READING, SEEING):
@@ -113,16 +101,16 @@ def test_read_without_purpose_omits_personal_data_and_logs_nothing(membership: R
         listed = get_with_purpose(membership, "/members?unit=1280", None, scopes).json()["items"]
         assert not any("personal" in row for row in listed)
 
-    assert log_of(membership, member_id) == []
+    assert membership.access_log(member_id) == []
 
 
-def test_purpose_header_without_personal_scope_returns_403(membership: Running) -> None:
+def test_purpose_header_without_personal_scope_returns_403(membership: Client) -> None:
     member_id = post_with_personal_data(membership)
 
     for path in (f"/members/{member_id}", "/members?unit=1280"):
         assert get_with_purpose(membership, path, scopes=READING).status_code == 403
 
-    assert log_of(membership, member_id) == []
+    assert membership.access_log(member_id) == []
 
 
 @pytest.mark.parametrize(
@@ -136,7 +124,7 @@ def test_purpose_header_without_personal_scope_returns_403(membership: Running) 
         "om ٠٧٠١٢٣٤",
     ],
 )
-def test_purpose_must_be_valid_text_without_personal_data(membership: Running, why: str) -> None:
+def test_purpose_must_be_valid_text_without_personal_data(membership: Client, why: str) -> None:
     member_id = post_with_personal_data(membership)
 
     # Send the header as UTF-8 bytes, because the HTTP client only encodes Latin-1.
@@ -144,12 +132,12 @@ def test_purpose_must_be_valid_text_without_personal_data(membership: Running, w
 
     assert (refused.status_code, set(refused.json()["errors"])) == (422, {"X-Purpose"})
     assert why == "" or why not in refused.text
-    assert log_of(membership, member_id) == []
+    assert membership.access_log(member_id) == []
 
 
 @pytest.mark.parametrize("path", ["access-log", "export"])
 def test_access_log_and_export_both_require_scope_and_purpose(
-    membership: Running, path: str
+    membership: Client, path: str
 ) -> None:
     member_id = post_with_personal_data(membership)
 
@@ -162,7 +150,7 @@ def test_access_log_and_export_both_require_scope_and_purpose(
     assert get_with_purpose(membership, f"/members/{uuid4()}/{path}").status_code == 404
 
 
-def test_access_is_logged_only_for_members_on_returned_page(membership: Running) -> None:
+def test_access_is_logged_only_for_members_on_returned_page(membership: Client) -> None:
     ids = [post_with_personal_data(membership, "0115") for _ in range(3)]
 
     page = get_with_purpose(membership, "/members?unit=0115&limit=2").json()["items"]
@@ -170,35 +158,23 @@ def test_access_is_logged_only_for_members_on_returned_page(membership: Running)
     assert [row["personal"]["name"] for row in page] == ["Åsa Öberg"] * 2
     seen = {row["id"] for row in page}
     for member_id in ids:
-        whats = [row["what"] for row in log_of(membership, member_id)]
+        whats = [row["what"] for row in membership.access_log(member_id)]
         assert whats == (["list"] if member_id in seen else [])
 
 
-def test_reading_access_log_is_itself_logged(membership: Running) -> None:
-    member_id = post_with_personal_data(membership)
-
-    first, second = (
-        get_with_purpose(membership, f"/members/{member_id}/access-log").json() for _ in range(2)
-    )
-
-    assert [row["what"] for row in first["items"]] == ["access_log"]
-    assert second["items"][:1] == first["items"]
-    assert len(second["items"]) == 2
-
-
-def test_reading_member_of_another_unit_is_forbidden(membership: Running) -> None:
+def test_reading_member_of_another_unit_is_forbidden(membership: Client) -> None:
     member_id = post_with_personal_data(membership, "0114")
 
-    for path in ("", "/access-log", "/export"):
+    for path in ("", "/export"):
         assert (
             get_with_purpose(membership, f"/members/{member_id}{path}", unit="skane").status_code
             == 403
         )
 
-    assert log_of(membership, member_id) == []
+    assert membership.access_log(member_id) == []
 
 
-def test_access_log_is_paged_oldest_first(any_database: Database, vault: Vault) -> None:
+def test_access_log_is_paged_newest_first(any_database: Database, vault: Vault) -> None:
     member = create_member(any_database, vault)
     for number in range(5):
         note(any_database, member.id, who=f"reader {number}")
@@ -208,7 +184,9 @@ def test_access_log_is_paged_oldest_first(any_database: Database, vault: Vault) 
         first = accesses_to_member(session, [member.id], replace(ALL, limit=3))
         rest = accesses_to_member(session, [member.id], replace(ALL, cursor=first.next))
 
-    assert [row.who for row in (*first.items, *rest.items)] == [f"reader {n}" for n in range(5)]
+    assert [row.who for row in (*first.items, *rest.items)] == [
+        f"reader {n}" for n in (4, 3, 2, 1, 0)
+    ]
     assert rest.next is None
 
 
@@ -235,7 +213,7 @@ def test_access_log_includes_entries_of_merged_members(
         page = accesses_to_member(session, known, ALL)
 
     assert known[0] == kept
-    assert [row.member_id for row in page.items] == [kept, mistake, older]
+    assert [row.member_id for row in page.items] == [older, mistake, kept]
 
 
 @pytest.mark.parametrize(
@@ -273,7 +251,7 @@ def test_every_access_kind_fits_in_its_column(any_database: Database, vault: Vau
     assert [row["what"] for row in entries] == list(ACCESS_KINDS)
 
 
-def test_duplicate_attempt_is_logged_against_existing_member(membership: Running) -> None:
+def test_duplicate_attempt_is_logged_against_existing_member(membership: Client) -> None:
     person = people.somebody()
     member_id = post_with_personal_data(membership, **person)
     other, dummy = (
@@ -290,33 +268,27 @@ def test_duplicate_attempt_is_logged_against_existing_member(membership: Running
     }
     token = token_of("bo")
 
-    alone = membership.call("POST", "membership", "/members", request, token)
-    batch = membership.call("POST", "membership", "/members/batch", {"items": [request]}, token)
-    headers = {
-        "Authorization": f"Bearer {token_of('bo', scopes='membership:write membership:personal')}",
-        "X-Purpose": "rättar",
-    }
-    url = f"{membership.url('membership')}/members/{dummy}"
-    patched = membership.http.patch(url, json=number, headers=headers, timeout=90)
+    alone = membership.send("POST", "/members", request, token)
+    batch = membership.send("POST", "/members/batch", {"items": [request]}, token)
+    token = token_of("bo", scopes="membership:write membership:personal")
+    patched = membership.send("PATCH", f"/members/{dummy}", number, token, "rättar")
 
     assert [alone.status_code, batch.json()["rejected"], patched.status_code] == [409, 1, 409]
     assert alone.json()["errors"] == batch.json()["results"][0]["errors"]
     assert "member_id" not in alone.json()
-    log = log_of(membership, member_id)
+    log = membership.access_log(member_id)
     assert [(row["who"], row["what"]) for row in log] == [("bo", "duplicate")] * 3
     assert log[2]["purpose"] == "rättar"
-    assert log_of(membership, other) == []
+    assert membership.access_log(other) == []
 
 
-def test_registering_existing_prospect_again_is_logged(membership: Running) -> None:
+def test_registering_existing_prospect_again_is_logged(membership: Client) -> None:
     person = {"unit": "1280", "source": "digital", "phone": "070-174 06 41"}
     body = {**person, "consent_at": "2024-03-01T10:00:00Z"}
-    prospect_id = membership.call("POST", "membership", "/prospects", body).json()["id"]
+    prospect_id = membership.send("POST", "/prospects", body).json()["id"]
 
-    again = membership.call("POST", "membership", "/prospects", body, token_of("bo"))
+    again = membership.send("POST", "/prospects", body, token_of("bo"))
 
     assert again.json()["id"] == prospect_id
-    # The access log route only serves members, so create a member with the prospect's id.
-    member = post_with_personal_data(membership, id=prospect_id, prospect_id=prospect_id)
-    log = log_of(membership, member)
+    log = membership.access_log(prospect_id)
     assert [(row["who"], row["what"]) for row in log] == [("bo", "duplicate")]

@@ -5,46 +5,40 @@ from typing import Any
 import pytest
 
 from infra import clock
+from tests.membership.client import Client
 from tests.membership.factories.members import Row
-from tests.membership.requests import post
-from tests.support.process import TIMEOUT_SECONDS, Running
 
 PERSON = {"name": "Tyra Provsson", "phone": "+46701740625", "email": "tyra@example.org"}
 
 
-def get_items(membership: Running, path: str, *, purpose: str | None) -> list[Row]:
+def get_items(membership: Client, path: str, *, purpose: str | None) -> list[Row]:
     unit = "0180" if path == "/prospects" else "1280"
-    headers = {"Authorization": f"Bearer {membership.token(unit=unit)}"}
-    if purpose is not None:
-        headers["X-Purpose"] = purpose
-    address = membership.url("membership") + path
-    response = membership.http.get(address, headers=headers, timeout=TIMEOUT_SECONDS)
-    items: list[Row] = response.json()["items"]
+    items: list[Row] = membership.get(path, membership.token(unit=unit), purpose)["items"]
     return items
 
 
 @pytest.fixture(scope="module")
-def tyra(membership: Running) -> Row:
+def tyra(membership: Client) -> Row:
     """A new member with a fee due and an assignment. She is also a prospect in another unit."""
     today = str(clock.today())
     body: dict[str, Any] = {"unit": "1280", "source": "digital", **PERSON}
     consent = {"unit": "0180", "consent_at": f"{today}T00:00:00Z"}
-    assert post(membership, "/prospects", {**body, **consent})[0] == 201
-    _, member = post(membership, "/members", {**body, "joined_on": today, "paid_until": today})
+    assert membership.post("/prospects", {**body, **consent})[0] == 201
+    _, member = membership.post("/members", {**body, "joined_on": today, "paid_until": today})
     role = {"member_id": member["id"], "unit": "1280", "role": "mentor", "started_on": today}
-    assert post(membership, "/assignments", role)[0] == 201
+    assert membership.post("/assignments", role)[0] == 201
     return member
 
 
-def test_contact_details_are_omitted_for_member_who_moved_away(membership: Running) -> None:
+def test_contact_details_are_omitted_for_member_who_moved_away(membership: Client) -> None:
     today = str(clock.today())
     person = {"name": "Ulla Provsson", "phone": "+46701740626", "email": "ulla@example.org"}
     body = {"unit": "1280", "source": "digital", "joined_on": "2024-05-06", **person}
-    _, member = post(membership, "/members", body)
+    _, member = membership.post("/members", body)
     role = {"member_id": member["id"], "unit": "1280", "role": "mentor", "started_on": today}
-    assert post(membership, "/assignments", role)[0] == 201
+    assert membership.post("/assignments", role)[0] == 201
     moving = {"unit": "0180", "on": today}
-    assert post(membership, f"/members/{member['id']}/transfer", moving)[0] == 200
+    assert membership.post(f"/members/{member['id']}/transfer", moving)[0] == 200
 
     rows = get_items(membership, "/assignments?limit=500", purpose="Välkomstsamtal")
     (row,) = [each for each in rows if each["member_id"] == member["id"]]
@@ -53,7 +47,7 @@ def test_contact_details_are_omitted_for_member_who_moved_away(membership: Runni
 
 @pytest.mark.parametrize("path", ["/call-list?list=fees", "/assignments", "/prospects"])
 def test_contact_details_are_listed_only_when_purpose_is_given(
-    membership: Running, tyra: Row, path: str
+    membership: Client, tyra: Row, path: str
 ) -> None:
     with_purpose = get_items(membership, path, purpose="Välkomstsamtal")
     without = get_items(membership, path, purpose=None)

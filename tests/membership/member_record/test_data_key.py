@@ -13,9 +13,9 @@ from cryptography.fernet import Fernet
 from infra.config import SERVICES
 from infra.security.encryption import Cipher
 from infra.security.secrets import Secrets, embedded_secrets
+from tests.membership.client import Client
 from tests.servers import free_ports
 from tests.support import fork_server
-from tests.support.process import Running
 
 pytestmark = pytest.mark.long
 
@@ -25,8 +25,8 @@ JOIN = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": 
 
 
 @contextmanager
-def running_membership(home: Path) -> Iterator[Running]:
-    with closing(fork_server.start(["membership"], home, STORED_KEY)) as running:
+def running_membership(home: Path) -> Iterator[Client]:
+    with closing(Client.start(home, STORED_KEY)) as running:
         yield running
         running.stop()
 

@@ -4,9 +4,8 @@ from uuid import uuid4
 
 import pytest
 
+from tests.membership.client import WRITING, Client, token_of
 from tests.membership.factories.members import Row
-from tests.membership.requests import WRITING, get, post, token_of
-from tests.support.process import Running
 
 
 @pytest.mark.parametrize(
@@ -30,30 +29,30 @@ from tests.support.process import Running
     ],
 )
 def test_only_original_sender_can_replay_request(
-    membership: Running, path: str, body: Row, wrong: Row
+    membership: Client, path: str, body: Row, wrong: Row
 ) -> None:
     request = {"id": str(uuid4()), "unit": "1280", **body}
     scopes = f"{WRITING} membership:appoint"
     sender, other = token_of("anna", "SE", scopes), token_of("bo", scopes=scopes)
-    assert post(membership, path, request, token=sender)[0] == 201
+    assert membership.post(path, request, token=sender)[0] == 201
 
-    again = post(membership, path, request, token=sender)
-    right_guess = post(membership, path, request, token=other)
-    wrong_guess = post(membership, path, {**request, **wrong}, token=other)
+    again = membership.post(path, request, token=sender)
+    right_guess = membership.post(path, request, token=other)
+    wrong_guess = membership.post(path, {**request, **wrong}, token=other)
 
     assert again[0] == 200
     assert right_guess == wrong_guess
     assert right_guess[0] == 409
 
 
-def test_member_name_cannot_be_guessed_through_batch_registration(membership: Running) -> None:
+def test_member_name_cannot_be_guessed_through_batch_registration(membership: Client) -> None:
     known = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital"}
     request = {**known, "id": str(uuid4()), "name": "Åsa Öberg"}
-    assert post(membership, "/members", request, token=token_of("anna", "SE"))[0] == 201
+    assert membership.post("/members", request, token=token_of("anna", "SE"))[0] == 201
     guesses = [{**request, "name": name} for name in ("Anna Ek", "Åsa Öberg", "Bo Ek")]
 
-    status, answer = post(membership, "/members/batch", {"items": guesses}, token=token_of("bo"))
+    status, answer = membership.post("/members/batch", {"items": guesses}, token=token_of("bo"))
 
     assert status == 200
     assert len({str(result["errors"]) for result in answer["results"]}) == 1
-    assert get(membership, f"/members/{request['id']}")["status"] == "member"
+    assert membership.get(f"/members/{request['id']}")["status"] == "member"

@@ -20,8 +20,8 @@ from services.membership.organisation.commitments import (
     list_commitments,
 )
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
+from tests.membership.client import Client
 from tests.membership.factories.members import Row, clear_published, published_events, unit_request
-from tests.support.process import Running
 
 DAY = date(2025, 3, 1)
 TOMORROW = clock.today() + timedelta(days=1)
@@ -208,14 +208,14 @@ def test_one_time_commitment_stays_fulfilled_in_later_years(small_database: Data
     assert days == [None, DAY, DAY]
 
 
-def test_commitment_is_fulfilled_and_listed_over_http(membership: Running) -> None:
+def test_commitment_is_fulfilled_and_listed_over_http(membership: Client) -> None:
     path = "/units/0765/commitments/organise.map_interests"
     day = {"fulfilled_on": "2025-06-01"}
 
-    first, again = (membership.call("POST", "membership", path, day) for _ in range(2))
-    other = membership.call("POST", "membership", path, {"fulfilled_on": "2025-06-02"})
+    first, again = (membership.send("POST", path, day) for _ in range(2))
+    other = membership.send("POST", path, {"fulfilled_on": "2025-06-02"})
     query = "/commitments?unit=0765&year=2025&reform=organise"
-    listed = membership.call("GET", "membership", query).json()
+    listed = membership.send("GET", query).json()
 
     assert (first.status_code, again.status_code, other.status_code) == (200, 200, 409)
     assert (
@@ -261,9 +261,9 @@ def test_commitment_is_fulfilled_and_listed_over_http(membership: Running) -> No
     ],
 )
 def test_invalid_fulfilment_is_rejected_over_http(
-    membership: Running, path: str, body: Row, status: int, fields: set[str]
+    membership: Client, path: str, body: Row, status: int, fields: set[str]
 ) -> None:
-    answer = membership.call("POST", "membership", f"/units/{path}", body)
+    answer = membership.send("POST", f"/units/{path}", body)
 
     assert (answer.status_code, set(answer.json().get("errors", {}))) == (status, fields)
 
@@ -271,5 +271,5 @@ def test_invalid_fulfilment_is_rejected_over_http(
 @pytest.mark.parametrize(
     "query", ["year=1999", "year=x", "reform=other", "unit=nowhere", "unit=å", "level=party"]
 )
-def test_invalid_commitments_query_returns_422(membership: Running, query: str) -> None:
-    assert membership.call("GET", "membership", f"/commitments?{query}").status_code == 422
+def test_invalid_commitments_query_returns_422(membership: Client, query: str) -> None:
+    assert membership.send("GET", f"/commitments?{query}").status_code == 422

@@ -30,9 +30,9 @@ from services.membership.organisation.support import (
 )
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
 from services.membership.posts.assignments import void_assignment
+from tests.membership.client import Client
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import Row, create_member, leave, transfer, unit_request
-from tests.support.process import Running
 
 TODAY = clock.today()
 LONG_AGO = TODAY - timedelta(days=800)
@@ -344,17 +344,17 @@ def body(**changes: Any) -> Row:
     }
 
 
-def test_follow_up_is_created_listed_and_ended_over_http(membership: Running) -> None:
+def test_follow_up_is_created_listed_and_ended_over_http(membership: Client) -> None:
     request = body(id=str(uuid4()))
-    first, again = (membership.call("POST", "membership", "/follow-ups", request) for _ in "ab")
+    first, again = (membership.send("POST", "/follow-ups", request) for _ in "ab")
     changed = {**request, "until": "2031-01-01"}
-    other = membership.call("POST", "membership", "/follow-ups", changed)
+    other = membership.send("POST", "/follow-ups", changed)
 
     def get(path: str) -> Any:
-        return membership.call("GET", "membership", path).json()
+        return membership.send("GET", path).json()
 
     def post(verb: str, sent: Row) -> Any:
-        return membership.call("POST", "membership", f"/follow-ups/{request['id']}/{verb}", sent)
+        return membership.send("POST", f"/follow-ups/{request['id']}/{verb}", sent)
 
     def open_by_unit(unit: str) -> dict[str, int]:
         items = get(f"/support-needs?unit={unit}")["items"]
@@ -382,13 +382,13 @@ def test_follow_up_is_created_listed_and_ended_over_http(membership: Running) ->
 
 
 @pytest.mark.parametrize("unit", ["1281", "skane"])
-def test_unit_cannot_void_an_agreement_made_from_above(membership: Running, unit: str) -> None:
+def test_unit_cannot_void_an_agreement_made_from_above(membership: Client, unit: str) -> None:
     token = membership.token("membership:appoint", unit)
     statuses = []
     for creator in (None, token):
-        created = membership.call("POST", "membership", "/follow-ups", body(unit=unit), creator)
+        created = membership.send("POST", "/follow-ups", body(unit=unit), creator)
         path = f"/follow-ups/{created.json()['id']}/void"
-        statuses.append(membership.call("POST", "membership", path, {}, token).status_code)
+        statuses.append(membership.send("POST", path, {}, token).status_code)
 
     assert statuses == [403, 200]
 
@@ -411,21 +411,21 @@ def test_unit_cannot_void_an_agreement_made_from_above(membership: Running, unit
     ],
 )
 def test_note_with_contact_details_or_invalid_text_is_rejected(
-    membership: Running, text: object
+    membership: Client, text: object
 ) -> None:
-    answer = membership.call("POST", "membership", "/follow-ups", body(text=text))
+    answer = membership.send("POST", "/follow-ups", body(text=text))
 
     assert (answer.status_code, set(answer.json()["errors"])) == (422, {"text"})
 
 
-def test_validation_error_says_which_fields_are_invalid(membership: Running) -> None:
-    missing = membership.call("POST", "membership", "/follow-ups", {})
-    follow_up_id = membership.call("POST", "membership", "/follow-ups", body()).json()["id"]
+def test_validation_error_says_which_fields_are_invalid(membership: Client) -> None:
+    missing = membership.send("POST", "/follow-ups", {})
+    follow_up_id = membership.send("POST", "/follow-ups", body()).json()["id"]
     path = f"/follow-ups/{follow_up_id}/end"
 
     assert set(missing.json()["errors"]) == {"unit", "agreed_on", "until"}
     for sent in ({}, {"ended_on": "2027-02-30"}, {"ended_on": "2020-01-01"}):
-        answer = membership.call("POST", "membership", path, sent)
+        answer = membership.send("POST", path, sent)
         assert (answer.status_code, set(answer.json()["errors"])) == (422, {"ended_on"})
     for query in ("unit=nowhere", "unit=å", "limit=5"):
-        assert membership.call("GET", "membership", f"/support-needs?{query}").status_code == 422
+        assert membership.send("GET", f"/support-needs?{query}").status_code == 422

@@ -11,11 +11,10 @@ import requests
 
 from infra import clock
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
+from tests.membership.client import Client
 from tests.membership.factories.members import Row
-from tests.membership.requests import post
-from tests.support import fork_server
 from tests.support.answer_links import panel_tokens
-from tests.support.process import Running, eventually
+from tests.support.process import eventually
 
 TODAY = clock.today()
 TRACE = "0af7651916cd43dd8448eb211c80319c"
@@ -35,47 +34,47 @@ def wave_body(**changes: Any) -> Row:
     return {"name": "Våren", **days, **changes}
 
 
-def post_members(membership: Running, count: int) -> None:
+def post_members(membership: Client, count: int) -> None:
     """Create `count` members."""
     body = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Åsa"}
     items = [{**body, "email": f"{uuid4().hex}@example.se"} for _ in range(count)]
-    answer = post(membership, "/members/batch", {"items": items})[1]
+    answer = membership.post("/members/batch", {"items": items})[1]
     assert answer["created"] == count
 
 
-def post_wave(membership: Running, **changes: Any) -> str:
+def post_wave(membership: Client, **changes: Any) -> str:
     """Create a wave and return its URL path."""
-    status, made = post(membership, "/panel/waves", wave_body(**changes))
+    status, made = membership.post("/panel/waves", wave_body(**changes))
     assert status == 201
     return f"/panel/waves/{made['id']}"
 
 
-def post_invitations(membership: Running, path: str, size: int) -> list[str]:
+def post_invitations(membership: Client, path: str, size: int) -> list[str]:
     """Invite a random sample of members to the survey, and return their tokens."""
-    assert post(membership, f"{path}/invitations", {"seed": 1, "size": size})[0] == 201
+    assert membership.post(f"{path}/invitations", {"seed": 1, "size": size})[0] == 201
     return list(panel_tokens(membership, path.rpartition("/")[2]).values())
 
 
-def post_answer(membership: Running, body: Any, **headers: str) -> requests.Response:
+def post_answer(membership: Client, body: Any, **headers: str) -> requests.Response:
     """Post a panel answer without an Authorization header."""
     url = membership.url("membership") + "/panel/answers"
     return requests.post(url, json=body, headers=headers, timeout=90)
 
 
-def test_survey_wave_can_be_created_answered_and_closed(membership: Running) -> None:
+def test_survey_wave_can_be_created_answered_and_closed(membership: Client) -> None:
     post_members(membership, 12)
     body = wave_body(id=str(uuid4()), sample=1000)
-    first, again = (post(membership, "/panel/waves", body) for _ in range(2))
-    other = post(membership, "/panel/waves", {**body, "name": "Hösten"})
+    first, again = (membership.post("/panel/waves", body) for _ in range(2))
+    other = membership.post("/panel/waves", {**body, "name": "Hösten"})
     path = f"/panel/waves/{body['id']}"
     drawing = {"seed": 7, "size": 12}
-    drawn, redrawn = (post(membership, f"{path}/invitations", drawing) for _ in range(2))
-    another = post(membership, f"{path}/invitations", {"seed": 7, "size": 11})
+    drawn, redrawn = (membership.post(f"{path}/invitations", drawing) for _ in range(2))
+    another = membership.post(f"{path}/invitations", {"seed": 7, "size": 11})
     statuses = [
         post_answer(membership, {**GOOD, "token": token}).status_code
         for token in list(panel_tokens(membership, body["id"]).values())[:11]
     ]
-    closed, reclosed = (post(membership, f"{path}/close", {}) for _ in range(2))
+    closed, reclosed = (membership.post(f"{path}/close", {}) for _ in range(2))
 
     assert [first[0], again[0], other[0], drawn[0], redrawn[0], another[0]] == [
         201,
@@ -89,24 +88,24 @@ def test_survey_wave_can_be_created_answered_and_closed(membership: Running) -> 
     assert drawn[1].keys() == {"id", "wave_id", "seed", "size", "invited"}
     assert statuses == [201] * 11
     assert closed == reclosed
-    assert membership.call("GET", "membership", path).json() == {
+    assert membership.send("GET", path).json() == {
         **body,
         "closed_on": str(TODAY),
         "invited": 12,
         "answered": 11,
     }
-    listed = membership.call("GET", "membership", "/panel/waves?limit=500").json()["items"]
+    listed = membership.send("GET", "/panel/waves?limit=500").json()["items"]
     assert closed[1] in listed
 
 
 def test_survey_answer_cannot_be_traced_through_logs_or_events(
-    membership: Running,
+    membership: Client,
 ) -> None:
     post_members(membership, 10)
     path = post_wave(membership)
     invitation_tokens = post_invitations(membership, path, 10)
     before = membership.log.read_text(encoding="utf-8")
-    head = membership.call("GET", "membership", "/events?limit=1").json()["head"]
+    head = membership.send("GET", "/events?limit=1").json()["head"]
     marks = {"X-Request-Id": "letter-4711", "traceparent": f"00-{TRACE}-b7ad6b7169203331-01"}
 
     answers = [
@@ -135,26 +134,26 @@ def test_survey_answer_cannot_be_traced_through_logs_or_events(
         assert event["id"][14] == "4"
 
 
-def wave_events(membership: Running, path: str, after: int) -> list[Row]:
+def wave_events(membership: Client, path: str, after: int) -> list[Row]:
     """Return the survey wave's answers that follow the given feed position.
 
     Returns an empty list while any event is still waiting for a feed position.
     """
-    feed = membership.call("GET", "membership", f"/events?after={after}&limit=5000").json()
+    feed = membership.send("GET", f"/events?after={after}&limit=5000").json()
     wave_id = path.rsplit("/", 1)[1]
     answers = (e for e in feed["items"] if e["type"] == "membership.panel_answered.v1")
     events = [e for e in answers if e["data"]["wave_id"] == wave_id]
     return [] if feed["pending"] else events
 
 
-def test_used_expired_and_unknown_tokens_are_rejected(membership: Running) -> None:
+def test_used_expired_and_unknown_tokens_are_rejected(membership: Client) -> None:
     post_members(membership, 3)
     path = post_wave(membership)
     used, late = post_invitations(membership, path, 2)
     assert post_answer(membership, {**GOOD, "token": used}).status_code == 201
 
     repeated = post_answer(membership, {**GOOD, "token": used})
-    post(membership, f"{path}/close", {})
+    membership.post(f"{path}/close", {})
     too_late = post_answer(membership, {**GOOD, "token": late})
     foreign = post_answer(membership, {**GOOD, "token": "x" * 43})
 
@@ -188,7 +187,7 @@ def test_used_expired_and_unknown_tokens_are_rejected(membership: Running) -> No
     ],
 )
 def test_invalid_answer_is_rejected_without_consuming_token(
-    membership: Running, changes: Row, field: str
+    membership: Client, changes: Row, field: str
 ) -> None:
     post_members(membership, 1)
     path = post_wave(membership)
@@ -220,11 +219,11 @@ def test_invalid_answer_is_rejected_without_consuming_token(
     ],
 )
 def test_invalid_wave_or_invitation_request_returns_422(
-    membership: Running, path: str, body: Row, fields: set[str]
+    membership: Client, path: str, body: Row, fields: set[str]
 ) -> None:
     where = post_wave(membership, sample=10) + path if path else "/panel/waves"
 
-    status, problem = post(membership, where, body)
+    status, problem = membership.post(where, body)
 
     assert (status, set(problem["errors"])) == (422, fields)
 
@@ -232,7 +231,7 @@ def test_invalid_wave_or_invitation_request_returns_422(
 @pytest.mark.long
 def test_expired_wave_is_closed_on_service_start(tmp_path: Any) -> None:
     # Backdate the wave in the database, because the service process uses the real clock.
-    before = fork_server.start(["membership"], tmp_path)
+    before = Client.start(tmp_path)
     try:
         post_members(before, MIN_PANEL_ANSWERS)
         path = post_wave(before)
@@ -243,7 +242,7 @@ def test_expired_wave_is_closed_on_service_start(tmp_path: Any) -> None:
             database.execute("UPDATE panel_wave SET opens_on = '2026-01-01'")
             database.execute("UPDATE panel_wave SET closes_on = '2026-01-02'")
             database.commit()
-        after = fork_server.start(["membership"], tmp_path, ports=before.ports)
+        after = Client.start(tmp_path, ports=before.ports)
         try:
             events = eventually(lambda: wave_events(after, path, 0), "the wave is closed")
         finally:

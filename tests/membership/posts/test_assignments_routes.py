@@ -10,9 +10,8 @@ from infra.http.openapi import list_routes
 from infra.security.caller import Person
 from services.access.posts.scopes import scopes_of
 from services.membership.service import MembershipService
+from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
-from tests.membership.requests import post, post_member
-from tests.support.process import TIMEOUT_SECONDS, Running
 
 DAY = "2025-01-01"
 
@@ -22,11 +21,11 @@ def appointment(member: Row, role: str, unit: str = "1280") -> Row:
 
 
 def sign_in(
-    membership: Running, role: str, unit: str = "1280", minutes_ago: int = 0
+    membership: Client, role: str, unit: str = "1280", minutes_ago: int = 0
 ) -> tuple[Row, str]:
     """Appoint a new member. Returns the assignment and the member's token."""
-    member = post_member(membership)
-    status, assignment = post(membership, "/assignments", appointment(member, role, unit))
+    member = membership.post_member()
+    status, assignment = membership.post("/assignments", appointment(member, role, unit))
     assert status == 201
     verified_at = clock.now() - timedelta(minutes=minutes_ago)
     person = Person(UUID(member["id"]), uuid4(), (role,), unit, verified_at)
@@ -34,64 +33,65 @@ def sign_in(
     return assignment, token
 
 
-def send(membership: Running, token: str, method: str, path: str, body: Any = None) -> Row:
+def body_with_status(
+    membership: Client, token: str, method: str, path: str, body: Any = None
+) -> Row:
     """Return the response's body, with its status under `status`."""
-    headers = {"Authorization": f"Bearer {token}", "X-Purpose": "Insyn"}
-    url = membership.url("membership") + path
-    answer = membership.http.request(
-        method, url, json=body, headers=headers, timeout=TIMEOUT_SECONDS
-    )
+    answer = membership.send(method, path, body, token, PURPOSE)
     return {**answer.json(), "status": answer.status_code}
 
 
-def test_token_of_a_former_chair_appoints_nobody(membership: Running) -> None:
+def test_token_of_a_former_chair_appoints_nobody(membership: Client) -> None:
     own, token = sign_in(membership, "chair")
     other, _ = sign_in(membership, "registrar")
     requests = [
         ("GET", "/audit", None),
         ("GET", f"/members/{other['member_id']}/address", None),
         ("GET", f"/members/{other['member_id']}", None),
-        ("POST", "/assignments", appointment(post_member(membership), "union_leader")),
+        ("POST", "/assignments", appointment(membership.post_member(), "union_leader")),
         ("POST", f"/assignments/{other['id']}/end", {"ended_on": DAY}),
         ("POST", f"/assignments/{other['id']}/void", {}),
         ("PATCH", "/units/1280", {"on": DAY, "name": "Malmö stad"}),
     ]
-    assert [send(membership, token, *each)["status"] for each in requests[:2]] == [200, 200]
+    assert [body_with_status(membership, token, *each)["status"] for each in requests[:2]] == [
+        200,
+        200,
+    ]
 
-    assert post(membership, f"/assignments/{own['id']}/end", {"ended_on": DAY})[0] == 200
+    assert membership.post(f"/assignments/{own['id']}/end", {"ended_on": DAY})[0] == 200
 
     for request in requests:
-        assert "no longer hold" in send(membership, token, *request)["detail"], request
+        assert "no longer hold" in body_with_status(membership, token, *request)["detail"], request
 
 
-def test_chair_and_erasure_need_the_passkey_again(membership: Running) -> None:
+def test_chair_and_erasure_need_the_passkey_again(membership: Client) -> None:
     (_, fresh), (_, stale) = (sign_in(membership, "chair", minutes_ago=each) for each in (0, 6))
-    member, former = post_member(membership), post_member(membership, left_on=DAY, reason="unpaid")
+    member, former = membership.post_member(), membership.post_member(left_on=DAY, reason="unpaid")
 
     for request in (
         ("POST", "/assignments", appointment(member, "chair")),
         ("POST", f"/members/{former['id']}/erase", {}),
     ):
-        assert send(membership, stale, *request)["needs"] == "confirmation"
-        assert send(membership, fresh, *request)["status"] in (200, 201)
+        assert body_with_status(membership, stale, *request)["needs"] == "confirmation"
+        assert body_with_status(membership, fresh, *request)["status"] in (200, 201)
     officer = appointment(member, "registrar")
-    assert send(membership, stale, "POST", "/assignments", officer)["status"] == 201
+    assert body_with_status(membership, stale, "POST", "/assignments", officer)["status"] == 201
 
 
-def test_handing_over_a_post_needs_the_passkey_again(membership: Running) -> None:
+def test_handing_over_a_post_needs_the_passkey_again(membership: Client) -> None:
     (_, fresh), (own, stale) = (sign_in(membership, "chair", minutes_ago=each) for each in (0, 6))
-    path, friend = f"/members/{own['member_id']}", post_member(membership)
+    path, friend = f"/members/{own['member_id']}", membership.post_member()
 
     for request in (
         ("PATCH", path, {"email": f"{uuid4().hex}@example.se"}),
         ("POST", f"{path}/merge", {"into": friend["id"]}),
     ):
-        assert send(membership, stale, *request).get("needs") == "confirmation"
-        assert "detail" not in send(membership, fresh, *request)
+        assert body_with_status(membership, stale, *request).get("needs") == "confirmation"
+        assert "detail" not in body_with_status(membership, fresh, *request)
 
 
 def test_registrar_neither_shapes_the_organisation_nor_names_recipients(
-    membership: Running,
+    membership: Client,
 ) -> None:
     _, token = sign_in(membership, "registrar", "SE")
     changing = [
@@ -104,23 +104,27 @@ def test_registrar_neither_shapes_the_organisation_nor_names_recipients(
 
     assert len(shaping) == 4
     for method, path in shaping:
-        assert "membership:appoint" in send(membership, token, method, path, {})["detail"]
+        assert (
+            "membership:appoint" in body_with_status(membership, token, method, path, {})["detail"]
+        )
 
 
-def test_import_rejects_only_the_row_of_the_holder(membership: Running) -> None:
+def test_import_rejects_only_the_row_of_the_holder(membership: Client) -> None:
     (chair, _), (_, token) = sign_in(membership, "chair"), sign_in(membership, "registrar")
-    ids = (chair["member_id"], post_member(membership)["id"])
+    ids = (chair["member_id"], membership.post_member()["id"])
     items = [{"id": each, "email": f"{each}@example.se"} for each in ids]
 
-    answer = send(membership, token, "POST", "/members/batch", {"items": items, "update": True})
+    statuses = membership.import_rows(*items, token=token)
 
-    assert [each["status"] for each in answer["results"]] == ["rejected", "changed"]
+    assert statuses == ["rejected", "changed"]
 
 
-def test_member_who_shares_an_address_receives_no_reports(membership: Running) -> None:
-    couple = [post_member(membership, name=name, email="par@example.se") for name in ("Bo", "Li")]
-    body = {"members": [couple[0]["id"], post_member(membership)["id"]]}
+def test_member_who_shares_an_address_receives_no_reports(membership: Client) -> None:
+    couple = [membership.post_member(name=name, email="par@example.se") for name in ("Bo", "Li")]
+    body = {"members": [couple[0]["id"], membership.post_member()["id"]]}
 
-    answer = send(membership, membership.token(), "PUT", "/units/SE/harassment-contacts", body)
+    answer = body_with_status(
+        membership, membership.token(), "PUT", "/units/SE/harassment-contacts", body
+    )
 
     assert (answer["status"], list(answer["errors"])) == (409, ["members"])

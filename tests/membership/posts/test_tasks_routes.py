@@ -5,18 +5,16 @@ from typing import Any
 from uuid import uuid4
 
 from infra import clock
-from tests.membership import requests
+from tests.membership.client import Client
 from tests.membership.factories.members import Row
-from tests.membership.requests import get, post
-from tests.support.process import Running
 
 TOMORROW = (clock.today() + timedelta(days=1)).isoformat()
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 
 
-def post_member_id(membership: Running, **changes: Any) -> str:
+def post_member_id(membership: Client, **changes: Any) -> str:
     """Create a member and return its id."""
-    return str(requests.post_member(membership, **changes)["id"])
+    return str(membership.post_member(**changes)["id"])
 
 
 def assignment_body(member_id: str, **changes: Any) -> Row:
@@ -25,7 +23,7 @@ def assignment_body(member_id: str, **changes: Any) -> Row:
     return {**body, **changes}
 
 
-def test_assignment_can_be_started_listed_and_ended(membership: Running) -> None:
+def test_assignment_can_be_started_listed_and_ended(membership: Client) -> None:
     member = post_member_id(membership, unit="1262")
     body = assignment_body(
         member,
@@ -36,13 +34,13 @@ def test_assignment_can_be_started_listed_and_ended(membership: Running) -> None
         sphere="public",
         mandate_until=TOMORROW,
     )
-    first, again = (post(membership, "/assignments", body) for _ in range(2))
-    other = post(membership, "/assignments", {**body, "id": str(uuid4())})
-    listed = get(membership, "/assignments?unit=1262&open=true")["items"]
-    mandates = get(membership, "/nominations?unit=1262")
+    first, again = (membership.post("/assignments", body) for _ in range(2))
+    other = membership.post("/assignments", {**body, "id": str(uuid4())})
+    listed = membership.get("/assignments?unit=1262&open=true")["items"]
+    mandates = membership.get("/nominations?unit=1262")
     path = f"/assignments/{body['id']}/end"
-    ended = [post(membership, path, {"ended_on": "2024-09-01"}) for _ in range(2)]
-    late = post(membership, path, {"ended_on": "2024-09-02"})
+    ended = [membership.post(path, {"ended_on": "2024-09-01"}) for _ in range(2)]
+    late = membership.post(path, {"ended_on": "2024-09-02"})
 
     assert (first[0], again[0], other[0], late[0]) == (201, 200, 409, 409)
     unset = dict.fromkeys(("area", "question", "task_id", "ended_on", "grade", "experience"))
@@ -52,23 +50,23 @@ def test_assignment_can_be_started_listed_and_ended(membership: Running) -> None
     assert mandates["holders"] == {"members": 1, "young": None, "union": None, "women": None}
     assert [status for status, _ in ended] == [200, 200]
     assert ended[1][1] == {**first[1], "ended_on": "2024-09-01"}
-    assert get(membership, "/assignments?unit=1262&open=true")["items"] == []
+    assert membership.get("/assignments?unit=1262&open=true")["items"] == []
 
 
-def test_assignments_end_when_member_leaves_or_transfers(membership: Running) -> None:
+def test_assignments_end_when_member_leaves_or_transfers(membership: Client) -> None:
     mentor, mentee = post_member_id(membership), post_member_id(membership)
-    post(membership, "/assignments", assignment_body(mentor, unit="skane"))
-    post(membership, "/assignments", assignment_body(mentor, role="activity_leader"))
+    membership.post("/assignments", assignment_body(mentor, unit="skane"))
+    membership.post("/assignments", assignment_body(mentor, role="activity_leader"))
     body = {"mentor_id": mentor, "mentee_id": mentee, "unit": "1280", "started_on": "2024-06-02"}
-    status, mentorship = post(membership, "/mentorships", body)
+    status, mentorship = membership.post("/mentorships", body)
 
-    post(membership, f"/members/{mentor}/transfer", {"unit": "1281", "on": "2024-07-01"})
-    moved = get(membership, f"/assignments?member_id={mentor}&open=false")["items"]
-    post(membership, f"/members/{mentor}/leave", {"left_on": "2024-08-01", "reason": "unpaid"})
-    gone = get(membership, f"/assignments?member_id={mentor}&open=false")["items"]
-    listed = get(membership, f"/mentorships?unit=1280&member_id={mentee}")["items"]
+    membership.post(f"/members/{mentor}/transfer", {"unit": "1281", "on": "2024-07-01"})
+    moved = membership.get(f"/assignments?member_id={mentor}&open=false")["items"]
+    membership.post(f"/members/{mentor}/leave", {"left_on": "2024-08-01", "reason": "unpaid"})
+    gone = membership.get(f"/assignments?member_id={mentor}&open=false")["items"]
+    listed = membership.get(f"/mentorships?unit=1280&member_id={mentee}")["items"]
     over = {"ended_on": "2024-08-01"}
-    again = post(membership, f"/mentorships/{mentorship['id']}/end", over)
+    again = membership.post(f"/mentorships/{mentorship['id']}/end", over)
 
     assert status == 201
     assert {row["role"]: row["ended_on"] for row in moved} == {"activity_leader": "2024-07-01"}
@@ -80,23 +78,23 @@ def test_assignments_end_when_member_leaves_or_transfers(membership: Running) ->
     assert listed == [again[1]]
 
 
-def test_members_are_suggested_for_task_until_it_is_assigned(membership: Running) -> None:
+def test_members_are_suggested_for_task_until_it_is_assigned(membership: Client) -> None:
     member = post_member_id(membership, unit="1264", interests=["kultur"], competences=["ekonomi"])
     consent = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}
-    agreed = membership.call("PUT", "membership", f"/members/{member}/willingness", consent)
+    agreed = membership.send("PUT", f"/members/{member}/willingness", consent)
     body = {"unit": "1264", "title": "Språkkafé", "interests": ["kultur"]}
-    status, task = post(membership, "/tasks", body)
-    shown = get(membership, "/open-tasks?unit=1264")["items"]
-    nominations = get(membership, "/nominations?unit=1264")
+    status, task = membership.post("/tasks", body)
+    shown = membership.get("/open-tasks?unit=1264")["items"]
+    nominations = membership.get("/nominations?unit=1264")
     local = assignment_body(member, unit="1264", role="local", title="Värd", task_id=task["id"])
-    assigned = post(membership, "/assignments", local)
+    assigned = membership.post("/assignments", local)
 
     assert (status, assigned[0], agreed.json()["member_id"]) == (201, 201, member)
     assert shown == [{**task, "member_ids": [member], "truncated": False}]
     assert nominations["candidates"] == [
         {"competence": "ekonomi", "members": 1, "member_ids": [member]}
     ]
-    assert get(membership, "/open-tasks?unit=1264")["items"] == []
+    assert membership.get("/open-tasks?unit=1264")["items"] == []
 
 
 BAD_ASSIGNMENTS: list[tuple[Row, set[str]]] = [
@@ -121,22 +119,22 @@ BAD_ASSIGNMENTS: list[tuple[Row, set[str]]] = [
 
 
 def test_invalid_assignment_returns_422_and_is_not_stored(
-    membership: Running,
+    membership: Client,
 ) -> None:
     member = post_member_id(membership)
     for changes, fields in BAD_ASSIGNMENTS:
-        status, problem = post(membership, "/assignments", {**assignment_body(member), **changes})
+        status, problem = membership.post("/assignments", {**assignment_body(member), **changes})
         assert (changes, status) == (changes, 422)
         assert set(problem["errors"]) == fields, changes
-    assert get(membership, f"/assignments?member_id={member}")["items"] == []
+    assert membership.get(f"/assignments?member_id={member}")["items"] == []
 
 
-def test_invalid_end_date_names_the_field(membership: Running) -> None:
-    _, assignment = post(membership, "/assignments", assignment_body(post_member_id(membership)))
+def test_invalid_end_date_names_the_field(membership: Client) -> None:
+    _, assignment = membership.post("/assignments", assignment_body(post_member_id(membership)))
     path = f"/assignments/{assignment['id']}/end"
 
     for body in ({}, {"ended_on": "2024-05-31"}, {"ended_on": TOMORROW}, {"ended_on": 7}):
-        status, problem = post(membership, path, body)
+        status, problem = membership.post(path, body)
         assert (status, set(problem["errors"])) == (422, {"ended_on"})
-    assert post(membership, f"/assignments/{NOBODY}/end", {"ended_on": "2024-09-01"})[0] == 404
-    assert post(membership, f"/mentorships/{NOBODY}/end", {"ended_on": "2024-09-01"})[0] == 404
+    assert membership.post(f"/assignments/{NOBODY}/end", {"ended_on": "2024-09-01"})[0] == 404
+    assert membership.post(f"/mentorships/{NOBODY}/end", {"ended_on": "2024-09-01"})[0] == 404

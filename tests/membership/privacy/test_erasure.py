@@ -30,6 +30,7 @@ from services.membership.register.memberships import (
     transfer_member,
 )
 from services.membership.register.merges import merge_members
+from tests.membership.client import Client
 from tests.membership.factories.members import (
     join_request,
     published_events,
@@ -38,7 +39,6 @@ from tests.membership.factories.members import (
 )
 from tests.membership.member_record.test_access_log import get_with_purpose, post_with_personal_data
 from tests.support.concurrency import during
-from tests.support.process import Running
 
 LEFT = LeaveRequest(left_on=date(2024, 9, 1), reason="own_request")
 
@@ -270,16 +270,16 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
     assert decrypt_member(vault, stored_member(postgresql, member_id))["name"] is not None
 
 
-def test_repeated_erase_request_returns_same_response(membership: Running) -> None:
+def test_repeated_erase_request_returns_same_response(membership: Client) -> None:
     member_id = post_with_personal_data(membership)
     path = f"/members/{member_id}/erase"
     erasing_token = membership.token("membership:erase")
 
-    while_a_member = membership.call("POST", "membership", path, {}, erasing_token)
+    while_a_member = membership.send("POST", path, {}, erasing_token)
     leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
-    membership.call("POST", "membership", f"/members/{member_id}/leave", leaving)
-    first, again = (membership.call("POST", "membership", path, {}, erasing_token) for _ in "12")
-    with_extra_field = membership.call("POST", "membership", path, {"why": "x"}, erasing_token)
+    membership.send("POST", f"/members/{member_id}/leave", leaving)
+    first, again = (membership.send("POST", path, {}, erasing_token) for _ in "12")
+    with_extra_field = membership.send("POST", path, {"why": "x"}, erasing_token)
 
     assert [a.status_code for a in (while_a_member, first, again, with_extra_field)] == [
         409,
@@ -289,8 +289,4 @@ def test_repeated_erase_request_returns_same_response(membership: Running) -> No
     ]
     assert (first.json()["status"], first.json()) == ("erased", again.json())
     assert get_with_purpose(membership, f"/members/{member_id}").json()["personal"]["name"] is None
-    whats = [
-        row["what"]
-        for row in get_with_purpose(membership, f"/members/{member_id}/access-log").json()["items"]
-    ]
-    assert whats == ["read", "access_log"]
+    assert membership.readers(member_id) == [("test", "read")]

@@ -1,91 +1,86 @@
 """HTTP tests for access control and access logging of harassment reports."""
 
-import sqlite3
-from contextlib import closing
-from pathlib import Path
 from uuid import UUID, uuid4
 
 from infra import clock
 from infra.security.caller import Person
 from services.access.posts.scopes import scopes_of
-from tests.membership.requests import get, post, post_member, token_of
-from tests.support.process import TIMEOUT_SECONDS, Running
+from tests.membership.client import Client, token_of
+from tests.support.process import TIMEOUT_SECONDS
 
 REPORTS = "/me/harassment-reports"
 
 
-def sign_in(membership: Running, member_id: str, reach: str | None = None) -> str:
+def sign_in(membership: Client, member_id: str, reach: str | None = None) -> str:
     """Return a member's token with a chair's scopes. Without `reach`, it comes from a code."""
     person = Person(UUID(member_id), uuid4(), (), reach, clock.now() if reach else None)
     return membership.token(scopes_of(["chair"]), "SE", subject=member_id, person=person)
 
 
-def name_two(membership: Running, unit: str) -> list[str]:
-    contacts = [post_member(membership, name=name)["id"] for name in ("Bo Ek", "Li Al")]
+def name_two(membership: Client, unit: str) -> list[str]:
+    contacts = [membership.post_member(name=name)["id"] for name in ("Bo Ek", "Li Al")]
     path = f"/units/{unit}/harassment-contacts"
-    assert membership.call("PUT", "membership", path, {"members": contacts}).ok
+    assert membership.send("PUT", path, {"members": contacts}).ok
     return contacts
 
 
-def logged(membership: Running, about_id: str) -> list[tuple[str, str | None]]:
-    with closing(sqlite3.connect(Path(membership.env["SAMTAL_HOME"]) / "membership.db")) as rows:
-        query = "SELECT who, who_unit FROM access_log WHERE member_id = ?"
-        return rows.execute(query, [UUID(about_id).hex]).fetchall()
+def logged(membership: Client, about_id: str) -> list[tuple[str, str | None]]:
+    return [(entry["who"], entry["who_unit"]) for entry in membership.access_log(about_id)]
 
 
-def test_only_recipient_with_party_passkey_reads_report(membership: Running) -> None:
-    contacts, reporter = name_two(membership, "SE"), post_member(membership)["id"]
+def test_only_recipient_with_party_passkey_reads_report(membership: Client) -> None:
+    contacts, reporter = name_two(membership, "SE"), membership.post_member()["id"]
     report = {"id": str(uuid4()), "unit": "SE", "text": "Det som hände."}
 
-    answer = post(membership, REPORTS, report, token=sign_in(membership, reporter))
+    answer = membership.post(REPORTS, report, token=sign_in(membership, reporter))
 
     assert answer == (201, {"id": report["id"]})
     for reach in (None, "skane"):
         token = sign_in(membership, contacts[1], reach)
-        assert membership.call("GET", "membership", REPORTS, token=token).status_code == 403
+        assert membership.send("GET", REPORTS, token=token).status_code == 403
     system = token_of(contacts[1], "SE", "me membership:personal")
-    assert membership.call("GET", "membership", REPORTS, token=system).status_code == 403
-    assert get(membership, REPORTS, token=sign_in(membership, reporter, "SE"))["items"] == []
-    (read,) = get(membership, REPORTS, token=sign_in(membership, contacts[1], "SE"))["items"]
+    assert membership.send("GET", REPORTS, token=system).status_code == 403
+    assert membership.get(REPORTS, token=sign_in(membership, reporter, "SE"))["items"] == []
+    (read,) = membership.get(REPORTS, token=sign_in(membership, contacts[1], "SE"))["items"]
     assert read["text"] == report["text"]
     assert logged(membership, report["id"]) == [(contacts[1], "SE")]
 
 
-def test_member_reports_only_to_own_district_or_party(membership: Running) -> None:
+def test_member_reports_only_to_own_district_or_party(membership: Client) -> None:
     name_two(membership, "stockholms-lan")
-    token = sign_in(membership, post_member(membership)["id"])
+    token = sign_in(membership, membership.post_member()["id"])
     report = {"unit": "stockholms-lan", "text": "Det som hände."}
 
-    status, problem = post(membership, REPORTS, report, token=token)
+    status, problem = membership.post(REPORTS, report, token=token)
 
     assert (status, list(problem["errors"])) == (422, ["unit"])
 
 
-def test_reports_are_limited_and_never_take_a_members_id(membership: Running) -> None:
+def test_reports_are_limited_and_never_take_a_members_id(membership: Client) -> None:
     contacts = name_two(membership, "SE")
-    token, other = (sign_in(membership, post_member(membership)["id"]) for _ in range(2))
+    token, other = (sign_in(membership, membership.post_member()["id"]) for _ in range(2))
     report = {"unit": "SE", "text": "Det som hände."}
 
-    statuses = [post(membership, REPORTS, report, token=token)[0] for _ in range(11)]
+    statuses = [membership.post(REPORTS, report, token=token)[0] for _ in range(11)]
 
     assert statuses == [201] * 10 + [429]
-    assert post(membership, REPORTS, {**report, "id": contacts[0]}, token=other)[0] == 422
-    assert post(membership, REPORTS, report, token=other)[0] == 201
+    assert membership.post(REPORTS, {**report, "id": contacts[0]}, token=other)[0] == 422
+    assert membership.post(REPORTS, report, token=other)[0] == 201
 
 
-def test_party_cannot_name_a_protected_identity(membership: Running) -> None:
-    members = [post_member(membership, protected=each)["id"] for each in (False, True)]
+def test_party_cannot_name_a_protected_identity(membership: Client) -> None:
+    members = [membership.post_member(protected=each)["id"] for each in (False, True)]
     path = "/units/SE/harassment-contacts"
-    assert membership.call("PUT", "membership", path, {"members": members}).status_code == 403
+    assert membership.send("PUT", path, {"members": members}).status_code == 403
 
 
-def test_access_log_hides_who_looked_up_the_contacts(membership: Running) -> None:
+def test_access_log_hides_who_looked_up_the_contacts(membership: Client) -> None:
     contacts = name_two(membership, "skane")
-    token = sign_in(membership, post_member(membership)["id"])
+    token = sign_in(membership, membership.post_member()["id"])
     headers = {"Authorization": f"Bearer {token}", "X-Purpose": "Anmälan"}
     url = membership.url("membership") + "/me/harassment-contacts"
 
-    unnamed = get(membership, "/me/harassment-contacts", token=token)
+    unnamed = membership.get("/me/harassment-contacts", token=token)
     named = membership.http.get(url, headers=headers, timeout=TIMEOUT_SECONDS).json()
 
     assert (unnamed["is_recipient"], unnamed["units"][0]["names"]) == (False, [])

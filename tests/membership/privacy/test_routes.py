@@ -16,11 +16,10 @@ from infra.config import SERVICES
 from infra.security.caller import Person
 from services.access.posts.scopes import scopes_of
 from tests.conftest import System
+from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
-from tests.membership.privacy.test_audit_routes import appoint, read, token_for
-from tests.membership.requests import get, post_member
 from tests.support import fork_server, people
-from tests.support.process import TIMEOUT_SECONDS, Running, answer_token, eventually
+from tests.support.process import answer_token, eventually
 
 pytestmark = pytest.mark.long
 
@@ -34,14 +33,8 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
     running.close()
 
 
-def ask(running: Running, path: str, token: str | None = None) -> requests.Response:
-    headers = {"Authorization": f"Bearer {token or running.token()}", "X-Purpose": "Insyn"}
-    url = running.url("membership") + path
-    return running.http.get(url, headers=headers, timeout=TIMEOUT_SECONDS)
-
-
 def fetch(site: System, path: str, token: str | None = None) -> Any:
-    return read(site.running["membership"], path, token or site.token()).json()
+    return Client.of(site.running["membership"]).get(path, token, PURPOSE)
 
 
 def create(site: System, service: str, path: str, token: str | None = None, **body: Any) -> Any:
@@ -51,7 +44,7 @@ def create(site: System, service: str, path: str, token: str | None = None, **bo
 
 
 def new_member(site: System, **changes: Any) -> Row:
-    member = post_member(site.running["membership"], **people.somebody() | changes)
+    member = Client.of(site.running["membership"]).post_member(**people.somebody() | changes)
     site.settle()
     return member
 
@@ -101,7 +94,7 @@ def test_only_own_export_has_consultation_answers(site: System) -> None:
     token = answer_token(member["id"], asked)
     create(site, "campaign", f"/consultations/{asked}/answers", token, option=1)
 
-    own = fetch(site, "/me/export", token_for(site.running["membership"], member))
+    own = fetch(site, "/me/export", Client.of(site.running["membership"]).sign_in(member))
     officers = fetch(site, f"/members/{member['id']}/export", site.token(unit="1280"))
 
     (answer,) = own["campaign"]["consultation_answers"]
@@ -110,30 +103,33 @@ def test_only_own_export_has_consultation_answers(site: System) -> None:
     assert "consultation_answers" not in officers["campaign"]
 
 
-def test_export_fails_and_history_says_so_without_other_services(membership: Running) -> None:
-    path = f"/members/{post_member(membership)['id']}"
+def test_export_fails_and_history_says_so_without_other_services(membership: Client) -> None:
+    member_id = membership.post_member()["id"]
+    path = f"/members/{member_id}"
 
-    export, history = ask(membership, f"{path}/export"), ask(membership, f"{path}/history").json()
+    export, history = (
+        membership.with_purpose(f"{path}/export"),
+        membership.with_purpose(f"{path}/history").json(),
+    )
 
     assert (export.status_code, "training" in export.json()["detail"]) == (503, True)
     assert [each["kind"] for each in history["entries"]] == ["joined"]
     assert set(history["missing"]) == {"campaign", "mail", "training"}
-    log = ask(membership, f"{path}/access-log").json()["items"]
-    assert [each["what"] for each in log] == ["history", "access_log"]
-    assert get(membership, "/audit")["items"] == []
+    assert membership.readers(member_id) == [("test", "history")]
+    assert membership.get("/audit")["items"] == []
 
 
 def test_exports_and_erasure_of_prospect_need_the_passkey_again(site: System) -> None:
-    running, chair = site.running["membership"], new_member(site)
-    appoint(running, chair, "1280", "registrar")
+    running, chair = Client.of(site.running["membership"]), new_member(site)
+    running.appoint(chair, "1280", "registrar")
     long_ago = clock.now() - timedelta(minutes=6)
     person = Person(UUID(chair["id"]), uuid4(), ("registrar",), "1280", long_ago)
     stale = running.token(scopes_of(["registrar"]), "1280", subject=chair["id"], person=person)
     prospect = f"/prospects/{new_prospect(site)}"
 
     for response in (
-        ask(running, f"/members/{chair['id']}/export", stale),
-        ask(running, f"{prospect}/export", stale),
+        running.with_purpose(f"/members/{chair['id']}/export", token=stale),
+        running.with_purpose(f"{prospect}/export", token=stale),
         site.call("POST", "membership", f"{prospect}/erase", {}, stale),
     ):
         assert response.json()["needs"] == "confirmation"
@@ -172,11 +168,11 @@ def test_history_has_courses_and_the_welcome(site: System) -> None:
 
 def test_only_own_unit_reads_or_erases_protected_identity(site: System) -> None:
     member = new_member(site, protected=True, left_on=TODAY, reason="own_request")
-    path, running = f"/members/{member['id']}", site.running["membership"]
+    path, running = f"/members/{member['id']}", Client.of(site.running["membership"])
 
     for unit, status in (("SE", 403), ("1280", 200)):
         token = site.token(unit=unit)
-        assert ask(running, f"{path}/history", token).status_code == status
+        assert running.with_purpose(f"{path}/history", token=token).status_code == status
         assert site.call("POST", "membership", f"{path}/erase", {}, token).status_code == status
 
 
@@ -192,18 +188,15 @@ def test_organiser_reads_only_the_names_of_guests_with_a_seat(site: System) -> N
     organiser = site.token("membership:names training:read training:write", "1281")
 
     def search(token: str) -> requests.Response:
-        running = site.running["membership"]
-        return running.http.post(
-            running.url("membership") + "/names/search",
-            json={"session_id": held["id"], "members": [guest, hidden, stranger]},
-            headers={"Authorization": f"Bearer {token}", "X-Purpose": "Deltagare i kurs"},
-            timeout=TIMEOUT_SECONDS,
+        body = {"session_id": held["id"], "members": [guest, hidden, stranger]}
+        return Client.of(site.running["membership"]).with_purpose(
+            "/names/search", body, token, "Deltagare i kurs"
         )
 
     enrolled = site.call("POST", "training", path, {"member_ids": [stranger]}, organiser)
     assert enrolled.status_code == 403
     assert search(organiser).json()["items"] == [{"id": guest, "name": "Gun Gäst"}]
-    log = fetch(site, f"/members/{guest}/access-log")["items"]
+    log = Client.of(site.running["membership"]).access_log(guest)
     assert [each["purpose"] for each in log].count("Deltagare i kurs") == 1
     assert search(site.token("membership:names", "1281")).status_code == 403
     assert search(site.token(unit="1282")).status_code == 403
@@ -223,7 +216,7 @@ def stored_ids(site: System, service: str, query: str) -> set[UUID]:
 
 def test_prospect_is_exported_and_erased_in_all_services(site: System) -> None:
     prospect_id = new_prospect(site, name="Nyfiken Nilsson")
-    path, running = f"/prospects/{prospect_id}", site.running["membership"]
+    path, running = f"/prospects/{prospect_id}", Client.of(site.running["membership"])
     hold_meeting(site, "Öppet hus", prospects=[prospect_id])
 
     export = fetch(site, f"{path}/export")
@@ -235,8 +228,8 @@ def test_prospect_is_exported_and_erased_in_all_services(site: System) -> None:
     create(site, "membership", f"{path}/erase")
 
     eventually(lambda: UUID(prospect_id) not in guests_in_campaign(site), "campaign forgets")
-    assert ask(running, f"{path}/export").status_code == 404
-    kinds = [each["kind"] for each in get(running, "/audit?unit=1280")["items"]]
+    assert running.with_purpose(f"{path}/export").status_code == 404
+    kinds = [each["kind"] for each in running.get("/audit?unit=1280")["items"]]
     assert {"prospect_erased", "prospect_exported"} <= set(kinds)
 
 
@@ -278,23 +271,23 @@ def test_member_cannot_take_a_prospects_id(site: System) -> None:
 
 
 def test_member_sees_who_read_and_chair_who_exported(site: System) -> None:
-    membership = site.running["membership"]
-    member, chair = post_member(membership, unit="1283"), post_member(membership, name="Olle Ord")
-    appoint(membership, chair, "skane", "chair")
-    token = token_for(membership, chair, "skane", "chair")
-    read(membership, f"/members/{member['id']}", membership.token(subject="crm"))
-    exported = read(membership, f"/members/{member['id']}/export", token).json()
+    membership = Client.of(site.running["membership"])
+    member, chair = membership.post_member(unit="1283"), membership.post_member(name="Olle Ord")
+    membership.appoint(chair, "skane", "chair")
+    token = membership.sign_in(chair, "skane", "chair")
+    membership.get(f"/members/{member['id']}", membership.token(subject="crm"), PURPOSE)
+    exported = membership.get(f"/members/{member['id']}/export", token, PURPOSE)
 
-    log = get(membership, "/me/access-log", token=token_for(membership, member))["items"]
+    log = membership.get("/me/access-log", token=membership.sign_in(member))["items"]
 
-    district = {"unit": "skane", "unit_name": get(membership, "/units/skane")["name"]}
+    district = {"unit": "skane", "unit_name": membership.get("/units/skane")["name"]}
     olle = {"name": "Olle Ord", "posts": ["chair"], **district}
     readers = [(each["what"], each["who"], each["reader"]) for each in log]
     assert readers == [("export", chair["id"], olle), ("read", "crm", None)]
     assert [each["reader"] for each in exported["access_log"]] == [None, olle]
-    (entry,) = get(membership, "/audit?unit=1283", token=token)["items"]
+    (entry,) = membership.get("/audit?unit=1283", token=token)["items"]
     assert (entry["kind"], entry["actor"]) == ("member_exported", olle)
     assert entry["member_name"] == "Åsa Öberg"
-    assert get(membership, "/me/access-log", token=token_for(membership, member))["items"] == log
-    chairs = get(membership, "/me/access-log", token=token)["items"]
+    assert membership.get("/me/access-log", token=membership.sign_in(member))["items"] == log
+    chairs = membership.get("/me/access-log", token=token)["items"]
     assert [each for each in chairs if not each["who"].startswith("service:")] == []

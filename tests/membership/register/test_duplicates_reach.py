@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from infra import clock
+from tests.membership.client import PURPOSE, Client, token_of
 from tests.membership.factories.members import Row
 from tests.membership.register.test_duplicates_routes import (
     EVERYTHING,
@@ -15,44 +16,37 @@ from tests.membership.register.test_duplicates_routes import (
     person_body,
     post_person,
 )
-from tests.membership.requests import post, token_of
-from tests.support.process import TIMEOUT_SECONDS, Running
 
 TODAY = clock.today().isoformat()
 MALMO = token_of("malmo", "1280", f"{EVERYTHING} membership:erase")
 EXCLUDED = {"left_on": "2024-06-01", "reason": "exclusion"}
 
 
-def send(membership: Running, method: str, path: str, body: Row, token: str | None) -> Any:
-    headers = {"Authorization": f"Bearer {token or membership.token()}", "X-Purpose": "Kontroll"}
-    url = membership.url("membership") + path
-    return membership.http.request(method, url, json=body, headers=headers, timeout=TIMEOUT_SECONDS)
-
-
-def by_join(membership: Running, body: Row, token: str | None) -> str:
-    status = send(membership, "POST", "/members", another_join(body), token).status_code
+def by_join(membership: Client, body: Row, token: str | None) -> str:
+    status = membership.send("POST", "/members", another_join(body), token, PURPOSE).status_code
     return {201: "stored", 409: "refused"}[status]
 
 
-def by_batch(membership: Running, body: Row, token: str | None, **options: bool) -> str:
-    batch = {"items": [another_join(body)], **options}
-    (result,) = send(membership, "POST", "/members/batch", batch, token).json()["results"]
+def by_batch(membership: Client, body: Row, token: str | None) -> str:
+    batch = {"items": [another_join(body)]}
+    (result,) = membership.send("POST", "/members/batch", batch, token, PURPOSE).json()["results"]
     return {"created": "stored", "rejected": "refused"}[result["status"]]
 
 
-def by_update(membership: Running, body: Row, token: str | None) -> str:
-    return by_batch(membership, body, token, update=True)
+def by_import(membership: Client, body: Row, token: str | None, preview: bool = False) -> str:
+    (status,) = membership.import_rows(another_join(body), token=token, preview=preview)
+    return {"created": "stored", "rejected": "refused"}[status]
 
 
-def by_patch(membership: Running, body: Row, token: str | None) -> str:
+def by_patch(membership: Client, body: Row, token: str | None) -> str:
     own = post_person(membership, unit=body["unit"])
     details = {name: body[name] for name in ("name", "phone", "personal_number", "member_number")}
-    status = send(membership, "PATCH", f"/members/{own['id']}", details, token).status_code
+    status = membership.send("PATCH", f"/members/{own['id']}", details, token, PURPOSE).status_code
     return {200: "stored", 409: "refused"}[status]
 
 
-Way = Callable[[Running, Row, str | None], str]
-WAYS = [by_join, by_batch, by_update, by_patch]
+Way = Callable[[Client, Row, str | None], str]
+WAYS = [by_join, by_batch, by_import, by_patch]
 
 
 def numbered(**changes: Any) -> Row:
@@ -63,7 +57,7 @@ def numbered(**changes: Any) -> Row:
 @pytest.mark.parametrize("way", WAYS)
 @pytest.mark.parametrize("state", [{}, {"protected": True}, EXCLUDED], ids=str)
 def test_duplicate_check_does_not_reveal_members_of_other_units(
-    membership: Running, way: Way, state: Row
+    membership: Client, way: Way, state: Row
 ) -> None:
     member, stranger = numbered(), numbered()
     post_person(membership, **member | state | {"unit": "0180"})
@@ -72,7 +66,7 @@ def test_duplicate_check_does_not_reveal_members_of_other_units(
         assert [way(membership, body, MALMO) for _ in range(2)] == ["stored", "refused"]
 
 
-def test_duplicate_check_hides_protected_member_from_district_token(membership: Running) -> None:
+def test_duplicate_check_hides_protected_member_from_district_token(membership: Client) -> None:
     member = post_person(membership, protected=True)
     assert by_join(membership, member, MALMO) == "refused"
     assert by_join(membership, member, token_of("skane", "skane", EVERYTHING)) == "stored"
@@ -80,7 +74,7 @@ def test_duplicate_check_hides_protected_member_from_district_token(membership: 
 
 @pytest.mark.parametrize("way", [by_join, by_batch, by_patch])
 def test_duplicate_check_hides_protected_member_from_party_token(
-    membership: Running, way: Way
+    membership: Client, way: Way
 ) -> None:
     member, stranger = numbered(), numbered()
     post_person(membership, **member | {"protected": True})
@@ -91,24 +85,22 @@ def test_duplicate_check_hides_protected_member_from_party_token(
 
 @pytest.mark.parametrize("is_erased", [False, True])
 def test_only_import_from_above_refuses_protected_person(
-    membership: Running, is_erased: bool
+    membership: Client, is_erased: bool
 ) -> None:
     body = numbered(**EXCLUDED)
     post_person(membership, **body | {"protected": True})
     if is_erased:
-        assert post(membership, f"/members/{body['id']}/erase", {}, token=MALMO)[0] == 200
+        assert membership.post(f"/members/{body['id']}/erase", {}, token=MALMO)[0] == 200
 
-    assert by_update(membership, body, token_of("skane", "skane", EVERYTHING)) == "refused"
-    assert by_update(membership, body, None) == "refused"
-    assert by_batch(membership, body, None, update=True, dry_run=True) == "stored"
+    assert by_import(membership, body, token_of("skane", "skane", EVERYTHING)) == "refused"
+    assert by_import(membership, body, None) == "refused"
+    assert by_import(membership, body, None, preview=True) == "stored"
     assert by_join(membership, body, None) == "stored"
 
 
-def test_import_gives_protected_member_a_post_only_when_creating_them(membership: Running) -> None:
+def test_import_gives_protected_member_a_post_only_when_creating_them(membership: Client) -> None:
     def store(row: Row) -> str:
-        batch = {"items": [row], "update": True}
-        (result,) = send(membership, "POST", "/members/batch", batch, None).json()["results"]
-        return str(result["status"])
+        return membership.import_rows(row)[0]
 
     row = numbered(protected=True)
 
@@ -116,19 +108,19 @@ def test_import_gives_protected_member_a_post_only_when_creating_them(membership
     assert store({**row, "posts": ["study_organiser", "registrar"]}) == "rejected"
 
 
-def test_erased_person_is_blocked_from_rejoining_only_in_former_unit(membership: Running) -> None:
+def test_erased_person_is_blocked_from_rejoining_only_in_former_unit(membership: Client) -> None:
     here, there = (post_person(membership, unit=unit, **EXCLUDED) for unit in ("1280", "0180"))
     for body in (here, there):
-        assert post(membership, f"/members/{body['id']}/erase", {})[0] == 200
+        assert membership.post(f"/members/{body['id']}/erase", {})[0] == 200
 
     assert by_join(membership, here, MALMO) == "refused"
     assert by_join(membership, {**there, "unit": "1280"}, MALMO) == "stored"
 
 
 @pytest.mark.parametrize("invent", WAYS)
-@pytest.mark.parametrize("join", [by_join, by_update])
+@pytest.mark.parametrize("join", [by_join, by_import])
 def test_branch_cannot_block_real_registration_by_inventing_member(
-    membership: Running, invent: Way, join: Way
+    membership: Client, invent: Way, join: Way
 ) -> None:
     body = numbered()
     assert invent(membership, {**body, **EXCLUDED}, MALMO) == "stored"
@@ -137,40 +129,40 @@ def test_branch_cannot_block_real_registration_by_inventing_member(
     assert [join(membership, real, None) for _ in range(2)] == ["stored", "refused"]
 
 
-def test_erasing_invented_member_does_not_block_registration_elsewhere(membership: Running) -> None:
+def test_erasing_invented_member_does_not_block_registration_elsewhere(membership: Client) -> None:
     body = numbered()
-    assert post(membership, "/members", {**body, **EXCLUDED}, token=MALMO)[0] == 201
-    assert post(membership, f"/members/{body['id']}/erase", {}, token=MALMO)[0] == 200
+    assert membership.post("/members", {**body, **EXCLUDED}, token=MALMO)[0] == 201
+    assert membership.post(f"/members/{body['id']}/erase", {}, token=MALMO)[0] == 200
 
     assert by_join(membership, {**body, "unit": "0180"}, None) == "stored"
 
 
-def test_party_wide_import_can_update_member_registered_by_branch(membership: Running) -> None:
+def test_party_wide_import_can_update_member_registered_by_branch(membership: Client) -> None:
     body = numbered()
-    assert post(membership, "/members", body, token=MALMO)[0] == 201
-    batch = {"items": [{**body, "id": None, "unit": "0180"}], "update": True}
+    assert membership.post("/members", body, token=MALMO)[0] == 201
 
-    (result,) = send(membership, "POST", "/members/batch", batch, None).json()["results"]
-
-    assert (result["status"], result["id"]) == ("changed", body["id"])
+    assert membership.import_rows({**body, "id": None, "unit": "0180"}) == ["changed"]
+    assert membership.get(f"/members/{body['id']}")["unit"] == "0180"
 
 
-def test_duplicates_across_districts_are_listed_only_at_party_level(membership: Running) -> None:
+def test_duplicates_across_districts_are_listed_only_at_party_level(membership: Client) -> None:
     real = post_person(membership, **numbered(unit="0180"))
     numbers = {name: real[name] for name in ("personal_number", "member_number")}
     second = person_body(**numbers)
-    assert post(membership, "/members", second, token=MALMO)[0] == 201
+    assert membership.post("/members", second, token=MALMO)[0] == 201
 
     def reasons(unit: str) -> list[list[str]]:
         pairs = get_duplicates(membership, f"{unit}&limit=500")
         return [each["reasons"] for each in pairs if second["id"] in each.values()]
 
     assert (reasons("SE"), reasons("skane")) == ([["personal_number", "member_number"]], [])
-    change = send(membership, "PATCH", f"/members/{second['id']}", {"name": "Ny Namn"}, None)
+    change = membership.send(
+        "PATCH", f"/members/{second['id']}", {"name": "Ny Namn"}, None, PURPOSE
+    )
     assert change.status_code == 200
-    assert post(membership, f"/members/{second['id']}/merge", {"into": real["id"]})[0] == 200
+    assert membership.post(f"/members/{second['id']}/merge", {"into": real["id"]})[0] == 200
     assert reasons("SE") == []
-    assert post(membership, f"/members/{second['id']}/merge/void", {})[0] == 200
+    assert membership.post(f"/members/{second['id']}/merge/void", {})[0] == 200
 
 
 @pytest.mark.parametrize(
@@ -181,30 +173,30 @@ def test_duplicates_across_districts_are_listed_only_at_party_level(membership: 
     ],
 )
 def test_welcome_officer_can_register_only_people_who_joined_recently(
-    membership: Running, changes: Row, field: str
+    membership: Client, changes: Row, field: str
 ) -> None:
     token = token_of("officer", "1280", "membership:welcome")
     first_day = (clock.today() - timedelta(days=30)).isoformat()
     body = person_body(joined_on=first_day, personal_number=None)
 
-    status, problem = post(membership, "/members", {**body, **changes}, token=token)
+    status, problem = membership.post("/members", {**body, **changes}, token=token)
 
     assert (status, list(problem["errors"])) == (422, [field])
-    assert post(membership, "/members", body, token=token)[0] == 201
+    assert membership.post("/members", body, token=token)[0] == 201
 
 
 def test_replayed_registration_does_not_reveal_where_member_was_transferred(
-    membership: Running,
+    membership: Client,
 ) -> None:
     today = clock.today().isoformat()
     body = {"unit": "1280", "joined_on": today, "source": "digital", "name": "Flytt Ek"}
     body["email"] = "flytt@example.org"
     officer = membership.token("membership:join", "1280")
-    member = membership.call("POST", "membership", "/members", body, officer).json()
+    member = membership.send("POST", "/members", body, officer).json()
     move = {"unit": "0180", "on": today}
-    assert membership.call("POST", "membership", f"/members/{member['id']}/transfer", move).ok
+    assert membership.send("POST", f"/members/{member['id']}/transfer", move).ok
 
-    replay = membership.call("POST", "membership", "/members", body, officer)
+    replay = membership.send("POST", "/members", body, officer)
 
     assert replay.status_code == 409
     assert "unit" not in replay.json()

@@ -5,10 +5,10 @@ from uuid import uuid4
 
 import pytest
 
+from tests.membership.client import Client
 from tests.membership.factories.members import Row
-from tests.membership.requests import post
 from tests.support import people
-from tests.support.process import TIMEOUT_SECONDS, Running
+from tests.support.process import TIMEOUT_SECONDS
 
 EVERYTHING = "membership:read membership:write membership:personal"
 
@@ -25,10 +25,10 @@ def person_body(**changes: Any) -> Row:
     return {**body, **changes}
 
 
-def post_person(membership: Running, **changes: Any) -> Row:
+def post_person(membership: Client, **changes: Any) -> Row:
     """Register a new member and return the request body."""
     body = person_body(**changes)
-    assert post(membership, "/members", body)[0] == 201
+    assert membership.post("/members", body)[0] == 201
     return body
 
 
@@ -38,11 +38,11 @@ def another_join(body: Row, **changes: Any) -> Row:
 
 
 def test_duplicate_registration_returns_409_with_existing_member_id(
-    membership: Running,
+    membership: Client,
 ) -> None:
     body = post_person(membership)
 
-    status, problem = post(membership, "/members", another_join(body))
+    status, problem = membership.post("/members", another_join(body))
 
     assert status == 409
     assert set(problem["errors"]) == {"personal_number"}
@@ -54,21 +54,21 @@ def test_duplicate_registration_returns_409_with_existing_member_id(
     [("membership:write", "SE"), ("membership:write", "1280-ssu")],
 )
 def test_duplicate_error_omits_member_id_without_personal_scope(
-    membership: Running, scopes: str, unit: str
+    membership: Client, scopes: str, unit: str
 ) -> None:
     club = {"code": "1280-ssu", "name": "SSU", "kind": "club", "parent": "1280"}
-    assert membership.call("POST", "membership", "/units", club).ok
+    assert membership.send("POST", "/units", club).ok
     body = post_person(membership, unit="1280-ssu")
     token = membership.token(scopes, unit)
 
-    status, problem = post(membership, "/members", another_join(body, unit="1280-ssu"), token=token)
+    status, problem = membership.post("/members", another_join(body, unit="1280-ssu"), token=token)
 
     assert (status, "personal_number" in problem["errors"]) == (409, True)
     assert "member_id" not in problem
     assert body["id"] not in str(problem)
 
 
-def test_duplicate_check_ignores_case_and_formatting(membership: Running) -> None:
+def test_duplicate_check_ignores_case_and_formatting(membership: Client) -> None:
     body = post_person(membership, phone="070-123 45 67", email="Asa@Example.SE", name="Åsa Öst")
     plain = {"personal_number": body["personal_number"].replace("-", "")}
     unnumbered = {"personal_number": None}
@@ -76,28 +76,28 @@ def test_duplicate_check_ignores_case_and_formatting(membership: Running) -> Non
     by_email = {"name": "åsa öst", "email": "asa@EXAMPLE.se", **unnumbered}
 
     for details in (plain, by_phone, by_email):
-        status, problem = post(membership, "/members", person_body(**details))
+        status, problem = membership.post("/members", person_body(**details))
         assert status == 409, details
         assert set(problem["errors"]) <= {"personal_number", "phone", "email"}
 
 
-def test_registering_former_member_again_suggests_rejoining(membership: Running) -> None:
+def test_registering_former_member_again_suggests_rejoining(membership: Client) -> None:
     body = post_person(membership)
     leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
-    post(membership, f"/members/{body['id']}/leave", leaving)
+    membership.post(f"/members/{body['id']}/leave", leaving)
 
-    status, problem = post(membership, "/members", another_join(body))
+    status, problem = membership.post("/members", another_join(body))
 
     assert status == 409
     assert "rejoin" in problem["errors"]["personal_number"][0]
-    assert post(membership, "/members", body)[0] == 200
+    assert membership.post("/members", body)[0] == 200
 
 
-def test_batch_rejects_second_occurrence_of_same_person(membership: Running) -> None:
+def test_batch_rejects_second_occurrence_of_same_person(membership: Client) -> None:
     known, one = post_person(membership), person_body()
     items = [another_join(known), one, another_join(one), known, person_body()]
 
-    results = post(membership, "/members/batch", {"items": items})[1]["results"]
+    results = membership.post("/members/batch", {"items": items})[1]["results"]
 
     statuses = ["rejected", "created", "rejected", "exists", "created"]
     assert [result["status"] for result in results] == statuses
@@ -106,115 +106,112 @@ def test_batch_rejects_second_occurrence_of_same_person(membership: Running) -> 
     assert set(results[0]) == {"index", "id", "status", "errors"}
 
 
-def get_duplicates(membership: Running, unit: str) -> list[Row]:
+def get_duplicates(membership: Client, unit: str) -> list[Row]:
     """Return the unit's probable duplicates from `GET /duplicates`."""
-    page: Row = membership.call("GET", "membership", f"/duplicates?unit={unit}").json()
+    page: Row = membership.send("GET", f"/duplicates?unit={unit}").json()
     items: list[Row] = page["items"]
     return items
 
 
-def test_pair_is_listed_until_dismissed(membership: Running) -> None:
+def test_pair_is_listed_until_dismissed(membership: Client) -> None:
     ids = sorted(
         post_person(membership, unit="1060", email="vi@example.se")["id"] for _ in range(2)
     )
     pair = {"first": ids[0], "second": ids[1]}
 
     assert get_duplicates(membership, "blekinge") == [{**pair, "reasons": ["email"]}]
-    dismissed = [post(membership, "/duplicates/dismiss", pair) for _ in range(2)]
+    dismissed = [membership.post("/duplicates/dismiss", pair) for _ in range(2)]
 
     assert dismissed == [(200, pair)] * 2
     assert get_duplicates(membership, "blekinge") == []
     reversed_pair = {"first": ids[1], "second": ids[0]}
-    assert post(membership, "/duplicates/dismiss/void", reversed_pair)[0] == 200
+    assert membership.post("/duplicates/dismiss/void", reversed_pair)[0] == 200
     assert get_duplicates(membership, "1060") == [{**pair, "reasons": ["email"]}]
 
 
-def test_first_page_counts_all_pairs_and_purpose_adds_names(membership: Running) -> None:
+def test_first_page_counts_all_pairs_and_purpose_adds_names(membership: Client) -> None:
     bodies = [post_person(membership, unit="0860", email="tre@example.se") for _ in range(3)]
     names = {body["id"]: body["name"] for body in bodies}
-    headers = {"Authorization": f"Bearer {membership.token()}", "X-Purpose": "Städning"}
-    url = f"{membership.url('membership')}/duplicates?unit=0860&limit=2"
 
-    page = membership.http.get(url, headers=headers, timeout=TIMEOUT_SECONDS).json()
+    page = membership.get("/duplicates?unit=0860&limit=2", purpose="Städning")
 
     pair, _ = page["items"]
     assert (page["total"], pair["names"]) == (3, [names[pair["first"]], names[pair["second"]]])
-    assert accesses(membership, pair["first"])[0]["purpose"] == "Städning"
+    assert membership.access_log(pair["first"])[0]["purpose"] == "Städning"
 
 
-def test_protected_pair_is_hidden_from_other_units(membership: Running) -> None:
+def test_protected_pair_is_hidden_from_other_units(membership: Client) -> None:
     first, second = (
         post_person(membership, unit="0861", email="dold@example.se", protected=is_protected)["id"]
         for is_protected in (False, True)
     )
     pair = {"first": first, "second": second}
 
-    assert membership.call("GET", "membership", "/duplicates?unit=0861").json()["total"] == 0
+    assert membership.send("GET", "/duplicates?unit=0861").json()["total"] == 0
     for path in ("/duplicates/dismiss", "/duplicates/dismiss/void"):
-        assert post(membership, path, pair)[0] == 403
-        assert post(membership, path, pair, token=membership.token(EVERYTHING, "0861"))[0] == 200
+        assert membership.post(path, pair)[0] == 403
+        assert membership.post(path, pair, token=membership.token(EVERYTHING, "0861"))[0] == 200
 
 
 @pytest.mark.parametrize("stale", ["revision", "into_revision"])
-def test_merge_of_member_who_changed_is_refused(membership: Running, stale: str) -> None:
-    member, into = (post(membership, "/members", person_body())[1] for _ in range(2))
+def test_merge_of_member_who_changed_is_refused(membership: Client, stale: str) -> None:
+    member, into = (membership.post("/members", person_body())[1] for _ in range(2))
     body = {"into": into["id"], "revision": member["revision"], "into_revision": into["revision"]}
     path = f"/members/{member['id']}/merge"
 
-    status, problem = post(membership, path, {**body, stale: "0" * 16})
+    status, problem = membership.post(path, {**body, stale: "0" * 16})
 
     assert (status, problem["stale"]) == (409, True)
-    assert post(membership, path, body)[0] == 200
+    assert membership.post(path, body)[0] == 200
 
 
-def test_merge_route_is_idempotent(membership: Running) -> None:
+def test_merge_route_is_idempotent(membership: Client) -> None:
     mistake = post_person(membership, unit="1080", email="ni@example.se")
     into = post_person(membership, unit="1080", email="ni@example.se", personal_number=None)
     path = f"/members/{mistake['id']}/merge"
 
-    first, again = (post(membership, path, {"into": into["id"]}) for _ in range(2))
-    other = post(membership, path, {"into": post_person(membership)["id"]})
+    first, again = (membership.post(path, {"into": into["id"]}) for _ in range(2))
+    other = membership.post(path, {"into": post_person(membership)["id"]})
 
     assert first == again
     assert first[0] == 200
     assert (first[1]["status"], first[1]["merged_into"]) == ("merged", into["id"])
     assert other[0] == 409
     assert get_duplicates(membership, "1080") == []
-    assert post(membership, "/members", mistake)[1]["status"] == "merged"
-    assert post(membership, "/members", another_join(mistake))[1]["member_id"] == into["id"]
+    assert membership.post("/members", mistake)[1]["status"] == "merged"
+    assert membership.post("/members", another_join(mistake))[1]["member_id"] == into["id"]
 
 
 @pytest.mark.parametrize("into", [None, "x", 7, "5f0a6d0c-7f11-4d0e-9a51-0b9f7f0e6a54", "itself"])
-def test_invalid_merge_target_returns_422(membership: Running, into: Any) -> None:
+def test_invalid_merge_target_returns_422(membership: Client, into: Any) -> None:
     body = post_person(membership)
 
-    status, problem = post(
-        membership,
+    status, problem = membership.post(
         f"/members/{body['id']}/merge",
         {"into": body["id"] if into == "itself" else into},
     )
 
     assert (status, set(problem["errors"])) == (422, {"into"})
-    stored = membership.call("GET", "membership", f"/members/{body['id']}").json()
+    stored = membership.send("GET", f"/members/{body['id']}").json()
     assert stored["status"] == "member"
 
 
-def test_listing_duplicates_is_treated_as_personal_data_access(membership: Running) -> None:
+def test_listing_duplicates_is_treated_as_personal_data_access(membership: Client) -> None:
     ids = [post_person(membership, unit="1081", email="du@example.se")["id"] for _ in range(2)]
     token = membership.token("membership:read membership:write")
     path = "/duplicates?unit=1081"
-    assert membership.call("GET", "membership", path, token=token).status_code == 403
+    assert membership.send("GET", path, token=token).status_code == 403
 
     get_duplicates(membership, "1081")
-    assert [each["what"] for each in accesses(membership, ids[0])] == ["duplicate", "access_log"]
+    assert [each["what"] for each in membership.access_log(ids[0])] == ["duplicate"]
 
 
-def test_merge_without_personal_scope_copies_no_personal_data(membership: Running) -> None:
+def test_merge_without_personal_scope_copies_no_personal_data(membership: Client) -> None:
     member = post_person(membership, unit="1083", phone=None)
     invented = post_person(membership, unit="1083")
     token = membership.token("membership:read membership:write")
     path = f"/members/{invented['id']}/merge"
-    assert membership.call("POST", "membership", path, {"into": member["id"]}, token).ok
+    assert membership.send("POST", path, {"into": member["id"]}, token).ok
 
     headers = {"Authorization": f"Bearer {membership.token()}", "X-Purpose": "Kontroll"}
     url = f"{membership.url('membership')}/members/{member['id']}"
@@ -222,37 +219,27 @@ def test_merge_without_personal_scope_copies_no_personal_data(membership: Runnin
     assert stored["personal"]["phone"] is None
 
 
-def test_access_is_logged_when_prospect_matches_existing_member(membership: Running) -> None:
+def test_access_is_logged_when_prospect_matches_existing_member(membership: Client) -> None:
     member = post_person(membership, unit="1082", email="jag@example.se")
     prospect = {"id": str(uuid4()), "unit": "1082", "source": "digital", "email": member["email"]}
     prospect["consent_at"] = "2026-01-01T10:00:00Z"
-    assert post(membership, "/prospects", prospect)[0] == 201
-    assert accesses(membership, member["id"])[0]["purpose"] == "Registering a prospect"
+    assert membership.post("/prospects", prospect)[0] == 201
+    assert membership.access_log(member["id"])[0]["purpose"] == "Registering a prospect"
 
 
-def accesses(membership: Running, member_id: str) -> list[Row]:
-    response = membership.http.get(
-        f"{membership.url('membership')}/members/{member_id}/access-log",
-        headers={"Authorization": f"Bearer {membership.token()}", "X-Purpose": "Insyn"},
-        timeout=TIMEOUT_SECONDS,
-    )
-    items: list[Row] = response.json()["items"]
-    return items
+def test_unknown_unit_in_query_is_rejected(membership: Client) -> None:
+    assert membership.send("GET", "/duplicates?unit=nowhere").status_code == 422
 
 
-def test_unknown_unit_in_query_is_rejected(membership: Running) -> None:
-    assert membership.call("GET", "membership", "/duplicates?unit=nowhere").status_code == 422
-
-
-def test_responses_events_and_logs_contain_no_personal_data(membership: Running) -> None:
+def test_responses_events_and_logs_contain_no_personal_data(membership: Client) -> None:
     body = post_person(membership, name="Sigrid Dubbelgång", email="dubbel@example.se")
-    answers = str(post(membership, "/members", another_join(body)))
+    answers = str(membership.post("/members", another_join(body)))
     answers += str(
-        post(membership, "/members/batch", {"items": [another_join(body), another_join(body)]})
+        membership.post("/members/batch", {"items": [another_join(body), another_join(body)]})
     )
     into = post_person(membership)
-    answers += str(post(membership, f"/members/{body['id']}/merge", {"into": into["id"]}))
-    events = membership.call("GET", "membership", "/events?limit=5000").text
+    answers += str(membership.post(f"/members/{body['id']}/merge", {"into": into["id"]}))
+    events = membership.send("GET", "/events?limit=5000").text
     seen = answers + events + membership.log.read_text(encoding="utf-8")
 
     for secret in ("Dubbelg", "dubbel@", body["phone"], body["personal_number"]):

@@ -9,9 +9,9 @@ import pytest
 import requests
 
 from infra import clock
+from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
-from tests.membership.requests import feed_head, get, post, post_member
-from tests.support.process import Running, eventually
+from tests.support.process import eventually
 
 TODAY = clock.today()
 TOMORROW = (TODAY + timedelta(days=1)).isoformat()
@@ -21,7 +21,7 @@ UNION = {"organisation": "Kommunal", "official": True, "consent_at": "2024-06-01
 
 
 def patch(
-    membership: Running,
+    membership: Client,
     member: Row,
     body: Any,
     purpose: str | None = "nytt nummer",
@@ -29,36 +29,32 @@ def patch(
     unit: str = "SE",
 ) -> requests.Response:
     """Send a PATCH request for the member."""
-    headers = {"Authorization": f"Bearer {membership.token(scopes, unit)}"}
-    if purpose is not None:
-        headers["X-Purpose"] = purpose
-    url = f"{membership.url('membership')}/members/{member['id']}"
-    return membership.http.patch(url, json=body, headers=headers, timeout=90)
+    token = membership.token(scopes, unit)
+    return membership.send("PATCH", f"/members/{member['id']}", body, token, purpose)
 
 
-def post_former_member(membership: Running, **changes: Any) -> Row:
+def post_former_member(membership: Client, **changes: Any) -> Row:
     """Create a member, end the membership and return the former member."""
-    member = post_member(membership, **changes)
+    member = membership.post_member(**changes)
     leaving = {"left_on": "2024-09-01", "reason": "exclusion"}
-    status, left = post(membership, f"/members/{member['id']}/leave", leaving)
+    status, left = membership.post(f"/members/{member['id']}/leave", leaving)
     assert status == 200
     return left
 
 
-def member_events(membership: Running, member: Row, after: int) -> list[Row]:
+def member_events(membership: Client, member: Row, after: int) -> list[Row]:
     """Return the payloads of the member's events that follow the given feed position."""
-    items = get(membership, f"/events?after={after}&limit=5000")["items"]
+    items = membership.get(f"/events?after={after}&limit=5000")["items"]
     return [item["data"] for item in items if item["data"].get("member_id") == member["id"]]
 
 
-def read_personal(membership: Running, member: Row) -> Row:
-    headers = {"Authorization": f"Bearer {membership.token('membership:personal membership:read')}"}
-    url = f"{membership.url('membership')}/members/{member['id']}"
-    return dict(membership.http.get(url, headers={**headers, "X-Purpose": "prov"}).json())
+def read_personal(membership: Client, member: Row) -> Row:
+    token = membership.token("membership:personal membership:read")
+    return dict(membership.get(f"/members/{member['id']}", token, PURPOSE))
 
 
-def test_postal_address_and_language_are_stored(membership: Running) -> None:
-    member = post_member(membership, street="Provgatan 1", postal_code="21119", city="Malmö")
+def test_postal_address_and_language_are_stored(membership: Client) -> None:
+    member = membership.post_member(street="Provgatan 1", postal_code="21119", city="Malmö")
 
     refused = patch(membership, member, {"language": "tlh"})
     patch(membership, member, {"language": "en", "city": None})
@@ -69,8 +65,8 @@ def test_postal_address_and_language_are_stored(membership: Running) -> None:
     assert (refused.status_code, set(refused.json()["errors"])) == (422, {"language"})
 
 
-def test_second_of_two_concurrent_edits_is_refused(membership: Running) -> None:
-    member = post_member(membership)
+def test_second_of_two_concurrent_edits_is_refused(membership: Client) -> None:
+    member = membership.post_member()
     read = {"revision": member["revision"]}
 
     first = patch(membership, member, {"city": "Lund", **read})
@@ -82,8 +78,8 @@ def test_second_of_two_concurrent_edits_is_refused(membership: Running) -> None:
     assert patch(membership, member, {"revision": stored["revision"]}).status_code == 422
 
 
-def test_membership_changes_need_the_current_revision(membership: Running) -> None:
-    member = post_member(membership)
+def test_membership_changes_need_the_current_revision(membership: Client) -> None:
+    member = membership.post_member()
     path = f"/members/{member['id']}"
     leave = ("leave", {"left_on": "2024-09-01", "reason": "unpaid"})
     stale, current = member["revision"], patch(membership, member, {"city": "Lund"}).json()
@@ -96,35 +92,35 @@ def test_membership_changes_need_the_current_revision(membership: Running) -> No
         leave,
         ("rejoin", BACK),
     ):
-        status, refusal = post(membership, f"{path}/{action}", {**body, "revision": stale})
+        status, refusal = membership.post(f"{path}/{action}", {**body, "revision": stale})
         assert (status, refusal["stale"]) == (409, True)
         stale = current["revision"]
-        status, current = post(membership, f"{path}/{action}", {**body, "revision": stale})
+        status, current = membership.post(f"{path}/{action}", {**body, "revision": stale})
         assert status == 200, action
 
 
-def test_new_vocabulary_word_is_usable_immediately(membership: Running) -> None:
+def test_new_vocabulary_word_is_usable_immediately(membership: Client) -> None:
     word = {"kind": "interest", "word": f"ord {uuid4().hex}", "label": "Ett ord"}
     joining = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Åsa"}
     joining["interests"] = [word["word"]]  # type: ignore[assignment]
 
-    refused = post(membership, "/members", joining)
-    first, again = (post(membership, "/vocabulary", word) for _ in range(2))
-    other = post(membership, "/vocabulary", {**word, "label": "Ett annat"})
+    refused = membership.post("/members", joining)
+    first, again = (membership.post("/vocabulary", word) for _ in range(2))
+    other = membership.post("/vocabulary", {**word, "label": "Ett annat"})
 
     assert (refused[0], set(refused[1]["errors"])) == (422, {"interests"})
     assert (first, again) == ((201, word), (200, word))
     assert other[0] == 409
-    assert post(membership, "/members", joining)[0] == 201
+    assert membership.post("/members", joining)[0] == 201
 
 
-def test_branch_token_can_list_vocabulary_by_kind(membership: Running) -> None:
+def test_branch_token_can_list_vocabulary_by_kind(membership: Client) -> None:
     token = membership.token("membership:read", "1280")
 
-    result = get(membership, "/vocabulary?kind=competence&limit=500", token=token)
-    page = get(membership, "/vocabulary?limit=3")
-    rest = get(membership, f"/vocabulary?limit=500&cursor={page['next']}")
-    whole = get(membership, "/vocabulary?limit=500")
+    result = membership.get("/vocabulary?kind=competence&limit=500", token=token)
+    page = membership.get("/vocabulary?limit=3")
+    rest = membership.get(f"/vocabulary?limit=500&cursor={page['next']}")
+    whole = membership.get("/vocabulary?limit=500")
 
     assert {"kind": "competence", "word": "ekonomi", "label": "Ekonomi"} in result["items"]
     assert {word["kind"] for word in result["items"]} == {"competence"}
@@ -145,24 +141,24 @@ def test_branch_token_can_list_vocabulary_by_kind(membership: Running) -> None:
     ],
 )
 def test_invalid_word_returns_422_naming_field(
-    membership: Running, changes: Row, fields: set[str]
+    membership: Client, changes: Row, fields: set[str]
 ) -> None:
     body = {"kind": "interest", "word": "cykling", "label": None, **changes}
 
-    status, problem = post(membership, "/vocabulary", body)
+    status, problem = membership.post("/vocabulary", body)
 
     assert (status, set(problem["errors"])) == (422, fields)
 
 
-def test_former_member_can_rejoin(membership: Running) -> None:
-    before = feed_head(membership)
+def test_former_member_can_rejoin(membership: Client) -> None:
+    before = membership.feed_head()
     member = post_former_member(membership, unit="0114", recruited_by="m-7", interests=["skola"])
     path = f"/members/{member['id']}/rejoin"
 
-    first, again = (post(membership, path, BACK) for _ in range(2))
-    other = post(membership, path, {**BACK, "source": "union"})
+    first, again = (membership.post(path, BACK) for _ in range(2))
+    other = membership.post(path, {**BACK, "source": "union"})
 
-    assert first == again == (200, get(membership, f"/members/{member['id']}"))
+    assert first == again == (200, membership.get(f"/members/{member['id']}"))
     assert first[1] == {
         **member,
         "revision": ANY,
@@ -182,18 +178,18 @@ def test_former_member_can_rejoin(membership: Running) -> None:
     }
 
 
-def test_unknown_member_cannot_rejoin(membership: Running) -> None:
-    assert post(membership, f"/members/{NOBODY}/rejoin", BACK)[0] == 404
-    assert post(membership, "/members/7/rejoin", BACK)[0] == 404
+def test_unknown_member_cannot_rejoin(membership: Client) -> None:
+    assert membership.post(f"/members/{NOBODY}/rejoin", BACK)[0] == 404
+    assert membership.post("/members/7/rejoin", BACK)[0] == 404
 
 
-def test_rejoin_requires_access_to_old_and_new_unit(membership: Running) -> None:
+def test_rejoin_requires_access_to_old_and_new_unit(membership: Client) -> None:
     here, there = post_former_member(membership), post_former_member(membership, unit="0114")
     token = membership.token("membership:write", "skane")
 
-    out = post(membership, f"/members/{here['id']}/rejoin", {**BACK, "unit": "0114"}, token=token)
-    into = post(membership, f"/members/{there['id']}/rejoin", BACK, token=token)
-    within = post(membership, f"/members/{here['id']}/rejoin", BACK, token=token)
+    out = membership.post(f"/members/{here['id']}/rejoin", {**BACK, "unit": "0114"}, token=token)
+    into = membership.post(f"/members/{there['id']}/rejoin", BACK, token=token)
+    within = membership.post(f"/members/{here['id']}/rejoin", BACK, token=token)
 
     assert (out[0], into[0], within[0]) == (403, 403, 200)
 
@@ -212,17 +208,17 @@ def test_rejoin_requires_access_to_old_and_new_unit(membership: Running) -> None
     ],
 )
 def test_invalid_rejoin_returns_422_naming_field(
-    membership: Running, changes: Row, fields: set[str]
+    membership: Client, changes: Row, fields: set[str]
 ) -> None:
     member = post_former_member(membership)
 
-    status, problem = post(membership, f"/members/{member['id']}/rejoin", {**BACK, **changes})
+    status, problem = membership.post(f"/members/{member['id']}/rejoin", {**BACK, **changes})
 
     assert (status, set(problem["errors"])) == (422, fields)
-    assert get(membership, f"/members/{member['id']}") == member
+    assert membership.get(f"/members/{member['id']}") == member
 
 
-def test_patched_personal_data_is_absent_from_response_and_log(membership: Running) -> None:
+def test_patched_personal_data_is_absent_from_response_and_log(membership: Client) -> None:
     body = {
         "name": "Sigbritt Hemlig",
         "email": "hemlig@example.se",
@@ -232,14 +228,14 @@ def test_patched_personal_data_is_absent_from_response_and_log(membership: Runni
         "recruited_by": "m-9",
         "paid_until": "2026-12-31",
     }
-    member = post_member(membership)
-    before = feed_head(membership)
+    member = membership.post_member()
+    before = membership.feed_head()
 
     answers = [patch(membership, member, body) for _ in range(2)]
 
     assert [answer.status_code for answer in answers] == [200, 200]
     assert answers[0].json() == answers[1].json()
-    assert feed_head(membership) == before + 1  # The address changed, once.
+    assert membership.feed_head() == before + 1  # The address changed, once.
     updated = answers[0].json()
     assert updated["interests"] == ["vård"]
     assert (updated["recruited_by"], updated["paid_until"]) == ("m-9", "2026-12-31")
@@ -248,8 +244,8 @@ def test_patched_personal_data_is_absent_from_response_and_log(membership: Runni
         assert secret not in answers[0].text + log
 
 
-def test_patching_interests_needs_no_purpose_or_personal_scope(membership: Running) -> None:
-    member = post_member(membership)
+def test_patching_interests_needs_no_purpose_or_personal_scope(membership: Client) -> None:
+    member = membership.post_member()
 
     answer = patch(membership, member, {"interests": []}, None, "membership:write")
 
@@ -268,8 +264,8 @@ def test_patching_interests_needs_no_purpose_or_personal_scope(membership: Runni
         {"affiliations": []},
     ],
 )
-def test_patching_personal_data_needs_scope_and_purpose(membership: Running, change: Row) -> None:
-    member = post_member(membership)
+def test_patching_personal_data_needs_scope_and_purpose(membership: Client, change: Row) -> None:
+    member = membership.post_member()
     body = {"interests": ["vård"], **change}
 
     no_scope = patch(membership, member, body, scopes="membership:write")
@@ -279,7 +275,7 @@ def test_patching_personal_data_needs_scope_and_purpose(membership: Running, cha
     assert (no_scope.status_code, no_write.status_code) == (403, 403)
     assert no_purpose.status_code == 422
     assert set(no_purpose.json()["errors"]) == {"X-Purpose"}
-    assert get(membership, f"/members/{member['id']}") == member
+    assert membership.get(f"/members/{member['id']}") == member
     assert patch(membership, member, body).status_code == 200
 
 
@@ -307,11 +303,11 @@ def test_patching_personal_data_needs_scope_and_purpose(membership: Running, cha
     ],
 )
 def test_invalid_patch_returns_422_and_changes_nothing(
-    membership: Running, body: Row, field: str
+    membership: Client, body: Row, field: str
 ) -> None:
-    member = post_member(membership)
+    member = membership.post_member()
 
     answer = patch(membership, member, body)
 
     assert (answer.status_code, set(answer.json()["errors"])) == (422, {field})
-    assert get(membership, f"/members/{member['id']}") == member
+    assert membership.get(f"/members/{member['id']}") == member

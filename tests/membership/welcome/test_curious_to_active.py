@@ -10,12 +10,13 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.organisation.units import load_tree
+from services.membership.importing.rows.use_cases import import_joins
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
 from services.membership.member_record.member import Member
+from services.membership.member_record.permissions import reaches_all
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.models import Assignment
-from services.membership.register.joins import join_all
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.welcome.calls import MemberCall
 from services.membership.welcome.curious_to_active import PathResponse, describe_path
@@ -137,7 +138,7 @@ def test_imported_members_are_left_out_whatever_their_source(
     create_member(database, vault, joined_on=JOINED, source="import")
     with database.transaction() as session:
         row = join_request(joined_on=JOINED, source="digital")
-        join_all(session, lock_tree(session), [row], vault, way="import")
+        import_joins(session, lock_tree(session), [row], vault, reaches_all)
 
     assert (path(database).imported, steps(database)) == (2, [0] * 6)
     assert stayed(database, 2025) == [(0, 0), (0, 0)]

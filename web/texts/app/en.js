@@ -1332,7 +1332,6 @@ export default {
   "mailings.when": "Started",
   "mailings.will_get": { one: "{count} member will get it", other: "{count} members will get it" },
 
-  "me.access.access_log": "Read this list",
   "me.access.duplicate": "Looked for duplicates",
   "me.access.export": "Exported",
   "me.access.history": "Read your history",

@@ -1321,7 +1321,6 @@ export default {
   "mailings.when": "Startade",
   "mailings.will_get": { one: "{count} medlem får mejlet", other: "{count} medlemmar får mejlet" },
 
-  "me.access.access_log": "Läste den här listan",
   "me.access.duplicate": "Letade efter dubbletter",
   "me.access.export": "Exporterade",
   "me.access.history": "Läste din historik",

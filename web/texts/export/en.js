@@ -259,7 +259,6 @@ export default {
   "word.public": "Public",
   "word.read": "Read",
   "word.list": "Saw in a list",
-  "word.access_log": "Read the log",
   "word.export": "Exported",
   "word.patch": "Changed",
   "word.duplicate": "Looked for duplicates",

@@ -259,7 +259,6 @@ export default {
   "word.public": "Offentligt",
   "word.read": "Läste",
   "word.list": "Såg i en lista",
-  "word.access_log": "Läste loggen",
   "word.export": "Exporterade",
   "word.patch": "Ändrade",
   "word.duplicate": "Letade efter dubbletter",

@@ -6,11 +6,13 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra import clock
+from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome
-from infra.errors import Conflict, Problem, invalid
+from infra.database.queries import rows_by_id
+from infra.errors import Problem, invalid
 from infra.ids import new_id
 from infra.organisation.tree import Tree
-from infra.validation.batch_results import DIFFERS
 from services.membership.importing.rows.changes import (
     apply_row,
     check_applicable,
@@ -28,20 +30,51 @@ from services.membership.member_record.identities import (
     identifying_indexes,
     lock_identities,
 )
-from services.membership.member_record.member import Member
+from services.membership.member_record.member import Member, MemberRequest
 from services.membership.member_record.permissions import Reaches
 from services.membership.member_record.vault import Vault
-from services.membership.register.joins import join_all
+from services.membership.register.joins import JoinRules, prepare_joins, store_joins
 
 PROTECTED = "The member has a protected identity. Only their own unit can compare or change it."
+
+
+def import_joins(
+    session: Session, tree: Tree, requests: Sequence[MemberRequest], vault: Vault, reaches: Reaches
+) -> list[Outcome[Member]]:
+    """Register the new members of a file.
+
+    A protected identity of another unit is refused. The file has every member, so the import would
+    otherwise store an unprotected copy.
+    """
+    joins = prepare_joins(session, vault, requests)
+    for _, member in joins:
+        member.imported_on = clock.today()
+    rules = JoinRules(session, tree, joins, reaches, include_hidden=True)
+    outcomes = rules.accept_all()
+    store_joins(session, vault, rules.accepted)
+    return outcomes
+
+
+def preview_joins(
+    session: Session, tree: Tree, requests: Sequence[MemberRequest], vault: Vault, reaches: Reaches
+) -> list[Outcome[Member]]:
+    """Insert only the member rows, which later rows can match. The caller must roll back."""
+    joins = prepare_joins(session, vault, requests)
+    without_id = [member for request, member in joins if request.id is None]
+    stored = rows_by_id(session, Member, [member.id for member in without_id])
+    for member in without_id:
+        if member.id in stored and stored[member.id].is_hidden:
+            # A replay would reveal the protected identity.
+            member.id = new_id()
+    rules = JoinRules(session, tree, joins, reaches)
+    outcomes = rules.accept_all()
+    insert_ignore(session, Member, [member for _, member in rules.accepted])
+    return outcomes
 
 
 @dataclass(frozen=True)
 class RegisterImport:
     """Imports one batch of rows from an external member register.
-
-    A row that differs from the stored member is rejected, unless `update` is set, or it is the
-    first row of a member from `samtal setup`.
 
     The caller must roll back a `preview`. It treats a protected identity of another unit as an
     unknown person, and leaves out work that no outcome depends on.
@@ -51,7 +84,6 @@ class RegisterImport:
     tree: Tree
     vault: Vault
     reaches: Reaches
-    update: bool
     preview: bool = False
     changed_fields: dict[UUID, list[str]] = field(default_factory=dict)
     """The fields that the rows have changed, by member id."""
@@ -84,8 +116,6 @@ class RegisterImport:
             raise invalid("protected", PROTECTED)
         if not (requests := missing_posts(self.session, self.tree, member, row)):
             return outcome
-        if not (self.update or outcome.created or outcome.changed):
-            raise Conflict("The row differs.", {"posts": [DIFFERS]})
         give_posts(self.session, self.tree, self.reaches, requests)
         if outcome.created:
             return outcome
@@ -119,14 +149,8 @@ class RegisterImport:
                 requests[n] = row.as_join()
             except Problem as problem:
                 outcomes[n] = Outcome(new_id(), problem=problem)
-        joins = join_all(
-            self.session,
-            self.tree,
-            [*requests.values()],
-            self.vault,
-            self.reaches,
-            "preview" if self.preview else "import",
-        )
+        create = preview_joins if self.preview else import_joins
+        joins = create(self.session, self.tree, [*requests.values()], self.vault, self.reaches)
         for outcome in joins:
             if isinstance(outcome.problem, Duplicate) and outcome.problem.protected:
                 outcome.problem.errors = {"protected": [PROTECTED]}
@@ -171,15 +195,13 @@ class RegisterImport:
                 raise invalid("protected", PROTECTED)
             check_applicable(member, personal, row, is_identified=is_first)
             self._check_not_erased(member, row)
-            if not (self.update or is_first):
-                raise Conflict("The row differs.", {name: [DIFFERS] for name in fields})
         return fields
 
     def _check_not_erased(self, member: Member, row: RegisterRow) -> None:
         """Raise Erased if the row would backdate the join date into an erased membership."""
         if row.joined_on and row.joined_on < member.joined_on:
             erased = ErasedPeople(self.session, [identifying_indexes(member)])
-            if erased.includes(self.tree, member, row.joined_on, is_import=not self.preview):
+            if erased.includes(self.tree, member, row.joined_on, include_hidden=not self.preview):
                 raise Erased
 
     def _apply(self, member: Member, row: RegisterRow) -> bool:

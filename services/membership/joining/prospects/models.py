@@ -13,12 +13,12 @@ OPEN_STATUSES = ("registered", "asked")
 DELETED = "deleted"
 """The status of a deleted prospect.
 
-The funnel still counts the row, but the API treats it as not found.
+Statistics still count the row, but the API treats it as not found.
 """
 
 
 WITHDRAWN = "withdrawn"
-"""Like DELETED, but not counted in the recruitment funnel.
+"""Like DELETED, but not counted in statistics.
 
 This status is set when the person's submissions from the public form are withdrawn or discarded.
 """

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, exists, false, func, or_, select, true
+from sqlalchemy import ColumnElement, Select, exists, false, or_, select
 from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import Page, page
@@ -84,22 +84,6 @@ def members_like(session: Session, tree: Tree, prospect: Prospect) -> Sequence[U
     return session.scalars(
         select(Member.id).where(same, is_within(Member.unit, tree, prospect.unit))
     ).all()
-
-
-def count_not_yet_asked(
-    session: Session, tree: Tree, unit: str = ROOT, selected: ColumnElement[bool] | None = None
-) -> dict[str, int]:
-    """Count the prospects not yet asked to join, per unit.
-
-    The `selected` argument is an optional extra SQL filter.
-    """
-    rows = session.execute(
-        select(Prospect.unit, func.count())
-        .where(is_within(Prospect.unit, tree, unit), true() if selected is None else selected)
-        .where(Prospect.status == "registered", is_to_contact())
-        .group_by(Prospect.unit)
-    )
-    return {row[0]: row[1] for row in rows}
 
 
 def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:

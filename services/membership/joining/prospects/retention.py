@@ -54,7 +54,7 @@ def delete_old_prospects(session: Session, before: date, limit: int = 500) -> in
 
 
 def withdraw_prospect(session: Session, prospect_id: UUID) -> None:
-    """Erase a prospect's personal data and exclude the prospect from the funnel.
+    """Erase a prospect's personal data and exclude the prospect from statistics.
 
     The caller must hold the row lock.
     """
@@ -62,7 +62,7 @@ def withdraw_prospect(session: Session, prospect_id: UUID) -> None:
 
 
 def delete_prospect(session: Session, prospect_id: UUID) -> None:
-    """Erase a prospect, who still counts in the funnel. The caller must hold the row lock."""
+    """Erase a prospect, who still counts in statistics. The caller must hold the row lock."""
     _erase(session, [prospect_id], status=DELETED)
 
 

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from infra.ids import new_id
 from infra.validation.fields import Count, NewId, Text, UnitCode, Word
-from infra.validation.query_strings import DaysQuery, UnitPageQuery, UnitQuery
+from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import ANSWERS, STATUSES, WISHES
 from services.membership.member_record.events import SOURCES
@@ -141,54 +141,3 @@ class AskResponse:
     asked_on: date
     by: str
     answer: Annotated[str | None, Word(*ANSWERS)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class FunnelQuery(DaysQuery, UnitQuery):
-    """Selects the prospects registered during a period, in a unit and its sub-units."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class FunnelSource:
-    """Funnel counts for one source. `days_to_ask` and `days_to_join` are medians."""
-
-    source: Annotated[str, Word(*SOURCES)]
-    prospects: int
-    asked: int
-    joined: int
-    declined: int
-    days_to_ask: float | None
-    days_to_join: float | None
-
-
-@dataclass(frozen=True, kw_only=True)
-class FunnelRemainder:
-    """Funnel counts for a group of prospects. `askers` is the number of distinct recruiters."""
-
-    prospects: int
-    asked: int
-    joined: int
-    declined: int
-    not_yet_asked: int
-    askers: int
-
-
-@dataclass(frozen=True, kw_only=True)
-class FunnelChild(FunnelRemainder):
-    """Funnel counts for one child unit, including its sub-units."""
-
-    unit: UnitCode
-    name: str
-
-
-@dataclass(frozen=True, kw_only=True)
-class FunnelResponse:
-    """A unit's recruitment funnel, by source and by child unit.
-
-    `remainder` counts the prospects that belong to no child unit.
-    """
-
-    unit: UnitCode
-    sources: list[FunnelSource]
-    children: list[FunnelChild]
-    remainder: FunnelRemainder

@@ -205,8 +205,6 @@ def change_prospect(
 
 def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) -> ClaimedProspects:
     """Lock the prospects with these ids, and return those that the caller may access."""
-    if not ids - {None}:
-        return {}
     # Lock in id order, to avoid a deadlock between two batches.
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
     ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
@@ -222,13 +220,11 @@ def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) ->
     }
 
 
-def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID | None, member_id: UUID) -> None:
+def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID, member_id: UUID) -> None:
     """Reserve the prospect for this member by updating the `claimed` dict.
 
     Raises Invalid if the prospect is unknown or is already linked to a different member.
     """
-    if prospect_id is None:
-        return
     if prospect_id not in claimed:
         raise invalid("prospect_id", "There is no such prospect.")
     if claimed[prospect_id] not in (None, member_id):
@@ -242,8 +238,6 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
     The personal data in those records is erased. Declined and deleted prospects are also marked as
     joined.
     """
-    if not members:
-        return
     became_members = select(Member.prospect_id).where(Member.id.in_(members))
     joins = session.execute(became_members.add_columns(Member.id))
     copy_bounces(session, {old: new for old, new in joins if old is not None})

@@ -244,10 +244,9 @@ def upgrade() -> None:
         sa.Column("id", sa.Integer, primary_key=True),
         sa.Column("run", sa.Integer, nullable=False),
         sa.Column("begun_at", INSTANT),
-        sa.Column("shown", sa.Integer, nullable=False),
         sa.Column("counted_on", sa.Date),
     )
-    op.bulk_insert(counting, [{"id": 1, "run": 0, "shown": 0}])
+    op.bulk_insert(counting, [{"id": 1, "run": 0}])
     op.create_table(
         "different",
         sa.Column("first", sa.Uuid, primary_key=True),
@@ -545,14 +544,6 @@ def upgrade() -> None:
         sa.Column("year", sa.Integer, primary_key=True),
         sa.Column("key", sa.String(64), primary_key=True),
         sa.Column("fulfilled_on", sa.Date, nullable=False),
-    )
-    op.create_table(
-        "segment_count",
-        sa.Column("run", sa.Integer, primary_key=True),
-        sa.Column("unit", sa.String(64), primary_key=True),
-        sa.Column("segment", sa.String(40), primary_key=True),
-        sa.Column("word", sa.String(50), primary_key=True),
-        sa.Column("count", sa.Integer, nullable=False),
     )
     op.create_table(
         "segment_published",

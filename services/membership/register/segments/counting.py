@@ -1,21 +1,17 @@
 """The daily run that counts the members of each segment."""
 
-from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections import Counter
+from collections.abc import Collection, Iterable, Sequence
 from datetime import date, datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import Row, String, delete, exists, func, insert, select
+from sqlalchemy import Row, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, Instant, insert_all
 from infra.events import outbox
 from infra.organisation.tree import Tree
-from infra.security.cell_suppression import MIN_PEOPLE, Numbers
-from infra.validation.fields import UnitCode
-from infra.validation.schema import from_attributes
-from services.membership.joining.prospects.queries import count_not_yet_asked
+from infra.security.cell_suppression import Numbers
 from services.membership.member_record.formats import is_younger
 from services.membership.member_record.genders import GENDERS
 from services.membership.member_record.member import Member
@@ -39,12 +35,8 @@ stated their gender.
 
 POPULATIONS = ("recruited", "earlier", "holders")
 
-MemberRow = Row[UUID, str, date, date | None, list[str], list[str], bytes]
+MemberRow = Row[UUID, str, date, date | None, bytes]
 """The columns that `next_members` selects."""
-
-
-Words = tuple[str, str]
-"""A pair of kind (`interest` or `competence`) and vocabulary word."""
 
 
 RUN_ID = 1
@@ -55,27 +47,10 @@ RUN_TIMEOUT = timedelta(minutes=15)
 """After this long, a run is assumed dead and another replica may start a new one."""
 
 
-class SegmentCount(Base):
-    """The number of members in one segment of a unit and its sub-units.
-
-    `run` identifies the job run that produced the count. For an interest or competence segment,
-    `word` is the name of that interest or competence. For other segments, `word` is empty.
-    """
-
-    __tablename__ = "segment_count"
-
-    run: Mapped[int] = mapped_column(primary_key=True)
-    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
-    segment: Mapped[str] = mapped_column(String(40), primary_key=True)
-    word: Mapped[str] = mapped_column(String(50), primary_key=True)
-    count: Mapped[int]
-
-
 class SegmentRun(Base):
     """A single-row table with the state of the segment count job.
 
-    Job runs have sequence numbers. `run` identifies the most recently started run. `shown`
-    identifies the finished run whose counts the API returns.
+    Job runs have sequence numbers. `run` identifies the most recently started run.
     """
 
     __tablename__ = "counting"
@@ -83,33 +58,7 @@ class SegmentRun(Base):
     id: Mapped[int] = mapped_column(primary_key=True)
     run: Mapped[int]
     begun_at: Mapped[datetime | None] = mapped_column(Instant)
-    shown: Mapped[int]
     counted_on: Mapped[date | None]
-
-
-@dataclass(frozen=True, kw_only=True)
-class CountedWord:
-    word: str
-    count: int
-
-
-@dataclass(frozen=True, kw_only=True)
-class SegmentsResponse:
-    """A unit's segment counts as of `counted_on`.
-
-    Counts below 5 are suppressed: they are null or left out of the lists. `young`, `union_active`
-    and `union_official` are available only for districts and the party. These three are updated
-    only after enough members have joined or left.
-    """
-
-    unit: UnitCode
-    counted_on: date | None
-    young: int | None
-    union_active: int | None
-    union_official: int | None
-    not_yet_asked: int | None
-    interests: list[CountedWord]
-    competences: list[CountedWord]
 
 
 class Tally:
@@ -125,7 +74,6 @@ class Tally:
         self._young_age = young_age
         self._holders = holders
         self._parts: Counter[tuple[Cell, str, int]] = Counter()
-        self._words: defaultdict[Words, Counter[str]] = defaultdict(Counter)
 
     def count(self, members: Iterable[MemberRow], vault: Vault) -> None:
         for member in members:
@@ -141,12 +89,6 @@ class Tally:
                 for segment, part in parts_of_population.items():
                     cell = Cell(population, segment)
                     self._parts[cell, member.unit, part] += 1
-            for kind, words in (("interest", member.interests), ("competence", member.competences)):
-                for word in words:
-                    self._words[kind, word][member.unit] += 1
-
-    def count_prospects(self, session: Session, tree: Tree) -> None:
-        self._words["not_yet_asked", ""] = Counter(count_not_yet_asked(session, tree))
 
     def numbers(self, tree: Tree) -> NumbersByCell:
         """Return the member counts by cell and district."""
@@ -160,23 +102,6 @@ class Tally:
             parts = range(SEGMENT_PARTS[cell.segment])
             numbers[cell][district] = tuple(counts[cell, district, part] for part in parts)
         return numbers
-
-    def word_rows(self, tree: Tree) -> Iterator[list[dict[str, object]]]:
-        """Yield the interest, competence and prospect counts as lists of SegmentCount rows.
-
-        Counts below MIN_PEOPLE are omitted. No further privacy protection is needed, because API
-        callers can already read the underlying members and prospects.
-        """
-        for (segment, word), counts in list(self._words.items()):
-            sums: Counter[str] = Counter()
-            for unit, count in counts.items():
-                for ancestor in tree.path(unit):
-                    sums[ancestor] += count
-            yield [
-                {"unit": unit, "segment": segment, "word": word, "count": count}
-                for unit, count in sums.items()
-                if count >= MIN_PEOPLE
-            ]
 
     def _parts_of(self, personal: PersonalData) -> dict[str, int]:
         """Return the person's category index for each segment (see SEGMENT_PARTS).
@@ -207,8 +132,6 @@ def next_members(session: Session, last_id: UUID, limit: int) -> Sequence[Member
         Member.unit,
         Member.joined_on,
         Member.previous_left_on,
-        Member.interests,
-        Member.competences,
         Member.personal,
     ).where(Member.is_current(), Member.id > last_id)
     return session.execute(query.order_by(Member.id).limit(limit)).all()
@@ -247,14 +170,8 @@ def members_to_count(session: Session, today: date) -> int | None:
     return session.scalar(select(func.count()).where(Member.status == "member")) or None
 
 
-def store_counts(session: Session, run: int, rows: Sequence[Mapping[str, object]]) -> None:
-    """Store a run's counts. They stay invisible until the run finishes."""
-    if rows:
-        session.execute(insert(SegmentCount), [{"run": run, **row} for row in rows])
-
-
 def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) -> bool:
-    """Make the run's counts visible and publish their events.
+    """Update the published counts, and publish their events.
 
     Returns False if another run has started in the meantime.
     """
@@ -271,14 +188,11 @@ def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) 
     publication.update(numbers)
     session.execute(delete(PublishedNumbers))
     insert_all(session, PublishedNumbers, publication.rows())
-    state.shown, state.counted_on, state.begun_at = run, today, None
+    state.counted_on, state.begun_at = today, None
     counts = publication.counts()
-    rows = [{"unit": u, "segment": s, "word": "", "count": n} for u, s, n in counts]
-    store_counts(session, run, rows)
     outbox.append(
         session, *(SegmentCounted(unit=u, on=today, segment=s, count=n) for u, s, n in counts)
     )
-    session.execute(delete(SegmentCount).where(SegmentCount.run < run))
     return True
 
 
@@ -287,25 +201,3 @@ def abandon_run(session: Session, run: int) -> None:
     state = session.get_one(SegmentRun, RUN_ID, with_for_update=True)
     if state.run == run:
         state.begun_at = None
-
-
-def segments_of_unit(session: Session, unit: str) -> SegmentsResponse:
-    """Return the latest counts for a unit's subtree, omitting suppressed counts."""
-    state = session.get_one(SegmentRun, RUN_ID)
-    query = select(SegmentCount).where(SegmentCount.run == state.shown, SegmentCount.unit == unit)
-    rows = session.scalars(query.order_by(SegmentCount.count.desc(), SegmentCount.word)).all()
-    counts = {row.segment: row.count for row in rows if not row.word}
-
-    def words(segment: str) -> list[CountedWord]:
-        return [from_attributes(CountedWord, row) for row in rows if row.segment == segment]
-
-    return SegmentsResponse(
-        unit=unit,
-        counted_on=state.counted_on,
-        young=counts.get("young"),
-        union_active=counts.get("union_active"),
-        union_official=counts.get("union_official"),
-        not_yet_asked=counts.get("not_yet_asked"),
-        interests=words("interest"),
-        competences=words("competence"),
-    )

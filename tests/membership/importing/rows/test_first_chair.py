@@ -32,20 +32,21 @@ def test_names_may_differ_in_spelling_and_further_parts(name: str, is_same: bool
     assert is_same_name(name, "Kristina Öberg") == is_same
 
 
-def test_only_the_first_row_corrects_without_update(register: Register) -> None:
-    (chair,) = register.store({**ROW, "name": "Christina Oberg", "unit": "0180"}, update=False)
+def test_only_the_first_row_corrects_the_joining_unit(register: Register) -> None:
+    (chair,) = register.store({**ROW, "name": "Christina Oberg", "unit": "0180"})
     assert chair.status == "changed"
     stored = register.read(chair.id, "joined_unit", "unit", "moved_on", "recruited_by")
     assert stored == ("0180", "0180", None, None)
     earlier = {**ROW, "name": "Christina Oberg"}
-    assert set(register.errors(earlier, update=False)) == {"unit"}
+    assert register.status(earlier) == "changed"
+    assert register.read(chair.id, "joined_unit", "unit") == ("0180", "1266")
 
 
 def test_relative_with_same_address_is_not_the_chair(register: Register) -> None:
     relative = {**ROW, "name": "Kristian Öberg", "member_number": "7002"}
-    outcomes = register.store(relative, {**ROW, "name": "Christina Öberg"}, update=False)
+    outcomes = register.store(relative, {**ROW, "name": "Christina Öberg"})
     assert [each.status for each in outcomes] == ["created", "changed"]
 
 
-def test_row_of_a_former_member_still_needs_update(register: Register) -> None:
-    assert "left_on" in register.errors({**ROW, **LEAVE}, update=False)
+def test_row_of_a_former_member_is_no_first_row(register: Register) -> None:
+    assert register.status({**ROW, **LEAVE, "name": "Christina Oberg"}) == "created"

@@ -11,7 +11,6 @@ from infra import clock
 from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import get_row
-from infra.validation.batch_results import DIFFERS
 from infra.validation.schema import load
 from services.membership.importing.rows.schemas import POST_FIELDS, RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
@@ -39,19 +38,19 @@ class Register:
     database: Database
     vault: Vault
 
-    def store(self, *rows: Row, update: bool = True) -> list[Outcome[Member]]:
+    def store(self, *rows: Row) -> list[Outcome[Member]]:
         """Import the rows. Afterwards, `events` holds only the events from this import."""
         loaded = [load(RegisterRow, row) for row in rows]
         with self.database.transaction() as session:
             clear_published(session)
-            register = RegisterImport(session, lock_tree(session), self.vault, reaches_all, update)
+            register = RegisterImport(session, lock_tree(session), self.vault, reaches_all)
             return register.store(loaded)
 
     def status(self, row: Row) -> str:
         return self.store(row)[0].status
 
-    def errors(self, row: Row, *, update: bool = True) -> dict[str, list[str]]:
-        (outcome,) = self.store(row, update=update)
+    def errors(self, row: Row) -> dict[str, list[str]]:
+        (outcome,) = self.store(row)
         assert outcome.problem is not None, outcome.status
         assert self.events == []
         return outcome.problem.errors
@@ -119,10 +118,9 @@ def test_every_updatable_field_has_test_case() -> None:
 
 
 @pytest.mark.parametrize("changes", DIFFERENCES, ids="-".join)
-def test_changed_field_is_applied_only_in_update_mode(register: Register, changes: Row) -> None:
+def test_changed_field_is_applied_once(register: Register, changes: Row) -> None:
     register.add(person())
 
-    assert register.errors(person(**changes), update=False) == {name: [DIFFERS] for name in changes}
     assert [register.status(person(**changes)) for _ in range(2)] == ["changed", "exists"]
 
 
@@ -140,7 +138,7 @@ def test_replayed_row_is_compared_with_current_member_data(register: Register) -
     with register.database.transaction() as session:
         update_member(session, member, MemberPatch(phone="+46701740621"), register.vault)
 
-    assert register.errors(row, update=False) == {"phone": [DIFFERS]}
+    assert register.status(row) == "changed"
 
 
 def test_row_without_source_keeps_existing_source(register: Register) -> None:
@@ -229,15 +227,12 @@ def test_same_move_twice_on_one_day_is_rejected(register: Register) -> None:
     assert statuses == ["changed", "changed", "rejected"]
 
 
-@pytest.mark.parametrize("update", [False, True])
 @pytest.mark.parametrize("row", [person(), {"member_number": "7003", "paid_until": "2030-12-31"}])
-def test_outdated_row_does_not_reactivate_former_member(
-    register: Register, row: Row, update: bool
-) -> None:
+def test_outdated_row_does_not_reactivate_former_member(register: Register, row: Row) -> None:
     member = register.add(person())
     register.store(person(**LEAVE))
 
-    assert "left on 2024-12-01" in register.errors(row, update=update)["left_on"][0]
+    assert "left on 2024-12-01" in register.errors(row)["left_on"][0]
     assert register.read(member, "status") == ("left",)
 
 

@@ -9,7 +9,6 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import Conflict
 from services.membership.joining.prospects.asks import contact_prospect
-from services.membership.joining.prospects.funnel import recruitment_funnel
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import list_prospects_to_contact
 from services.membership.joining.prospects.retention import delete_old_prospects, delete_same_person
@@ -24,8 +23,6 @@ from services.membership.register.segments.counting import (
     begin_run,
     finish_run,
     next_members,
-    segments_of_unit,
-    store_counts,
 )
 from tests.membership.concurrency import locked_tree
 from tests.membership.factories.members import join_request
@@ -126,13 +123,11 @@ def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vaul
     query = request_of(ProspectsQuery, {"unit": "SE"})
     with small_postgresql.transaction() as session:
         listed = list_prospects_to_contact(session, tree, query).items
-        (source,) = recruitment_funnel(session, tree, "SE").sources
         assert requests[0].id is not None
         delete_same_person(session, requests[0].id, reaches_all)
         statuses = session.scalars(select(Prospect.status).order_by(Prospect.status)).all()
 
     assert [each.id for each in listed] == [waiting.id]
-    assert (source.joined, source.days_to_ask, source.days_to_join) == (5, 10, 21)
     assert statuses == ["deleted", *["joined"] * 5, "registered"]
 
 
@@ -150,9 +145,6 @@ def test_segments_are_counted_by_only_one_replica(small_postgresql: Database, va
     with small_postgresql.transaction() as session:
         tally = Tally(TODAY, 30)
         tally.count(next_members(session, UUID(int=0), 100), vault)
-        for rows in tally.word_rows(tree):
-            store_counts(session, 1, rows)
         assert finish_run(session, 1, TODAY, tally.numbers(tree))
-        found = segments_of_unit(session, "syd")
 
-    assert [row.word for row in found.interests] == ["skola"]
+    assert tally.members == 9

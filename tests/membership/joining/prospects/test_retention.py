@@ -12,7 +12,6 @@ from infra.errors import Conflict, Invalid, NotFound
 from infra.formats import json
 from infra.organisation.units import load_tree
 from services.membership.joining.interest_form import InterestRequest, register_interest
-from services.membership.joining.prospects.funnel import recruitment_funnel
 from services.membership.joining.prospects.models import InterestKey, Prospect
 from services.membership.joining.prospects.retention import (
     delete_old_prospects,
@@ -20,10 +19,10 @@ from services.membership.joining.prospects.retention import (
     erase_prospects,
     export_prospects,
 )
-from services.membership.joining.prospects.schemas import FunnelSource
 from services.membership.joining.prospects.use_cases import reassign_prospect
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
+from services.membership.welcome.curious_to_active import PathSteps, describe_path
 from tests.membership.factories.members import create_member
 from tests.membership.factories.prospects import (
     CONSENT_DAY,
@@ -97,21 +96,21 @@ def test_deleted_prospect_cannot_be_updated_or_recreated(database: Database, vau
         create_prospect(database, vault, id=prospect_id)
 
 
-def test_funnel_still_counts_deleted_prospects(database: Database, vault: Vault) -> None:
+def test_statistics_still_count_deleted_prospects(database: Database, vault: Vault) -> None:
     asked, declined, untouched = (create_prospect(database, vault) for _ in range(3))
     ask_prospect(database, asked.id, SPRING)
     decline_prospect(database, declined.id, SPRING)
 
-    def counted() -> FunnelSource:
+    def counted() -> PathSteps:
         with database.read_only() as session:
-            return recruitment_funnel(session, load_tree(session), "SE").sources[0]
+            return describe_path(session, load_tree(session), "SE", 2024).steps
 
     before = counted()
     assert delete_old(database, date(2026, 1, 1)) == 3
 
     assert counted() == before
     create_member(database, vault, prospect_id=untouched.id)
-    assert counted().joined == 1
+    assert (counted().interested, counted().joined) == (3, 1)
 
 
 def test_exported_prospect_does_not_include_recruiter(database: Database, vault: Vault) -> None:

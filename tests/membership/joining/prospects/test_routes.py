@@ -1,4 +1,4 @@
-"""Tests the HTTP routes for prospects, the funnel and segments."""
+"""Tests the HTTP routes for prospects, and the daily jobs."""
 
 from datetime import timedelta
 from pathlib import Path
@@ -8,10 +8,9 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
+from tests.membership.client import Client
 from tests.membership.factories.members import Row
-from tests.membership.requests import get, post
-from tests.support import fork_server
-from tests.support.process import Running, eventually
+from tests.support.process import eventually
 
 TODAY = clock.today()
 TOMORROW = (TODAY + timedelta(days=1)).isoformat()
@@ -27,25 +26,25 @@ def prospect_body(**changes: Any) -> Row:
     return {**body, **changes}
 
 
+def post_prospect(running: Client, **changes: Any) -> Row:
+    """Register a new prospect."""
+    status, prospect = running.post("/prospects", prospect_body(**changes))
+    assert status == 201
+    return prospect
+
+
 def union(**changes: Any) -> Row:
     """Return the `union` part of a prospect request."""
     return {"organisation": "IF Metall", "consent_at": CONSENT, **changes}
 
 
-def post_prospect(running: Running, **changes: Any) -> Row:
-    """Register a new prospect."""
-    status, prospect = post(running, "/prospects", prospect_body(**changes))
-    assert status == 201
-    return prospect
-
-
-def events(running: Running, name: str) -> list[Row]:
+def events(running: Client, name: str) -> list[Row]:
     """Return the data of all events with this name."""
-    items = get(running, "/events?limit=5000")["items"]
+    items = running.get("/events?limit=5000")["items"]
     return [event["data"] for event in items if event["type"] == f"membership.{name}.v1"]
 
 
-def test_prospect_can_become_member_after_being_contacted(membership: Running) -> None:
+def test_prospect_can_become_member_after_being_contacted(membership: Client) -> None:
     prospect = post_prospect(membership, name="Nyfiken", email="ny@example.se", interests=["skola"])
     assert prospect == {
         "id": prospect["id"],
@@ -67,9 +66,9 @@ def test_prospect_can_become_member_after_being_contacted(membership: Running) -
     }
     path = f"/prospects/{prospect['id']}/asks"
     ask = {"id": str(uuid4()), "asked_on": "2024-04-01", "by": "v-1", "answer": "joined"}
-    assert post(membership, path, ask) == (201, {**ask, "prospect_id": prospect["id"]})
-    assert post(membership, path, ask) == (200, {**ask, "prospect_id": prospect["id"]})
-    assert post(membership, path, {**ask, "by": "v-2"})[0] == 409
+    assert membership.post(path, ask) == (201, {**ask, "prospect_id": prospect["id"]})
+    assert membership.post(path, ask) == (200, {**ask, "prospect_id": prospect["id"]})
+    assert membership.post(path, {**ask, "by": "v-2"})[0] == 409
 
     joining = {
         "unit": "1281",
@@ -78,40 +77,38 @@ def test_prospect_can_become_member_after_being_contacted(membership: Running) -
         "name": "Nyfiken Nilsson",
         "prospect_id": prospect["id"],
     }
-    assert post(membership, "/members", joining)[0] == 201
-    refused = post(membership, "/members", joining)
+    assert membership.post("/members", joining)[0] == 201
+    refused = membership.post("/members", joining)
     assert (refused[0], set(refused[1]["errors"])) == (422, {"prospect_id"})
-    assert post(membership, path, {**ask, "id": str(uuid4())})[0] == 409
+    assert membership.post(path, {**ask, "id": str(uuid4())})[0] == 409
 
-    listed = get(membership, "/prospects?unit=1280&status=joined")["items"]
+    listed = membership.get("/prospects?unit=1280&status=joined")["items"]
     (found,) = [row for row in listed if row["id"] == prospect["id"]]
     assert (found["joined_on"], found["asks"]) == ("2024-05-01", 1)
 
 
-def test_prospect_list_is_paged_oldest_consent_first(membership: Running) -> None:
+def test_prospect_list_is_paged_oldest_consent_first(membership: Client) -> None:
     ids = [
         post_prospect(membership, unit="2584", consent_at=f"2024-03-0{day}T10:00:00Z")["id"]
         for day in (3, 1, 2)
     ]
     path = "/prospects?unit=2584&limit=2"
-    first = get(membership, path)
-    rest = get(membership, f"{path}&cursor={first['next']}")
+    first = membership.get(path)
+    rest = membership.get(f"{path}&cursor={first['next']}")
 
     found = [row["id"] for row in first["items"] + rest["items"]]
     assert found == [ids[1], ids[2], ids[0]]
     assert rest["next"] is None
 
 
-def test_prospect_is_not_deduplicated_for_caller_without_read_scope(membership: Running) -> None:
+def test_prospect_is_not_deduplicated_for_caller_without_read_scope(membership: Client) -> None:
     body = prospect_body(phone="070-174 06 31")
     known = post_prospect(membership, phone="070-174 06 31", name="Känd")
-    same = post(membership, "/prospects", body)
+    same = membership.post("/prospects", body)
     assert (same[0], same[1]["id"]) == (200, known["id"])
     token = membership.token("membership:prospect")
     for _ in range(2):
-        answer = membership.call(
-            "POST", "membership", "/prospects", {**body, "id": str(uuid4())}, token
-        )
+        answer = membership.send("POST", "/prospects", {**body, "id": str(uuid4())}, token)
         assert answer.status_code == 201
         assert answer.json()["id"] != known["id"]
         assert answer.json()["asks"] == 0
@@ -119,7 +116,7 @@ def test_prospect_is_not_deduplicated_for_caller_without_read_scope(membership: 
 
 @pytest.mark.parametrize("is_known", [False, True])
 def test_website_token_cannot_detect_whether_prospect_already_exists(
-    membership: Running, is_known: bool
+    membership: Client, is_known: bool
 ) -> None:
     body = prospect_body(id=str(uuid4()), phone=f"070-174 06 3{2 + is_known}")
     if is_known:
@@ -128,7 +125,7 @@ def test_website_token_cannot_detect_whether_prospect_already_exists(
     token = membership.token("membership:prospect membership:join")
 
     statuses = [
-        post(membership, path, request, token=token)[0]
+        membership.post(path, request, token=token)[0]
         for path, request in (
             ("/prospects", body),
             ("/prospects", body),
@@ -140,21 +137,21 @@ def test_website_token_cannot_detect_whether_prospect_already_exists(
     assert statuses == [201, 200, 409, 201]
 
 
-def test_new_member_cannot_link_to_prospect_of_another_unit(membership: Running) -> None:
+def test_new_member_cannot_link_to_prospect_of_another_unit(membership: Client) -> None:
     prospect = post_prospect(membership, unit="0114", name="Nyfiken")
     joining = {"unit": "1280", "joined_on": "2024-05-01", "source": "digital", "name": "Bo"}
     taking = {**joining, "prospect_id": prospect["id"]}
     unknown = {**joining, "prospect_id": NOBODY}
     token = membership.token("membership:write", "1280")
 
-    answers = [post(membership, "/members", body, token=token) for body in (taking, unknown)]
-    status, batch = post(membership, "/members/batch", {"items": [taking, unknown]}, token=token)
+    answers = [membership.post("/members", body, token=token) for body in (taking, unknown)]
+    status, batch = membership.post("/members/batch", {"items": [taking, unknown]}, token=token)
 
     assert [answer[0] for answer in answers] == [422, 422]
     errors = [answer[1]["errors"] for answer in answers]
     assert errors == [{"prospect_id": ["There is no such prospect."]}] * 2
     assert (status, [result["errors"] for result in batch["results"]]) == (200, errors)
-    waiting = get(membership, "/prospects?unit=0114&status=registered&limit=500")["items"]
+    waiting = membership.get("/prospects?unit=0114&status=registered&limit=500")["items"]
     assert prospect["id"] in [each["id"] for each in waiting]
 
 
@@ -187,16 +184,16 @@ BAD_PROSPECTS: list[tuple[str, Any]] = [
 ]
 
 
-def test_invalid_prospect_returns_422_and_is_not_stored(membership: Running) -> None:
-    before = get(membership, "/prospects?limit=500")
+def test_invalid_prospect_returns_422_and_is_not_stored(membership: Client) -> None:
+    before = membership.get("/prospects?limit=500")
     for field, value in BAD_PROSPECTS:
-        status, problem = post(membership, "/prospects", prospect_body(**{field: value}))
+        status, problem = membership.post("/prospects", prospect_body(**{field: value}))
         assert (field, status) == (field, 422)
         assert {name.split(".")[0] for name in problem["errors"]} == {field}, (field, value)
 
-    status, problem = post(membership, "/prospects", {})
+    status, problem = membership.post("/prospects", {})
     assert (status, set(problem["errors"])) == (422, {"unit", "consent_at", "source"})
-    assert get(membership, "/prospects?limit=500") == before
+    assert membership.get("/prospects?limit=500") == before
 
 
 @pytest.mark.parametrize(
@@ -211,81 +208,53 @@ def test_invalid_prospect_returns_422_and_is_not_stored(membership: Running) -> 
         ({"asked_on": "2024-04-01", "by": "v", "note": "x"}, {"note"}),
     ],
 )
-def test_invalid_ask_returns_422(membership: Running, body: Row, fields: set[str]) -> None:
+def test_invalid_ask_returns_422(membership: Client, body: Row, fields: set[str]) -> None:
     prospect = post_prospect(membership, unit="0180")
 
-    status, problem = post(membership, f"/prospects/{prospect['id']}/asks", body)
+    status, problem = membership.post(f"/prospects/{prospect['id']}/asks", body)
 
     assert (status, set(problem["errors"])) == (422, fields)
-    listed = get(membership, "/prospects?unit=0180&limit=500")["items"]
+    listed = membership.get("/prospects?unit=0180&limit=500")["items"]
     assert {**prospect, "wishes": []} in listed
 
 
-@pytest.mark.parametrize(
-    "path",
-    [
-        "/prospects?unit=nowhere",
-        "/funnel?unit=nowhere",
-        "/segments?unit=nowhere",
-    ],
-)
-def test_unknown_unit_in_query_is_rejected(membership: Running, path: str) -> None:
-    assert membership.call("GET", "membership", path).status_code == 422
+def test_unknown_unit_in_query_is_rejected(membership: Client) -> None:
+    assert membership.send("GET", "/prospects?unit=nowhere").status_code == 422
 
 
-def test_unknown_id_returns_404(membership: Running) -> None:
+def test_unknown_id_returns_404(membership: Client) -> None:
     asking = {"asked_on": "2024-04-01", "by": "v-1"}
 
-    assert post(membership, f"/prospects/{NOBODY}/asks", asking)[0] == 404
+    assert membership.post(f"/prospects/{NOBODY}/asks", asking)[0] == 404
 
 
-def test_personal_data_never_appears_in_responses_events_or_logs(membership: Running) -> None:
+def test_personal_data_never_appears_in_responses_events_or_logs(membership: Client) -> None:
     told = {"name": "Sigrun Dold", "email": "dold@example.se", "phone": "0709998877"}
     prospect = post_prospect(membership, **told, union=union(organisation="Dolda facket"))
     ask = {"asked_on": "2024-04-01", "by": "v-1", "answer": "declined"}
-    post(membership, f"/prospects/{prospect['id']}/asks", ask)
+    membership.post(f"/prospects/{prospect['id']}/asks", ask)
 
-    refused = post(membership, "/prospects", prospect_body(**{**told, "email": "dold"}))
+    refused = membership.post("/prospects", prospect_body(**{**told, "email": "dold"}))
     seen = str(refused) + str(prospect)
-    for path in ("/prospects?status=declined&limit=500", "/funnel", "/events?limit=5000"):
-        seen += str(get(membership, path))
+    for path in ("/prospects?status=declined&limit=500", "/path", "/events?limit=5000"):
+        seen += str(membership.get(path))
     seen += membership.log.read_text(encoding="utf-8")
 
     for secret in ("Sigrun", "dold@", "Dolda", "0709998877"):
         assert secret not in seen
 
 
-def test_funnel_route_returns_counts_for_unit(membership: Running) -> None:
-    prospect = post_prospect(membership, unit="0319", source="union")
-    ask = {"asked_on": "2024-03-11", "by": "v-1"}
-    post(membership, f"/prospects/{prospect['id']}/asks", ask)
-
-    branch, district = (
-        get(membership, "/funnel?unit=0319"),
-        get(membership, "/funnel?unit=uppsala-lan"),
-    )
-
-    counts = {"prospects": 1, "asked": 1, "joined": 0, "declined": 0}
-    days = {"days_to_ask": 10.0, "days_to_join": None}
-    asking = {"not_yet_asked": 0, "askers": 1}
-    assert branch["sources"] == [{"source": "union", **counts, **days}]
-    assert branch["remainder"] == {**counts, **asking}
-    (child,) = [row for row in district["children"] if row["unit"] == "0319"]
-    assert child == {"unit": "0319", "name": "Älvkarleby", **counts, **asking}
-
-
 def after_a_start(home: Path, ports: Any) -> Row:
     """Start the service, wait for its segment and retention jobs, and stop it.
 
-    Returns the prospect ids, segment counts, `segment_counted` events, log and exit code.
+    Returns the prospect ids, `segment_counted` events, log and exit code.
     """
-    running = fork_server.start(["membership"], home, ports=ports)
+    running = Client.start(home, ports=ports)
     try:
-        eventually(lambda: get(running, "/segments")["counted_on"], "the segments are counted")
-        eventually(lambda: len(get(running, "/prospects")["items"]) == 1, "the old are deleted")
+        eventually(lambda: events(running, "segment_counted"), "the segments are counted")
+        eventually(lambda: len(running.get("/prospects")["items"]) == 1, "the old are deleted")
         return {
-            "prospects": [row["id"] for row in get(running, "/prospects")["items"]],
-            "segments": get(running, "/segments"),
+            "prospects": [row["id"] for row in running.get("/prospects")["items"]],
             "events": events(running, "segment_counted"),
             "log": running.log.read_text(encoding="utf-8"),
             "stopped": running.stop(),
@@ -296,13 +265,13 @@ def after_a_start(home: Path, ports: Any) -> Row:
 
 @pytest.mark.long
 def test_daily_jobs_are_not_repeated_after_restart(tmp_path: Path) -> None:
-    first = fork_server.start(["membership"], tmp_path)
+    first = Client.start(tmp_path)
     try:
         post_prospect(first)
         kept = post_prospect(first, consent_at=f"{TODAY}T00:00:01Z")
         born = [f"{TODAY.year - 20}-01-01", "1960-01-01"] * 12
         members = [batch_item(f"Alva {n}", day, f"128{n // 2 % 6}") for n, day in enumerate(born)]
-        assert post(first, "/members/batch", {"items": members})[1]["created"] == 24
+        assert first.post("/members/batch", {"items": members})[1]["created"] == 24
         assert first.stop() == 0
     finally:
         first.close()
@@ -311,8 +280,8 @@ def test_daily_jobs_are_not_repeated_after_restart(tmp_path: Path) -> None:
 
     for found in seen:
         assert (found["prospects"], found["stopped"]) == ([kept["id"]], 0)
-        segments = found["segments"]
-        assert (segments["young"], segments["counted_on"]) == (12, TODAY.isoformat())
+        (young,) = found["events"]
+        assert (young["count"], young["on"]) == (12, TODAY.isoformat())
         assert [data["unit"] for data in found["events"]] == ["SE"]
         assert found["log"].count("segments_counted") == 1
 
@@ -331,13 +300,13 @@ def batch_item(name: str, birth_date: str, unit: str) -> Row:
 @pytest.mark.parametrize(
     "told", [{"email": "Utesluten@Example.se"}, {"phone": "0046 70-998 11 22"}]
 )
-def test_expelled_member_is_not_listed_as_prospect(membership: Running, told: Row) -> None:
+def test_expelled_member_is_not_listed_as_prospect(membership: Client, told: Row) -> None:
     member = {**batch_item("Utesluten", "1960-01-01", "2580"), "email": "utesluten@example.se"}
-    post(membership, "/members", {**member, "id": EXCLUDED, "phone": "070-998 11 22"})
+    membership.post("/members", {**member, "id": EXCLUDED, "phone": "070-998 11 22"})
     leaving = {"left_on": "2024-09-01", "reason": "exclusion"}
-    assert post(membership, f"/members/{EXCLUDED}/leave", leaving)[0] == 200
+    assert membership.post(f"/members/{EXCLUDED}/leave", leaving)[0] == 200
     prospect = post_prospect(membership, unit="2580", **told)
 
     for status in ("", "&status=registered"):
-        listed = get(membership, f"/prospects?unit=2580&limit=500{status}")["items"]
+        listed = membership.get(f"/prospects?unit=2580&limit=500{status}")["items"]
         assert prospect["id"] not in [row["id"] for row in listed]

@@ -12,7 +12,6 @@ from sqlalchemy import text
 from infra.database import Database
 from infra.organisation.units import load_tree
 from services.membership.joining.prospects.queries import (
-    count_not_yet_asked,
     list_prospects_to_contact,
 )
 from services.membership.joining.prospects.schemas import ProspectsQuery
@@ -93,9 +92,6 @@ def test_prospect_matching_former_member_is_not_listed(
 
     for status in (None, "registered"):
         assert listed_ids(database, status=status) == [other.id]
-    with database.read_only() as session:
-        tree = load_tree(session)
-        assert count_not_yet_asked(session, tree) == {"1280": 1}
 
 
 def test_phone_number_is_never_matched_against_email_address(
@@ -117,8 +113,6 @@ def test_prospect_is_listed_if_formerly_member_of_another_unit(
     former(database, vault, "email_mark", "nyfiken@example.se", "exclusion", "0114")
 
     assert listed_ids(database, unit) == [prospect.id]
-    with database.read_only() as session:
-        assert count_not_yet_asked(session, load_tree(session)) == {"1280": 1}
 
 
 @pytest.mark.parametrize("unit", ["1280-rosengard", "1280", "skane", "SE"])

@@ -7,38 +7,27 @@ from uuid import uuid4
 
 import pytest
 
+from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
-from tests.membership.requests import post
-from tests.support.process import TIMEOUT_SECONDS, Running
 
 SCOPES = "membership:read membership:personal"
 
 
-def send_from(membership: Running, method: str, path: str, unit: str, body: Any = None) -> Any:
-    """Send a request with an X-Purpose header and a token for `unit`."""
-    headers = {
-        "Authorization": f"Bearer {membership.token(SCOPES, unit)}",
-        "X-Purpose": "Medlemmen ringer",
-    }
-    address = membership.url("membership") + path
-    return membership.http.request(
-        method, address, json=body, headers=headers, timeout=TIMEOUT_SECONDS
+def search(membership: Client, from_unit: str = "1280", **details: Any) -> tuple[int, Row]:
+    response = membership.with_purpose(
+        "/members/search", details, token=membership.token(SCOPES, from_unit)
     )
-
-
-def search(membership: Running, from_unit: str = "1280", **details: Any) -> tuple[int, Row]:
-    response = send_from(membership, "POST", "/members/search", from_unit, details)
     return response.status_code, response.json()
 
 
-def names(membership: Running, from_unit: str = "1280", **details: Any) -> list[str]:
+def names(membership: Client, from_unit: str = "1280", **details: Any) -> list[str]:
     status, response = search(membership, from_unit, **details)
     assert status == 200, response
     return [member["personal"]["name"] for member in response["members"]]
 
 
 @pytest.fixture(scope="module")
-def svea(membership: Running) -> Row:
+def svea(membership: Client) -> Row:
     body = {
         "unit": "1280",
         "joined_on": "2024-05-06",
@@ -48,7 +37,7 @@ def svea(membership: Running) -> Row:
         "email": "Sigrun@example.org",
         "personal_number": "19800102-1230",
     }
-    return post(membership, "/members", body)[1]
+    return membership.post("/members", body)[1]
 
 
 @pytest.mark.parametrize(
@@ -63,11 +52,11 @@ def svea(membership: Running) -> Row:
         {"name": "Ek", "phone": "+46 70 174 06 15"},
     ],
 )
-def test_member_is_found_by_any_search_field(membership: Running, svea: Row, details: Row) -> None:
+def test_member_is_found_by_any_search_field(membership: Client, svea: Row, details: Row) -> None:
     assert names(membership, **details) == ["Sigrun Sjögård-Ek"]
 
 
-def test_search_excludes_non_matches_and_other_units(membership: Running, svea: Row) -> None:
+def test_search_excludes_non_matches_and_other_units(membership: Client, svea: Row) -> None:
     assert names(membership, name="Sigrid") == []
     assert names(membership, name="Sigrun", phone="0701740616") == []
     assert names(membership, "0180", name="Sigrun") == []
@@ -76,19 +65,18 @@ def test_search_excludes_non_matches_and_other_units(membership: Running, svea: 
     assert set(search(membership, name="?")[1]["errors"]) == {"name"}
 
 
-def test_search_is_treated_as_access_to_personal_data(membership: Running, svea: Row) -> None:
+def test_search_is_treated_as_access_to_personal_data(membership: Client, svea: Row) -> None:
     names(membership, name="Sigrun")
-    log = send_from(membership, "GET", f"/members/{svea['id']}/access-log", "1280").json()["items"]
-    assert ("search", "Medlemmen ringer") in [(each["what"], each["purpose"]) for each in log]
+    log = membership.access_log(svea["id"])
+    assert ("search", PURPOSE) in [(each["what"], each["purpose"]) for each in log]
     token = membership.token("membership:read membership:write")
-    assert post(membership, "/members/search", {"name": "Sigrun"}, token=token)[0] == 403
+    assert membership.post("/members/search", {"name": "Sigrun"}, token=token)[0] == 403
 
 
-def test_search_results_are_truncated_to_fifty_matches(membership: Running) -> None:
+def test_search_results_are_truncated_to_fifty_matches(membership: Client) -> None:
     member = {"unit": "1281", "joined_on": "2024-05-06", "source": "digital", "name": "Ulf Lund"}
     for count, truncated in ((50, False), (1, True)):
-        post(
-            membership,
+        membership.post(
             "/members/batch",
             {"items": [member | {"id": str(uuid4())} for _ in range(count)]},
         )
@@ -96,17 +84,19 @@ def test_search_results_are_truncated_to_fifty_matches(membership: Running) -> N
         assert (len(response["members"]), response["truncated"]) == (50, truncated)
 
 
-def test_prospect_search_is_limited_to_the_callers_unit(membership: Running) -> None:
+def test_prospect_search_is_limited_to_the_callers_unit(membership: Client) -> None:
     person = {"name": "Karin Åberg", "phone": "+46701740617", "email": None}
     body = {"unit": "1280", "consent_at": "2024-05-06T12:00:00Z", "source": "union", **person}
-    post(membership, "/prospects", body)
+    membership.post("/prospects", body)
 
     for details in ({"name": "Kar aberg"}, {"phone": "070-174 06 17"}):
         own, other = (
-            send_from(membership, "POST", "/call-list/search", unit, details).json()["items"]
+            membership.with_purpose(
+                "/call-list/search", details, token=membership.token(SCOPES, unit)
+            ).json()["items"]
             for unit in ("1280", "0180")
         )
         assert ([each["contact"] for each in own], other) == ([person], [])
     query = "SELECT what, purpose FROM access_log a JOIN prospect p ON p.id = a.member_id"
     with closing(sqlite3.connect(next(membership.log.parent.rglob("membership.db")))) as database:
-        assert database.execute(query).fetchall() == [("search", "Medlemmen ringer")] * 2
+        assert database.execute(query).fetchall() == [("search", PURPOSE)] * 2

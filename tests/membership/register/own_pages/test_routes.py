@@ -5,10 +5,8 @@ from typing import Any
 from uuid import uuid4
 
 from infra import clock
+from tests.membership.client import Client
 from tests.membership.factories.members import Row
-from tests.membership.privacy.test_audit_routes import token_for
-from tests.membership.requests import get, post, post_member
-from tests.support.process import Running
 
 BRANCH, DISTRICT, OTHER_BRANCH = "2481", "vasterbotten", "2482"
 
@@ -16,13 +14,13 @@ BRANCH, DISTRICT, OTHER_BRANCH = "2481", "vasterbotten", "2482"
 class Own:
     """A member who has signed in with a code."""
 
-    def __init__(self, membership: Running, **details: Any) -> None:
+    def __init__(self, membership: Client, **details: Any) -> None:
         self.membership = membership
-        self.member = post_member(membership, **{"unit": BRANCH, **details})
-        self.token = token_for(membership, self.member)
+        self.member = membership.post_member(**{"unit": BRANCH, **details})
+        self.token = membership.sign_in(self.member)
 
     def call(self, method: str, path: str, body: object = None) -> tuple[int, Row]:
-        response = self.membership.call(method, "membership", f"/me{path}", body, token=self.token)
+        response = self.membership.send(method, f"/me{path}", body, token=self.token)
         return response.status_code, response.json()
 
     def take(self, task_id: str) -> tuple[int, Row]:
@@ -32,11 +30,11 @@ class Own:
         return [task["id"] for task in self.call("GET", "/tasks")[1]["open"]]
 
 
-def add_task(membership: Running, unit: str = BRANCH, **fields: Any) -> str:
-    return str(post(membership, "/tasks", {"unit": unit, "title": "Fika", **fields})[1]["id"])
+def add_task(membership: Client, unit: str = BRANCH, **fields: Any) -> str:
+    return str(membership.post("/tasks", {"unit": unit, "title": "Fika", **fields})[1]["id"])
 
 
-def test_protected_member_changes_own_details_but_not_name(membership: Running) -> None:
+def test_protected_member_changes_own_details_but_not_name(membership: Client) -> None:
     own = Own(membership, protected=True, city="Umeå")
     status, me = own.call("PATCH", "", {"phone": "070-174 06 11", "interests": ["vård"]})
 
@@ -48,13 +46,13 @@ def test_protected_member_changes_own_details_but_not_name(membership: Running) 
         assert (status, list(problem["errors"])) == (422, [name])
 
 
-def test_own_change_reveals_no_namesake_in_another_unit(membership: Running) -> None:
+def test_own_change_reveals_no_namesake_in_another_unit(membership: Client) -> None:
     name, phone = f"Namne {uuid4().hex[:6]}", "070-174 06 12"
-    post_member(membership, unit=OTHER_BRANCH, name=name, phone=phone)
+    membership.post_member(unit=OTHER_BRANCH, name=name, phone=phone)
     assert Own(membership, name=name).call("PATCH", "", {"phone": phone})[0] == 200
 
 
-def test_member_takes_only_tasks_of_own_units(membership: Running) -> None:
+def test_member_takes_only_tasks_of_own_units(membership: Client) -> None:
     local, other = add_task(membership), add_task(membership, OTHER_BRANCH)
     above = add_task(membership, DISTRICT, interests=["vård"])
     own, protected = Own(membership, interests=["vård"]), Own(membership, protected=True)
@@ -65,7 +63,7 @@ def test_member_takes_only_tasks_of_own_units(membership: Running) -> None:
     assert [own.take(above)[0], protected.take(local)[0]] == [200, 200]
 
 
-def test_task_goes_to_one_member_until_handed_back(membership: Running) -> None:
+def test_task_goes_to_one_member_until_handed_back(membership: Client) -> None:
     task, members = add_task(membership), [Own(membership), Own(membership)]
     with ThreadPoolExecutor() as pool:
         statuses = list(pool.map(lambda each: each.take(task)[0], members))
@@ -76,59 +74,58 @@ def test_task_goes_to_one_member_until_handed_back(membership: Running) -> None:
     assert loser.call("POST", f"/tasks/{held['id']}/end", {})[0] == 404
     assert winner.call("POST", f"/tasks/{held['id']}/end", {})[1]["held"] == []
     assert (
-        get(membership, f"/assignments?unit={BRANCH}&member_id={winner.member['id']}")["items"]
-        == []
+        membership.get(f"/assignments?unit={BRANCH}&member_id={winner.member['id']}")["items"] == []
     )
     assert loser.take(task)[0] == 200
 
 
-def test_member_ends_no_post_as_a_task(membership: Running) -> None:
+def test_member_ends_no_post_as_a_task(membership: Client) -> None:
     own = Own(membership)
     body = {"member_id": own.member["id"], "unit": BRANCH, "started_on": "2024-06-01"}
-    mentor = post(membership, "/assignments", {**body, "role": "mentor"})[1]
-    task = post(membership, "/assignments", {**body, "role": "local", "title": "Kassa"})[1]
+    mentor = membership.post("/assignments", {**body, "role": "mentor"})[1]
+    task = membership.post("/assignments", {**body, "role": "local", "title": "Kassa"})[1]
 
     assert own.call("POST", f"/tasks/{mentor['id']}/end", {})[0] == 404
     assert own.call("POST", f"/tasks/{task['id']}/end", {})[0] == 200
-    listed = get(membership, f"/assignments?unit={BRANCH}&member_id={own.member['id']}")["items"]
+    listed = membership.get(f"/assignments?unit={BRANCH}&member_id={own.member['id']}")["items"]
     assert {each["role"]: each["ended_on"] for each in listed} == {
         "mentor": None,
         "local": str(clock.today()),
     }
 
 
-def test_willingness_reaches_the_officers_list(membership: Running) -> None:
+def test_willingness_reaches_the_officers_list(membership: Client) -> None:
     own = Own(membership)
     assert own.call("GET", "/willingness")[1] == {"tasks": False, "posts": False}
     own.call("PUT", "/willingness", {"tasks": False, "posts": True})
 
     path = f"/willing-members?unit={BRANCH}&member_id={own.member['id']}"
-    assert [(each["tasks"], each["posts"]) for each in get(membership, path)["items"]] == [
+    assert [(each["tasks"], each["posts"]) for each in membership.get(path)["items"]] == [
         (False, True)
     ]
 
 
-def test_leaver_can_do_nothing_more(membership: Running) -> None:
+def test_leaver_can_do_nothing_more(membership: Client) -> None:
     own, task = Own(membership, protected=True), add_task(membership)
     assert own.call("POST", "/leave", {}) == (200, {"left_on": str(clock.today())})
 
-    member = get(membership, f"/members/{own.member['id']}", token=membership.token(unit=BRANCH))
+    member = membership.get(f"/members/{own.member['id']}", token=membership.token(unit=BRANCH))
     assert (member["status"], member["reason"]) == ("left", "own_request")
     assert {own.take(task)[0], own.call("PATCH", "", {"city": "Lund"})[0]} == {403}
 
 
-def test_second_leave_on_one_day_is_not_silently_ignored(membership: Running) -> None:
+def test_second_leave_on_one_day_is_not_silently_ignored(membership: Client) -> None:
     own = Own(membership)
     own.call("POST", "/leave", {})
     body = {"unit": BRANCH, "joined_on": str(clock.today()), "source": "digital"}
-    assert post(membership, f"/members/{own.member['id']}/rejoin", body)[0] in (200, 201)
+    assert membership.post(f"/members/{own.member['id']}/rejoin", body)[0] in (200, 201)
     assert own.call("POST", "/leave", {})[0] == 409
 
 
-def test_post_holder_cannot_leave_with_a_code(membership: Running) -> None:
+def test_post_holder_cannot_leave_with_a_code(membership: Client) -> None:
     own = Own(membership)
     body = {"member_id": own.member["id"], "unit": BRANCH, "started_on": "2024-06-01"}
-    assert post(membership, "/assignments", {**body, "role": "study_organiser"})[0] == 201
+    assert membership.post("/assignments", {**body, "role": "study_organiser"})[0] == 201
 
     status, problem = own.call("POST", "/leave", {})
     assert (status, "holds a post" in problem["detail"]) == (403, True)

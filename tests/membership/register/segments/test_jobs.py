@@ -17,7 +17,6 @@ from services.membership.register.joins import join, join_all
 from services.membership.register.segments.counting import (
     SegmentRun,
     members_to_count,
-    segments_of_unit,
 )
 from services.membership.service import MembershipService
 from tests.membership.factories.members import join_request, published_events
@@ -54,9 +53,8 @@ def service(database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch) -
 
 def young(database: Database) -> int | None:
     """Return the party's current count of young members."""
-    with database.read_only() as session:
-        result: int | None = segments_of_unit(session, "SE").young
-    return result
+    counted = [data for name, data in published_events(database) if name == "segment_counted"]
+    return {(each["unit"], each["segment"]): each["count"] for each in counted}.get(("SE", "young"))
 
 
 def test_all_members_are_counted_by_segment_job(service: Any, database: Database) -> None:

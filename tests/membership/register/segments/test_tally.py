@@ -2,13 +2,12 @@
 
 from collections import Counter
 from contextlib import AbstractContextManager
-from dataclasses import asdict, replace
+from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
 import pytest
-from sqlalchemy import func, select
 
 from infra import context
 from infra.database import Database
@@ -26,18 +25,14 @@ from services.membership.register.memberships import (
 )
 from services.membership.register.segments import published_numbers
 from services.membership.register.segments.counting import (
-    SegmentCount,
     Tally,
     begin_run,
     finish_run,
     holders_of_posts,
     next_members,
-    segments_of_unit,
-    store_counts,
 )
 from services.membership.register.segments.published_numbers import Cell
-from tests.membership.factories.members import Row, clear_published, join_request, published_events
-from tests.membership.factories.prospects import ask_prospect, create_prospect
+from tests.membership.factories.members import clear_published, join_request, published_events
 
 TODAY = date(2025, 6, 1)
 NOW = datetime(2025, 6, 1, 1, tzinfo=UTC)
@@ -52,7 +47,7 @@ BRANCHES = ("1280", "1281", "1282", "1283", "1284")
 """Branches of one district."""
 
 
-def join(database: Database, vault: Vault, times: int, **changes: Any) -> list[Any]:
+def create_alike(database: Database, vault: Vault, times: int, **changes: Any) -> list[Any]:
     """Create identical members in each test branch. `times` is the number per branch.
 
     Pass `unit=` to create them in that unit only.
@@ -70,13 +65,12 @@ def join(database: Database, vault: Vault, times: int, **changes: Any) -> list[A
 
 
 def tallied(database: Database, vault: Vault, today: date = TODAY, limit: int = 7) -> Tally:
-    """Return a Tally of all members and prospects. `limit` is the page size for members."""
+    """Return a Tally of all members. `limit` is the page size for members."""
     with database.read_only() as session:
         tally, after = Tally(today, 30, holders_of_posts(session)), UUID(int=0)
         while result := next_members(session, after, limit):
             tally.count(result, vault)
             after = result[-1].id
-        tally.count_prospects(session, load_tree(session))
     return tally
 
 
@@ -96,8 +90,6 @@ def complete(database: Database, vault: Vault, run: int | None, today: date = TO
     assert run is not None
     with database.transaction() as session:
         tree, tally = load_tree(session), tallied(database, vault, today)
-        for rows in tally.word_rows(tree):
-            store_counts(session, run, rows)
         return finish_run(session, run, today, tally.numbers(tree))
 
 
@@ -105,15 +97,6 @@ def count(database: Database, vault: Vault, today: date = TODAY) -> None:
     """Run the full segment count for one day."""
     now = datetime(today.year, today.month, today.day, 1, tzinfo=UTC)
     assert complete(database, vault, begin(database, today, now), today)
-
-
-def shown(database: Database, unit: str = "SE") -> Row:
-    """Return the unit's segment counts as a dict."""
-    with database.read_only() as session:
-        counts = asdict(segments_of_unit(session, unit))
-    for kind in ("interests", "competences"):
-        counts[kind] = {row["word"]: row["count"] for row in counts[kind]}
-    return counts
 
 
 def facts(database: Database) -> dict[tuple[str, str], int]:
@@ -125,95 +108,68 @@ def facts(database: Database) -> dict[tuple[str, str], int]:
     }
 
 
-def test_counts_are_empty_before_first_run(database: Database) -> None:
-    assert shown(database) == {
-        "unit": "SE",
-        "counted_on": None,
-        "young": None,
-        "union_active": None,
-        "union_official": None,
-        "not_yet_asked": None,
-        "interests": {},
-        "competences": {},
-    }
-
-
 def test_every_segment_is_counted_for_the_party(database: Database, vault: Vault) -> None:
-    join(database, vault, 2, **YOUNG)
-    join(database, vault, 2, **OLD, interests=["skola", "vård"], competences=["ekonomi"])
-    join(database, vault, 3, union=ACTIVE, interests=["skola"])
-    join(database, vault, 4, union=OFFICIAL)
-    for _ in range(5):
-        create_prospect(database, vault)
-    ask_prospect(database, create_prospect(database, vault).id, date(2024, 4, 1))
+    create_alike(database, vault, 2, **YOUNG)
+    create_alike(database, vault, 2, **OLD)
+    create_alike(database, vault, 3, union=ACTIVE)
+    create_alike(database, vault, 4, union=OFFICIAL)
 
     count(database, vault)
 
-    words = {"interests": {"skola": 25, "vård": 10}, "competences": {"ekonomi": 10}}
-    counted = {"counted_on": TODAY, "not_yet_asked": 5, **words}
-    segments = {"young": 10, "union_active": 35, "union_official": 20}
-    assert shown(database) == {"unit": "SE", **segments, **counted}
     # A small district is not published separately, and only contributes to the party's counts.
-    assert shown(database, "skane") == {"unit": "skane", **dict.fromkeys(segments), **counted}
-    branch = shown(database, "1280")
-    assert (branch["young"], branch["interests"]) == (None, {"skola": 5})
+    assert facts(database) == {
+        ("SE", "young"): 10,
+        ("SE", "union_active"): 35,
+        ("SE", "union_official"): 20,
+    }
 
 
 def test_results_are_broken_down_by_district_not_by_branch(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(published_numbers, "MIN_MEMBERS", 40)
-    join(database, vault, 10)
-    join(database, vault, 3, **YOUNG)
+    create_alike(database, vault, 10)
+    create_alike(database, vault, 3, **YOUNG)
     for unit in ("0114", "0115", "0117", "0120"):
-        join(database, vault, 7, unit=unit)
-        join(database, vault, 3, unit=unit, **YOUNG)
+        create_alike(database, vault, 7, unit=unit)
+        create_alike(database, vault, 3, unit=unit, **YOUNG)
 
     count(database, vault)
 
-    units = ("SE", "skane", "1280", "0114")
-    assert {unit: shown(database, unit)["young"] for unit in units} == {
-        "SE": 27,
-        "skane": 15,
-        "1280": None,
-        "0114": None,
-    }
     assert facts(database) == {("SE", "young"): 27, ("skane", "young"): 15}
 
 
 def test_segment_is_suppressed_if_very_small_or_nearly_universal(
     database: Database, vault: Vault
 ) -> None:
-    join(database, vault, 4, unit="1280", **YOUNG, union=ACTIVE)
-    join(database, vault, 5, union=ACTIVE)
+    create_alike(database, vault, 4, unit="1280", **YOUNG, union=ACTIVE)
+    create_alike(database, vault, 5, union=ACTIVE)
 
     count(database, vault)
 
-    result = shown(database)
-    assert (result["young"], result["union_active"]) == (None, None)
     assert facts(database) == {}
 
 
 def test_members_registered_by_branch_token_are_counted(database: Database, vault: Vault) -> None:
     with working_for("1280"):
-        join(database, vault, 5, unit="1280")
-        join(database, vault, 5, unit="1280", union=ACTIVE)
+        create_alike(database, vault, 5, unit="1280")
+        create_alike(database, vault, 5, unit="1280", union=ACTIVE)
 
     count(database, vault)
 
-    assert shown(database)["union_active"] == 5
+    assert facts(database).get(("SE", "union_active")) == 5
 
 
 def test_former_members_are_not_counted(database: Database, vault: Vault) -> None:
-    join(database, vault, 5)
-    young = join(database, vault, 3, **YOUNG)
+    create_alike(database, vault, 5)
+    young = create_alike(database, vault, 3, **YOUNG)
     with database.transaction() as session:
         for member in young[:4]:
             end_membership(session, member.id, LeaveRequest(left_on=TODAY, reason="unpaid"))
 
     count(database, vault)
 
-    assert shown(database)["young"] == 11
+    assert facts(database).get(("SE", "young")) == 11
 
 
 @pytest.mark.parametrize(
@@ -229,8 +185,8 @@ def test_former_members_are_not_counted(database: Database, vault: Vault) -> Non
 def test_personal_number_determines_age_when_birth_date_is_missing(
     database: Database, vault: Vault, number: str | None, young: int | None
 ) -> None:
-    join(database, vault, 4)
-    ten = join(database, vault, 2)
+    create_alike(database, vault, 4)
+    ten = create_alike(database, vault, 2)
     with database.transaction() as session:
         for joined in ten:
             personal = {**vault.decrypt(joined.personal), "personal_number": number}
@@ -238,30 +194,27 @@ def test_personal_number_determines_age_when_birth_date_is_missing(
 
     count(database, vault)
 
-    assert shown(database)["young"] == young
+    assert facts(database).get(("SE", "young")) == young
 
 
 def test_tally_is_independent_of_page_size(database: Database, vault: Vault) -> None:
-    join(database, vault, 3, interests=["skola"])
-    join(database, vault, 2, **YOUNG)
+    create_alike(database, vault, 3)
+    create_alike(database, vault, 2, **YOUNG)
     with database.read_only() as session:
         tree = load_tree(session)
     tallies = [tallied(database, vault, limit=limit) for limit in (1, 4, 17, 100)]
 
     assert tallies[0].numbers(tree)[Cell("earlier", "young")]["skane"] == (10, 15)
     assert all(tally.numbers(tree) == tallies[0].numbers(tree) for tally in tallies)
-    words = [list(tally.word_rows(tree)) for tally in tallies]
-    assert words[0]
-    assert all(rows == words[0] for rows in words)
 
 
 def test_members_recruited_this_year_are_counted_separately(
     database: Database, vault: Vault
 ) -> None:
-    join(database, vault, 5, joined_on=date(2024, 12, 31))
-    join(database, vault, 2, joined_on=date(2024, 12, 31), **YOUNG)
-    join(database, vault, 3, **THIS_YEAR)
-    join(database, vault, 2, **THIS_YEAR, **YOUNG)
+    create_alike(database, vault, 5, joined_on=date(2024, 12, 31))
+    create_alike(database, vault, 2, joined_on=date(2024, 12, 31), **YOUNG)
+    create_alike(database, vault, 3, **THIS_YEAR)
+    create_alike(database, vault, 2, **THIS_YEAR, **YOUNG)
     with database.transaction() as session:
         clear_published(session)
 
@@ -274,9 +227,9 @@ def test_members_recruited_this_year_are_counted_separately(
 def test_rejoining_within_same_year_does_not_count_as_recruitment(
     database: Database, vault: Vault
 ) -> None:
-    join(database, vault, 5, **THIS_YEAR)
-    join(database, vault, 5, joined_on=date(2024, 12, 31), **OLD)
-    back = join(database, vault, 4, **THIS_YEAR, **YOUNG)
+    create_alike(database, vault, 5, **THIS_YEAR)
+    create_alike(database, vault, 5, joined_on=date(2024, 12, 31), **OLD)
+    back = create_alike(database, vault, 4, **THIS_YEAR, **YOUNG)
     with database.transaction() as session:
         for member, left_on in zip(back, [date(2025, 1, 1), date(2024, 1, 1)] * 10, strict=True):
             get_row(session, Member, member.id).previous_left_on = left_on
@@ -287,8 +240,8 @@ def test_rejoining_within_same_year_does_not_count_as_recruitment(
 
 
 def test_segments_are_counted_only_once_per_day(database: Database, vault: Vault) -> None:
-    join(database, vault, 4)
-    join(database, vault, 2, **YOUNG)
+    create_alike(database, vault, 4)
+    create_alike(database, vault, 2, **YOUNG)
     count(database, vault)
 
     assert begin(database) is None
@@ -300,27 +253,28 @@ def test_published_count_changes_only_after_enough_members_join(
     database: Database, vault: Vault
 ) -> None:
     born = {"birth_date": date(2000, 1, 1)}
-    join(database, vault, 4)
-    join(database, vault, 2, **born)
+    create_alike(database, vault, 4)
+    create_alike(database, vault, 2, **born)
     count(database, vault)
-    join(database, vault, 1, unit="1280", **born)
+    create_alike(database, vault, 1, unit="1280", **born)
 
     count(database, vault, TODAY + timedelta(days=1))
-    assert (shown(database)["young"], shown(database)["counted_on"]) == (10, date(2025, 6, 2))
-    join(database, vault, 3)
-    join(database, vault, 2, **born)
+    assert (facts(database).get(("SE", "young")), published_events(database)[-1][1]["on"]) == (
+        10,
+        "2025-06-02",
+    )
+    create_alike(database, vault, 3)
+    create_alike(database, vault, 2, **born)
 
     count(database, vault, TODAY + timedelta(days=2))
-    assert shown(database)["young"] == 21
-    with database.read_only() as session:
-        assert session.scalar(select(func.count(func.distinct(SegmentCount.run)))) == 1
+    assert facts(database).get(("SE", "young")) == 21
 
 
 def test_members_recruited_last_year_are_still_included_in_total(
     database: Database, vault: Vault
 ) -> None:
-    join(database, vault, 3, **THIS_YEAR)
-    join(database, vault, 2, **THIS_YEAR, birth_date=date(2000, 1, 1))
+    create_alike(database, vault, 3, **THIS_YEAR)
+    create_alike(database, vault, 2, **THIS_YEAR, birth_date=date(2000, 1, 1))
     count(database, vault)
     assert facts(database) == {("SE", "young"): 10, ("SE", "young_recruited"): 10}
     with database.transaction() as session:
@@ -334,16 +288,16 @@ def test_members_recruited_last_year_are_still_included_in_total(
 def test_second_run_cannot_start_until_first_has_timed_out(
     database: Database, vault: Vault
 ) -> None:
-    join(database, vault, 4)
-    join(database, vault, 2, **YOUNG)
+    create_alike(database, vault, 4)
+    create_alike(database, vault, 2, **YOUNG)
 
     first = begin(database)
     assert begin(database, now=NOW + timedelta(minutes=14)) is None
     second = begin(database, now=NOW + timedelta(minutes=16))
     assert complete(database, vault, first) is False
-    assert shown(database)["young"] is None
+    assert facts(database).get(("SE", "young")) is None
     assert complete(database, vault, second) is True
-    assert shown(database)["young"] == 10
+    assert facts(database).get(("SE", "young")) == 10
     assert len(facts(database)) == 1
 
 
@@ -354,18 +308,18 @@ def test_run_does_not_start_without_members(database: Database) -> None:
 def test_published_count_is_unaffected_by_transfers_between_branches(
     database: Database, vault: Vault
 ) -> None:
-    join(database, vault, 9)
-    moving = join(database, vault, 24, unit="1280")
-    moving += join(database, vault, 24, unit="1280", union=ACTIVE)
-    join(database, vault, 9, union=ACTIVE)
+    create_alike(database, vault, 9)
+    moving = create_alike(database, vault, 24, unit="1280")
+    moving += create_alike(database, vault, 24, unit="1280", union=ACTIVE)
+    create_alike(database, vault, 9, union=ACTIVE)
     count(database, vault)
-    assert shown(database)["union_active"] == 69
+    assert facts(database).get(("SE", "union_active")) == 69
 
     with database.transaction() as session:
         tree = lock_tree(session)
         for number, member in enumerate(moving):
             request = TransferRequest(unit=BRANCHES[1 + number % 4], on=TODAY)
             transfer_member(session, tree, member.id, request)
-    join(database, vault, 1, unit="1281", union=ACTIVE)
+    create_alike(database, vault, 1, unit="1281", union=ACTIVE)
     count(database, vault, TODAY + timedelta(days=1))
-    assert shown(database)["union_active"] == 69
+    assert facts(database).get(("SE", "union_active")) == 69

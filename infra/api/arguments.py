@@ -24,7 +24,6 @@ UNCONVERTED = (
     "services.campaign.",
     # -
     # -
-    "services.membership.",
     # -
     # -
 )
@@ -106,6 +105,9 @@ class Arguments:
         return call
 
     def _call(self, service: Any, request: dict[str, Any]) -> Any:
+        if "vault" in self.names:
+            # The first opening may start a transaction of its own.
+            request["vault"] = service.open_vault()
         if "session" in self.names:
             with service.open_session(self.route, request) as session:
                 arguments = self._authorise(service, session, request, lock=self.route.writes)

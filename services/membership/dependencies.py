@@ -1,9 +1,8 @@
 """The dependencies that membership's entrypoints share."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any, TypeVar
-from uuid import UUID
 
 from eventlet import GreenPool
 from nameko.exceptions import RemoteError
@@ -13,6 +12,7 @@ from sqlalchemy.orm import Session
 from infra import context
 from infra.config import Config
 from infra.errors import Problem
+from infra.http import Route
 from infra.observability import outages
 from infra.organisation.tree import Tree
 from infra.organisation.units import VersionCache, load_tree
@@ -22,7 +22,6 @@ from infra.service import Provider, Service
 from infra.validation.schema import dump, schema_of
 from services.membership.member_record.access_log import log_access
 from services.membership.member_record.identities import Duplicate
-from services.membership.member_record.member import Member, Revised, check_revision
 from services.membership.member_record.permissions import PERSONAL_SCOPE
 from services.membership.member_record.vault import Vault, Vaults, check_key
 from services.membership.member_record.views import MemberView
@@ -30,9 +29,6 @@ from services.membership.member_record.views import MemberView
 Reply = TypeVar("Reply")
 
 CALL_TIMEOUT_SECONDS = 8.0
-
-JOINING = "Registering a member"
-"""The purpose for the access log when a registration matches an existing member."""
 
 
 class VaultsProvider(Provider):
@@ -70,6 +66,9 @@ class EntrypointsBase(Service):
     call_metrics = RpcClient("metrics", CALL_TIMEOUT_SECONDS)
     call_training = RpcClient("training", CALL_TIMEOUT_SECONDS)
 
+    refusal_purpose = "Registering a member"
+    """What the access log says if this request is refused as a duplicate. A route can set it."""
+
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
         check_key(session, Cipher(settings.secrets.data_keys))
@@ -87,41 +86,36 @@ class EntrypointsBase(Service):
         tree: Tree = self.tree.get(session, lock=lock)
         return tree
 
-    def lock_unchanged(self, session: Session, member_id: UUID, request: Revised) -> Member:
-        """Lock a member whom the caller reaches, and check the request's revision."""
-        member = self.get_reachable(session, Member, member_id, lock=True)
-        check_revision(member, request.revision)
-        return member
-
     @contextmanager
-    def open_view(self, purpose: str | None, scope: str = PERSONAL_SCOPE) -> Iterator[MemberView]:
-        """Yield a MemberView with its own database session.
+    def open_session(self, route: Route, request: Mapping[str, Any]) -> Iterator[Session]:
+        """Open a route's transaction. With a purpose it always commits, for the access log."""
+        purpose = getattr(request.get("headers"), "purpose", None)
+        if purpose is not None:
+            # `member_view` needs the vault, whose first opening may start its own transaction.
+            self.open_vault()
+        writes = route.writes or purpose is not None
+        transaction = self.database.transaction if writes else self.database.read_only
+        with self.log_refusal(purpose), transaction() as session:
+            yield session
 
-        Personal data is available only if a purpose is given. The caller must then have the given
-        scope, and each access is logged.
-        """
+    def member_view(
+        self, session: Session, purpose: str | None, scope: str = PERSONAL_SCOPE
+    ) -> MemberView:
+        """Return a view that shows personal data if there is a purpose. That needs the scope."""
         who = self.caller.subject
         if purpose is None:
-            with self.database.read_only() as session:
-                yield MemberView(session, who, None, None, whole=False)
-        else:
-            self.caller.require(scope)
-            vault = self.open_vault()
-            whole = PERSONAL_SCOPE in self.caller.scopes
-            with self.database.transaction() as session:
-                yield MemberView(session, who, purpose, vault, whole)
+            return MemberView(session, who, None, None, whole=False)
+        self.caller.require(scope)
+        whole = PERSONAL_SCOPE in self.caller.scopes
+        return MemberView(session, who, purpose, self.open_vault(), whole)
 
     @contextmanager
-    def log_refusal(self, purpose: str) -> Iterator[None]:
-        """Write access log entries if the `with` block raises Duplicate, then re-raise.
-
-        The entries are written in a new transaction, because the request's transaction is rolled
-        back.
-        """
+    def log_refusal(self, purpose: str | None) -> Iterator[None]:
+        """Log the members whom a Duplicate reveals, after the block has rolled back."""
         try:
             yield
         except Duplicate as duplicate:
-            self.log_duplicates([duplicate], purpose)
+            self.log_duplicates([duplicate], purpose or self.refusal_purpose)
             raise
 
     def log_duplicates(self, duplicates: Iterable[Duplicate], purpose: str) -> None:

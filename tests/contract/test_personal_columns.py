@@ -42,12 +42,14 @@ from services.campaign.members.changes import erase_members
 from services.mail.members import privacy as mail
 from services.mail.members.changes import erase_people
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_record.member import Member
 from services.membership.member_record.vault import BlindIndex, Vault
 from services.membership.privacy import export as membership
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.metrics.members import privacy as metrics
 from services.training.members import privacy as training
 from services.training.service import TrainingService
+from tests.membership.concurrency import locked
 from tests.support.databases import new_database
 from tests.support.process import PROJECT
 from tests.training.factories import erased
@@ -256,7 +258,7 @@ class Store:
             case "training":
                 TrainingService().erase_members(session, events)
             case "membership" if person_id == MEMBER:
-                erase_member(session, MEMBER, lambda _: True)
+                erase_member(session, locked(session, Member, MEMBER), lambda _: True)
             case "membership":
                 erase_prospect(session, session.get_one(Prospect, PROSPECT))
 

@@ -1,7 +1,12 @@
 """Locking helpers for the membership service's race condition tests."""
 
+from typing import Any
+from uuid import UUID
+
 from sqlalchemy.orm import Session
 
+from infra.api.arguments import PathRow
+from infra.database import Base
 from infra.organisation.tree import Tree
 from infra.organisation.units import VersionCache, load_tree
 
@@ -9,3 +14,8 @@ from infra.organisation.units import VersionCache, load_tree
 def locked_tree(session: Session) -> Tree:
     """Return the unit tree, locked until the commit."""
     return VersionCache(load_tree).get(session, lock=True)
+
+
+def locked(session: Session, model: type[Base], row_id: UUID) -> Any:
+    """Return the row as a route that writes gets it."""
+    return PathRow("id", model).load(session, {"id": row_id}, lock=True)

@@ -20,7 +20,7 @@ def test_personal_number_needs_its_scope():
     service = worker_factory(MembershipService, caller=CALLER)
     with pytest.raises(Forbidden, match="membership:personal"):
         service.join(replace(ASA, personal_number="198001021231"))
-    service.database.transaction.assert_not_called()
+    service.vaults.open().encrypt.assert_not_called()
 
 
 def test_caller_registers_members_only_in_its_unit(container_factory):

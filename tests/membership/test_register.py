@@ -46,6 +46,7 @@ from services.membership.posts.assignments import (
     start_assignment,
     void_assignment,
 )
+from services.membership.posts.models import Assignment
 from services.membership.privacy.erasure import erase_member
 from services.membership.register import joins as members_joins
 from services.membership.register.corrections import (
@@ -64,6 +65,7 @@ from services.membership.register.memberships import (
 from services.membership.register.merges import merge_members, void_merge
 from services.membership.welcome.calls import MemberCallRequest, record_call, void_call
 from services.metrics.counting.counters import YearCounter
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import edition_unit, join_request
 from tests.metrics.feeds import Metrics
 from tests.support.example_counts import examples
@@ -259,7 +261,7 @@ class Register(RuleBasedStateMachine):
         reason = data.draw(st.sampled_from(LEAVE_REASONS))
         with self.transaction() as session:
             request = LeaveRequest(left_on=day, reason=reason)
-            assert end_membership(session, person.id, request)[1]
+            assert end_membership(session, locked(session, Member, person.id), request)[1]
         person.last.left_on, person.last.reason, person.status = day, reason, "left"
 
     @precondition(lambda self: self.count.of_status("member"))
@@ -273,7 +275,9 @@ class Register(RuleBasedStateMachine):
             return
         with self.transaction() as session:
             request = TransferRequest(unit=home, on=day)
-            assert transfer_member(session, load_tree(session), person.id, request)[1]
+            assert transfer_member(
+                session, load_tree(session), locked(session, Member, person.id), request
+            )[1]
         person.last.places.append((day, home))
 
     @precondition(lambda self: self.count.of_status("left"))
@@ -287,7 +291,9 @@ class Register(RuleBasedStateMachine):
             return
         with self.transaction() as session:
             request = RejoinRequest(unit=home, joined_on=day, source=source)
-            assert rejoin_member(session, load_tree(session), person.id, request)[1]
+            assert rejoin_member(
+                session, load_tree(session), locked(session, Member, person.id), request
+            )[1]
         previous = person.last.left_on
         person.memberships.append(Membership(source, [(day, home)], previous_left_on=previous))
         person.status = "member"
@@ -359,7 +365,7 @@ class Register(RuleBasedStateMachine):
         person = data.draw(st.sampled_from(self.with_tasks()))
         task = data.draw(st.sampled_from(person.tasks))
         with self.transaction() as session:
-            assert void_assignment(session, task.id)[1]
+            assert void_assignment(session, locked(session, Assignment, task.id))[1]
         person.tasks.remove(task)
         if person.tasks and not any(each.first for each in person.tasks):
             min(person.tasks, key=lambda each: (each.started_on, each.id)).first = True
@@ -459,7 +465,7 @@ class Register(RuleBasedStateMachine):
     def erase(self, data: st.DataObject) -> None:
         person = self.someone(data, "left")
         with self.transaction() as session:
-            assert erase_member(session, person.id, reaches_all)[1]
+            assert erase_member(session, locked(session, Member, person.id), reaches_all)[1]
         person.status = "erased"
 
     @rule(data=st.data())

@@ -1,10 +1,7 @@
-from collections.abc import Generator, Iterator
-from contextlib import contextmanager
-from typing import Any
-from uuid import UUID
+from collections.abc import Generator
+from typing import Annotated, Any
 
 from nameko.extensions import DependencyProvider
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
@@ -12,7 +9,8 @@ from infra.database.queries import get_row
 from infra.errors import Forbidden
 from infra.formats import csv
 from infra.http import Created, Raw, exports, route
-from infra.organisation.tree import check_open_unit
+from infra.organisation.tree import ROOT, Tree, check_open_unit
+from infra.security.caller import Caller
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase
@@ -22,6 +20,17 @@ from services.membership.importing.models import Import
 from services.membership.importing.schemas import PART_BYTES, ImportResponse
 from services.membership.member_record.permissions import PERSONAL_SCOPE, RequiredPurpose
 from services.membership.member_record.vault import Vault
+
+
+def check_visible(caller: Caller, tree: Tree, upload: Import) -> None:
+    """Apply the rule of `Import.is_visible_to` to one import."""
+    caller.require(PERSONAL_SCOPE)
+    is_own = upload.who == caller.subject and caller.reaches(tree, upload.who_unit or ROOT)
+    if not is_own and upload.who_unit != caller.unit:
+        raise Forbidden("The import is another unit's. Use a token for that unit.")
+
+
+VisibleImport = Annotated[Import, check_visible]
 
 
 class Reading(DependencyProvider):
@@ -49,7 +58,9 @@ class ImportingEntrypoints(EntrypointsBase):
     import_reading = Reading()
 
     @route("POST", "/imports", "membership:write")
-    def create_import(self, body: schemas.ImportRequest) -> Created[ImportResponse]:
+    def create_import(
+        self, session: Session, tree: Tree, vault: Vault, body: schemas.ImportRequest
+    ) -> Created[ImportResponse]:
         """Announce a file of members, and then upload its parts. A file over 30 MB gets 413.
 
         An import needs the scope `membership:personal` too. Only the uploader, and tokens for
@@ -58,96 +69,118 @@ class ImportingEntrypoints(EntrypointsBase):
         self.caller.require(PERSONAL_SCOPE)
         if self.settings.plays_demo:
             sample.check_size(body.size)
-        vault = self.open_vault()
-        with self.transaction_in(body.unit) as (session, tree):
-            check_open_unit(tree, body.unit)
-            upload, new = use_cases.create_import(session, vault, self.caller, body)
+        check_open_unit(tree, body.unit)
+        upload, new = use_cases.create_import(session, vault, self.caller, body)
         return Created(queries.describe_import(vault, self.caller, upload), new)
 
     @route("POST", "/imports/<uuid:import_id>/parts", "membership:write", max_body=PART_BYTES * 2)
-    def upload_import_part(self, import_id: UUID, body: schemas.FilePartRequest) -> ImportResponse:
+    def upload_import_part(
+        self,
+        session: Session,
+        vault: Vault,
+        member_import: VisibleImport,
+        body: schemas.FilePartRequest,
+    ) -> ImportResponse:
         """Upload a part of the file. After the last one, the import is `reading`."""
-        with self._continue_import(import_id) as (session, vault, upload):
-            if self.settings.plays_demo:
-                sample.check_content(body.content)
-            use_cases.store_part(session, vault, upload, body)
-        return queries.describe_import(vault, self.caller, upload)
+        member_import.continue_as(self.caller)
+        if self.settings.plays_demo:
+            sample.check_content(body.content)
+        use_cases.store_part(session, vault, member_import, body)
+        return queries.describe_import(vault, self.caller, member_import)
 
     @route("POST", "/imports/<uuid:import_id>/read", "membership:write")
-    def read_import(self, import_id: UUID, body: schemas.LayoutRequest) -> ImportResponse:
+    def read_import(
+        self,
+        session: Session,
+        vault: Vault,
+        member_import: VisibleImport,
+        body: schemas.LayoutRequest,
+    ) -> ImportResponse:
         """Read the file again, with another sheet, header row or encoding."""
-        with self._continue_import(import_id) as (_, vault, upload):
-            use_cases.start_reading(vault, upload, body)
-        return queries.describe_import(vault, self.caller, upload)
+        member_import.continue_as(self.caller)
+        use_cases.start_reading(vault, member_import, body)
+        return queries.describe_import(vault, self.caller, member_import)
 
     @route("POST", "/imports/<uuid:import_id>/preview", "membership:write")
-    def preview_import(self, import_id: UUID, body: schemas.PreviewRequest) -> ImportResponse:
+    def preview_import(
+        self,
+        session: Session,
+        vault: Vault,
+        member_import: VisibleImport,
+        body: schemas.PreviewRequest,
+    ) -> ImportResponse:
         """Confirm the columns, and start to work out what each row would do. Changes no member."""
-        with self._continue_import(import_id) as (session, vault, upload):
-            use_cases.start_preview(session, self.unit_tree(session), vault, upload, body)
-        return queries.describe_import(vault, self.caller, upload)
+        member_import.continue_as(self.caller)
+        use_cases.start_preview(session, self.unit_tree(session), vault, member_import, body)
+        return queries.describe_import(vault, self.caller, member_import)
 
     @route("POST", "/imports/<uuid:import_id>/apply", "membership:write")
-    def apply_import(self, import_id: UUID, body: schemas.ApplyRequest) -> ImportResponse:
+    def apply_import(
+        self,
+        session: Session,
+        vault: Vault,
+        member_import: VisibleImport,
+        body: schemas.ApplyRequest,
+    ) -> ImportResponse:
         """Start to apply the rows that the preview lists as created, changed or ended.
 
         A person must have just confirmed who they are. The import acts with the uploader's rights,
         and stops if they end.
         """
-        with self._continue_import(import_id) as (_, vault, upload):
-            self.caller.require_confirmation()
-            use_cases.start_applying(upload, body)
-        return queries.describe_import(vault, self.caller, upload)
+        member_import.continue_as(self.caller)
+        self.caller.require_confirmation()
+        use_cases.start_applying(member_import, body)
+        return queries.describe_import(vault, self.caller, member_import)
 
     @route("POST", "/imports/<uuid:import_id>/cancel", "membership:write")
-    def cancel_import(self, import_id: UUID) -> ImportResponse:
+    def cancel_import(
+        self, session: Session, vault: Vault, member_import: VisibleImport
+    ) -> ImportResponse:
         """Stop an import, and delete its file. Rows that are already applied stay applied."""
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            upload = self._get_import(session, import_id, lock=True)
-            use_cases.cancel_import(session, upload)
-        return queries.describe_import(vault, self.caller, upload)
+        use_cases.cancel_import(session, member_import)
+        return queries.describe_import(vault, self.caller, member_import)
 
     @route("GET", "/imports", PERSONAL_SCOPE)
-    def list_imports(self, query: UnitPageQuery) -> Page[ImportResponse]:
+    def list_imports(
+        self, session: Session, tree: Tree, vault: Vault, query: UnitPageQuery
+    ) -> Page[ImportResponse]:
         """List the last seven days' imports into a unit and its descendants, newest first."""
-        vault = self.open_vault()
-        with self.read_only_in(query.unit) as (session, tree):
-            return queries.list_imports(session, tree, vault, self.caller, query)
+        return queries.list_imports(session, tree, vault, self.caller, query)
 
     @route("GET", "/imports/<uuid:import_id>", PERSONAL_SCOPE, polled=True)
-    def get_import(self, import_id: UUID) -> ImportResponse:
+    def get_import(self, vault: Vault, member_import: VisibleImport) -> ImportResponse:
         """Get an import's status, progress and figures."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            return queries.describe_import(vault, self.caller, self._get_import(session, import_id))
+        return queries.describe_import(vault, self.caller, member_import)
 
     @route("GET", "/imports/<uuid:import_id>/table", PERSONAL_SCOPE)
-    def get_import_table(self, import_id: UUID) -> schemas.ImportTableResponse:
+    def get_import_table(
+        self, vault: Vault, member_import: VisibleImport
+    ) -> schemas.ImportTableResponse:
         """Get the file's sheets and columns, with a proposed field for each column."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            return queries.describe_table(vault, self._get_import(session, import_id))
+        return queries.describe_table(vault, member_import)
 
     @route("GET", "/imports/<uuid:import_id>/rows", PERSONAL_SCOPE)
     def list_import_rows(
-        self, import_id: UUID, query: schemas.ImportRowsQuery, headers: RequiredPurpose
+        self,
+        session: Session,
+        vault: Vault,
+        member_import: VisibleImport,
+        query: schemas.ImportRowsQuery,
+        headers: RequiredPurpose,
     ) -> Page[schemas.ImportRowResponse]:
         """List the rows in the file's order: all, or those that have a status."""
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            upload = self._get_import(session, import_id)
-            return queries.list_rows(session, vault, self.caller, upload, query, headers.purpose)
+        return queries.list_rows(session, vault, self.caller, member_import, query, headers.purpose)
 
     @route("GET", "/imports/<uuid:import_id>/rejected.csv", PERSONAL_SCOPE)
-    def export_rejected_rows(self, import_id: UUID, headers: RequiredPurpose) -> Raw:
+    def export_rejected_rows(
+        self, vault: Vault, member_import: VisibleImport, headers: RequiredPurpose
+    ) -> Raw:
         """Download the rejected rows with their problems, as a file to correct and import."""
-        vault = self.open_vault()
 
         def read(cursor: str | None) -> tuple[bytes, str | None]:
             paging = Paging(limit=exports.PAGE_ROWS, cursor=cursor)
             with self.database.transaction() as session:
-                upload = self._get_import(session, import_id)
+                upload = get_row(session, Import, member_import.id)
                 return queries.rejected_lines(
                     session, vault, self.caller, upload, paging, headers.purpose
                 )
@@ -173,22 +206,6 @@ class ImportingEntrypoints(EntrypointsBase):
     def delete_imports(self) -> bool:
         """Delete the files and rows that no import needs, and imports after seven days."""
         return self._background().delete_step()
-
-    def _get_import(self, session: Session, import_id: UUID, *, lock: bool = False) -> Import:
-        self.caller.require(PERSONAL_SCOPE)
-        upload = get_row(session, Import, import_id, lock=lock)
-        is_seen = Import.is_seen_by(self.caller, self.unit_tree(session))
-        if not session.scalar(select(is_seen).where(Import.id == import_id)):
-            raise Forbidden("The import is another unit's. Use a token for that unit.")
-        return upload
-
-    @contextmanager
-    def _continue_import(self, import_id: UUID) -> Iterator[tuple[Session, Vault, Import]]:
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            upload = self._get_import(session, import_id, lock=True)
-            upload.continue_as(self.caller)
-            yield session, vault, upload
 
     def _background(self) -> Background:
         revoked = self.settings.secrets.revoked_subjects

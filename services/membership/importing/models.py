@@ -82,7 +82,7 @@ class Import(Acted, Replayable):
     expires_at: Mapped[datetime] = mapped_column(Instant)
 
     @classmethod
-    def is_seen_by(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
+    def is_visible_to(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
         """Build a filter. Others above the uploader's unit would see its protected identities."""
         is_reached = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(caller.unit == ROOT)
         return (cls.who_unit == caller.unit) | ((cls.who == caller.subject) & is_reached)

@@ -43,7 +43,7 @@ def list_imports(
     session: Session, tree: Tree, vault: Vault, caller: Caller, query: UnitPageQuery
 ) -> Page[schemas.ImportResponse]:
     statement = select(Import).where(
-        Import.is_seen_by(caller, tree), is_within(Import.unit, tree, query.unit)
+        Import.is_visible_to(caller, tree), is_within(Import.unit, tree, query.unit)
     )
     uploads = page(session, statement, (Import.created_at, Import.id), query)
     return Page([describe_import(vault, caller, each) for each in uploads.items], uploads.next)

@@ -19,10 +19,11 @@ from infra.correspondence.recipients import ApplicantLetter, Recipient
 from infra.database import Base, Instant, advisory_lock, insert_ignore
 from infra.database.paging import page
 from infra.database.queries import get_row, is_within
-from infra.errors import Conflict, NotFound, TooManyRequests
+from infra.errors import Conflict, Forbidden, NotFound, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
 from infra.organisation.tree import Tree, check_open_unit
+from infra.security.caller import Caller
 from infra.security.url_keys import digest
 from infra.validation.fields import Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
@@ -32,7 +33,7 @@ from services.membership.joining.interest_form import Key
 from services.membership.joining.prospects.models import InterestKey, Prospect
 from services.membership.joining.prospects.queries import without_members
 from services.membership.member_record.formats import Email, Phone, fold_name
-from services.membership.member_record.identities import caller_unit
+from services.membership.member_record.identities import caller_unit, lock_identities
 from services.membership.member_record.member import HOME_KINDS, Member
 from services.membership.member_record.vault import Vault
 
@@ -101,6 +102,10 @@ class Application(Base):
     attempts: Mapped[int]
     sent_at: Mapped[datetime] = mapped_column(Instant)
     expires_at: Mapped[datetime] = mapped_column(Instant)
+
+    @classmethod
+    def before_lock(cls, session: Session) -> None:
+        lock_identities(session)
 
     @property
     def attempts_left(self) -> int:
@@ -269,6 +274,15 @@ def submit_form(
     session.add(application)
     if application.mailbox_mark:
         outbox.append(session, ApplicationSubmitted(application_id=application.id))
+
+
+def check_application(caller: Caller, tree: Tree, application: Application) -> None:
+    """Raise unless the caller may decide on the application."""
+    caller.must_reach(tree, application.unit)
+    if application.status == "unconfirmed":
+        raise NotFound("There is no such application.")
+    if application.protected and caller.unit != application.unit:
+        raise Forbidden("Only the applicant's own unit can decide on a protected identity.")
 
 
 def decline(session: Session, application: Application) -> None:

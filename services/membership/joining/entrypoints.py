@@ -1,24 +1,23 @@
 from datetime import timedelta
 from functools import partial
 from operator import attrgetter
-from uuid import UUID
+from typing import Annotated
 
 from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.correspondence.recipients import ApplicantLetter, ApplicantRequest
 from infra.database.paging import Page
-from infra.database.queries import get_row
-from infra.errors import Forbidden, NotFound, invalid
+from infra.errors import invalid
 from infra.http import Created, route
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
-from services.membership.dependencies import JOINING, EntrypointsBase
+from services.membership.dependencies import EntrypointsBase
 from services.membership.joining import applications, interest_form
-from services.membership.joining.applications import Application, delete_expired
+from services.membership.joining.applications import Application, check_application, delete_expired
 from services.membership.joining.interest_form import wishes_of
 from services.membership.joining.prospects import queries, retention, schemas, use_cases
 from services.membership.joining.prospects.asks import (
@@ -27,16 +26,21 @@ from services.membership.joining.prospects.asks import (
     void_ask,
 )
 from services.membership.joining.prospects.models import PERSONAL_FIELDS, Prospect
-from services.membership.joining.prospects.queries import list_prospects_to_contact, members_like
+from services.membership.joining.prospects.queries import (
+    check_prospect,
+    get_prospect,
+    list_prospects_to_contact,
+    members_like,
+)
 from services.membership.joining.prospects.use_cases import change_prospect, prospect_revision
 from services.membership.member_record.access_log import log_access
-from services.membership.member_record.identities import lock_identities
 from services.membership.member_record.permissions import (
     PERSONAL_SCOPE,
     OptionalPurpose,
     RequiredPurpose,
 )
 from services.membership.member_record.queries import list_in_union
+from services.membership.member_record.vault import Vault
 from services.membership.member_record.views import contact_of
 from services.membership.posts.assignments import VoidRequest
 from services.membership.register import admissions
@@ -52,7 +56,9 @@ MAX_BODY = 2000
 
 class JoiningEntrypoints(EntrypointsBase):
     @route("POST", "/prospects", "membership:prospect", response=schemas.ProspectResponse)
-    def register_prospect(self, body: schemas.ProspectRequest) -> Created[Prospect]:
+    def register_prospect(
+        self, session: Session, tree: Tree, vault: Vault, body: schemas.ProspectRequest
+    ) -> Created[Prospect]:
         """Register a person who agreed to be contacted.
 
         If the unit has an open prospect with the same e-mail address or phone number, that prospect
@@ -62,62 +68,61 @@ class JoiningEntrypoints(EntrypointsBase):
         already registered.
         """
         match = "membership:read" in self.caller.scopes
-        vault = self.open_vault()
-        with self.transaction_in(body.unit) as (session, tree):
-            prospect, new = use_cases.register_prospect(session, tree, body, vault, match=match)
-            # Log this as an access. Members are left out of the prospect list, so the caller can
-            # infer whether this person is a member.
-            same = [*members_like(session, tree, prospect)]
-            if prospect.id != body.id:
-                # The response reveals which existing prospect has these contact details.
-                same.append(prospect.id)
-            who = self.caller.subject
-            log_access(session, who=who, members=same, purpose=REGISTERING, what="duplicate")
+        prospect, new = use_cases.register_prospect(session, tree, body, vault, match=match)
+        # Log this as an access. Members are left out of the prospect list, so the caller can
+        # infer whether this person is a member.
+        same = [*members_like(session, tree, prospect)]
+        if prospect.id != body.id:
+            # The response reveals which existing prospect has these contact details.
+            same.append(prospect.id)
+        who = self.caller.subject
+        log_access(session, who=who, members=same, purpose=REGISTERING, what="duplicate")
         return Created(prospect, new)
 
     @route("GET", "/prospects", "membership:read")
     def list_prospects(
-        self, query: schemas.ProspectsQuery, headers: OptionalPurpose
+        self, session: Session, tree: Tree, query: schemas.ProspectsQuery, headers: OptionalPurpose
     ) -> Page[schemas.ListedProspect]:
         """List the prospects to contact in a unit and its sub-units, oldest consent first."""
-        with self.open_view(headers.purpose, query.scope) as view:
-            tree = self.authorise_unit(view.session, query.unit)
-            read = partial(list_prospects_to_contact, view.session, tree)
-            page = list_in_union(view.vault, query, read, attrgetter("personal"))
-            ids = [prospect.id for prospect in page.items]
-            view.log(ids, "list")
-            wishes = wishes_of(view.session, ids)
-            items = []
-            for prospect in page.items:
-                contact = UNSET
-                if view.vault is not None:
-                    contact = contact_of(queries.decrypt_prospect(view.vault, prospect))
-                items.append(
-                    from_attributes(
-                        schemas.ListedProspect,
-                        prospect,
-                        contact=contact,
-                        wishes=wishes[prospect.id],
-                    )
+        view = self.member_view(session, headers.purpose, query.scope)
+        read = partial(list_prospects_to_contact, session, tree)
+        page = list_in_union(view.vault, query, read, attrgetter("personal"))
+        ids = [prospect.id for prospect in page.items]
+        view.log(ids, "list")
+        wishes = wishes_of(session, ids)
+        items = []
+        for prospect in page.items:
+            contact = UNSET
+            if view.vault is not None:
+                contact = contact_of(queries.decrypt_prospect(view.vault, prospect))
+            items.append(
+                from_attributes(
+                    schemas.ListedProspect,
+                    prospect,
+                    contact=contact,
+                    wishes=wishes[prospect.id],
                 )
+            )
         return Page(items, page.next)
 
     @route("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome")
     def change_prospect(
-        self, prospect_id: UUID, body: schemas.ProspectPatch, headers: RequiredPurpose
+        self,
+        session: Session,
+        vault: Vault,
+        prospect: Annotated[Prospect, check_prospect],
+        body: schemas.ProspectPatch,
+        headers: RequiredPurpose,
     ) -> schemas.ChangedProspect:
         """Correct a prospect's details. The access log records changes to personal data."""
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            prospect = self._get_prospect(session, prospect_id, lock=True)
-            change_prospect(session, vault, prospect, body)
-            log = partial(log_access, session, who=self.caller.subject, purpose=headers.purpose)
-            if provided_fields(body).keys() & PERSONAL_FIELDS:
-                log(members=[prospect.id], what="patch")
-            if body.email or body.phone:
-                # The prospect leaves the list if these are a member's, which reveals the member.
-                same = members_like(session, self.unit_tree(session), prospect)
-                log(members=same, what="duplicate")
+        change_prospect(session, vault, prospect, body)
+        log = partial(log_access, session, who=self.caller.subject, purpose=headers.purpose)
+        if provided_fields(body).keys() & PERSONAL_FIELDS:
+            log(members=[prospect.id], what="patch")
+        if body.email or body.phone:
+            # The prospect leaves the list if these are a member's, which reveals the member.
+            same = members_like(session, self.unit_tree(session), prospect)
+            log(members=same, what="duplicate")
         revision = prospect_revision(prospect)
         return from_attributes(schemas.ChangedProspect, prospect, revision=revision)
 
@@ -128,64 +133,59 @@ class JoiningEntrypoints(EntrypointsBase):
         response=schemas.AskResponse,
     )
     def record_prospect_ask(
-        self, prospect_id: UUID, body: schemas.AskRequest
+        self,
+        session: Session,
+        prospect: Annotated[Prospect, check_prospect],
+        body: schemas.AskRequest,
     ) -> Created[RecruitmentContact]:
         """Record that a prospect was asked to join."""
-        with self.database.transaction() as session:
-            self._get_prospect(session, prospect_id, lock=True)
-            return Created(*contact_prospect(session, prospect_id, body))
+        return Created(*contact_prospect(session, prospect, body))
 
     @route(
         "POST", "/asks/<uuid:ask_id>/void", "membership:welcome", response=schemas.ProspectResponse
     )
-    def void_prospect_ask(self, ask_id: UUID, body: VoidRequest) -> Prospect:
+    def void_prospect_ask(
+        self, session: Session, ask: RecruitmentContact, body: VoidRequest
+    ) -> Prospect:
         """Void an ask that was recorded by mistake. A prospect who declined in it is reopened."""
-        with self.database.transaction() as session:
-            ask = get_row(session, RecruitmentContact, ask_id, lock=True)
-            prospect = self._get_prospect(session, ask.prospect_id, lock=True)
-            void_ask(session, prospect, ask)
+        prospect = get_prospect(session, ask.prospect_id, lock=True)
+        void_ask(session, prospect, ask)
         return prospect
 
     @route("POST", "/interest", None, max_body=MAX_BODY)
     def register_interest(
-        self, body: interest_form.InterestRequest
+        self, session: Session, tree: Tree, vault: Vault, body: interest_form.InterestRequest
     ) -> interest_form.InterestResponse:
         """Ask to be contacted by an officer of the unit.
 
         A unit accepts 200 requests in 24 hours. Further requests get status 429.
         """
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            tree = self.unit_tree(session, lock=True)
-            interest_form.register_interest(session, tree, body, vault)
+        interest_form.register_interest(session, tree, body, vault)
         return interest_form.InterestResponse()
 
     @route("POST", "/interest/withdraw", None, max_body=MAX_BODY)
     def withdraw_interest(
-        self, body: interest_form.WithdrawalRequest
+        self, session: Session, body: interest_form.WithdrawalRequest
     ) -> interest_form.InterestResponse:
         """Withdraw the form request that was sent with this key. Other requests are kept."""
-        with self.database.transaction() as session:
-            interest_form.withdraw_interest(session, body.key)
+        interest_form.withdraw_interest(session, body.key)
         return interest_form.InterestResponse()
 
     @route("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome")
     def discard_interest(
-        self, prospect_id: UUID, body: interest_form.DiscardRequest
+        self, session: Session, prospect: Prospect, body: interest_form.DiscardRequest
     ) -> interest_form.InterestResponse:
         """Discard a prospect's public form requests and sign-ups as spam.
 
         The prospect is also erased and removed from the recruitment statistics, unless an officer
         has registered the same person.
         """
-        with self.database.transaction() as session:
-            prospect = self.get_reachable(session, Prospect, prospect_id, lock=True)
-            interest_form.discard_requests(session, prospect)
+        interest_form.discard_requests(session, prospect)
         return interest_form.InterestResponse()
 
     @route("POST", "/joining", None, max_body=MAX_BODY)
     def submit_joining_form(
-        self, body: applications.JoiningRequest
+        self, session: Session, vault: Vault, body: applications.JoiningRequest
     ) -> applications.JoiningResponse:
         """Ask to join, and get a code of six digits by mail. It works for 30 minutes.
 
@@ -193,21 +193,19 @@ class JoiningEntrypoints(EntrypointsBase):
         day. A client may leave 100 forms unconfirmed in a day, or 3 if the unit has 500; more get
         status 429.
         """
-        vault, client = self.open_vault(), context.current().client
-        with self.database.transaction() as session:
-            tree = self.unit_tree(session)
-            applications.submit_form(session, tree, vault, body, client.address if client else "")
+        client = context.current().client
+        tree = self.unit_tree(session)
+        applications.submit_form(session, tree, vault, body, client.address if client else "")
         return applications.JoiningResponse()
 
     @route("POST", "/joining/confirm", None, max_body=MAX_BODY)
     def confirm_joining_form(
-        self, body: applications.ConfirmationRequest
+        self, vault: Vault, body: applications.ConfirmationRequest
     ) -> applications.ApplicationStatus:
         """Confirm a form with its code. The person joins, or waits for a registrar.
 
         The problem of a wrong code has `attempts_left`. At 0, send the form again.
         """
-        vault = self.open_vault()
         with self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)
             application, attempts_left = admissions.confirm_form(session, tree, vault, body)
@@ -219,65 +217,68 @@ class JoiningEntrypoints(EntrypointsBase):
         return from_attributes(applications.ApplicationStatus, application)
 
     @route("GET", "/joining/rule", "membership:appoint")
-    def get_joining_rule(self) -> applications.JoiningRule:
+    def get_joining_rule(self, session: Session) -> applications.JoiningRule:
         """Tell whether a registrar must approve new members. Needs a party-wide token."""
-        with self.read_only_in(ROOT) as (session, _):
-            return applications.JoiningRule(needs_approval=applications.needs_approval(session))
+        self.authorise_unit(session, ROOT)
+        return applications.JoiningRule(needs_approval=applications.needs_approval(session))
 
     @route("PUT", "/joining/rule", "membership:appoint")
-    def set_joining_rule(self, body: applications.JoiningRule) -> applications.JoiningRule:
+    def set_joining_rule(
+        self, session: Session, body: applications.JoiningRule
+    ) -> applications.JoiningRule:
         """Say whether a registrar must approve new members. Needs a party-wide token.
 
         Applications that already wait go on waiting.
         """
-        with self.transaction_in(ROOT) as (session, _):
-            applications.set_approval(session, body.needs_approval)
+        self.authorise_unit(session, ROOT)
+        applications.set_approval(session, body.needs_approval)
         return body
 
     @route("GET", "/applications", PERSONAL_SCOPE)
     def list_applications(
-        self, query: UnitPageQuery, headers: OptionalPurpose
+        self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
     ) -> applications.ApplicationsResponse:
         """List the applications that wait in a unit and its descendants, oldest first.
 
         Only its own unit sees the application of a protected identity.
         """
-        with self.open_view(headers.purpose) as view:
-            tree = self.authorise_unit(view.session, query.unit)
-            response = applications.list_waiting(view.session, tree, view.vault, query)
-            view.log([each.id for each in response.items], "list")
-            known = (each.applicant.known for each in response.items if each.applicant)
-            view.log({each.member_id for each in known if each}, "duplicate")
+        view = self.member_view(session, headers.purpose)
+        response = applications.list_waiting(session, tree, view.vault, query)
+        view.log([each.id for each in response.items], "list")
+        known = (each.applicant.known for each in response.items if each.applicant)
+        view.log({each.member_id for each in known if each}, "duplicate")
         return response
 
     @route("POST", "/applications/<uuid:application_id>/approve", "membership:write")
     def approve_application(
-        self, application_id: UUID, body: applications.DecisionRequest
+        self,
+        session: Session,
+        tree: Tree,
+        vault: Vault,
+        application: Annotated[Application, check_application],
+        body: applications.DecisionRequest,
     ) -> applications.ApplicationStatus:
         """Make the applicant a member from today. A former member rejoins with their old record."""
-        vault = self.open_vault()
-        with self.log_refusal(JOINING), self.database.transaction() as session:
-            tree = self.unit_tree(session, lock=True)
-            lock_identities(session)
-            application = self._lock_application(session, application_id)
-            admissions.approve(session, tree, vault, application)
+        admissions.approve(session, tree, vault, application)
         return from_attributes(applications.ApplicationStatus, application)
 
     @route("POST", "/applications/<uuid:application_id>/decline", "membership:write")
     def decline_application(
-        self, application_id: UUID, body: applications.DecisionRequest
+        self,
+        session: Session,
+        application: Annotated[Application, check_application],
+        body: applications.DecisionRequest,
     ) -> applications.ApplicationStatus:
         """Decline an application. The applicant is told by mail, and it is deleted in a week."""
-        with self.database.transaction() as session:
-            application = self._lock_application(session, application_id)
-            applications.decline(session, application)
+        applications.decline(session, application)
         return from_attributes(applications.ApplicationStatus, application)
 
     @internal("membership:mail")
     def internal_get_applicant_letter(self, body: ApplicantRequest) -> ApplicantLetter:
         """Read an applicant's address and code."""
         vault = self.open_vault()
-        with self.read_only_in(ROOT) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, ROOT)
             return applications.letter_to(session, tree, vault, body.application_id)
 
     @job(3600)
@@ -285,10 +286,8 @@ class JoiningEntrypoints(EntrypointsBase):
         """Delete prospects who did not join within the configured retention period."""
         before = clock.today() - timedelta(days=self.settings.prospect_days)
         with self.database.transaction() as session:
-            return (
-                retention.delete_old_prospects(session, before, DELETE_BATCH_SIZE)
-                == DELETE_BATCH_SIZE
-            )
+            deleted = retention.delete_old_prospects(session, before, DELETE_BATCH_SIZE)
+        return deleted == DELETE_BATCH_SIZE
 
     @job(600)
     def delete_expired_applications(self) -> bool:
@@ -296,16 +295,3 @@ class JoiningEntrypoints(EntrypointsBase):
         with self.database.transaction() as session:
             delete_expired(session)
         return False
-
-    def _get_prospect(self, session: Session, prospect_id: UUID, *, lock: bool = False) -> Prospect:
-        prospect = queries.get_prospect(session, prospect_id, lock=lock)
-        self.caller.must_reach(self.tree.get(session), prospect.unit)
-        return prospect
-
-    def _lock_application(self, session: Session, application_id: UUID) -> Application:
-        application = self.get_reachable(session, Application, application_id, lock=True)
-        if application.status == "unconfirmed":
-            raise NotFound("There is no such application.")
-        if application.protected and self.caller.unit != application.unit:
-            raise Forbidden("Only the applicant's own unit can decide on a protected identity.")
-        return application

@@ -1,16 +1,20 @@
-from uuid import UUID
+from functools import partial
+from operator import attrgetter
 
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase
-from services.membership.member_record import vocabulary
+from services.membership.member_record import queries, vocabulary
 from services.membership.member_record.genders import GenderRequest, set_gender
-from services.membership.member_record.member import Member
+from services.membership.member_record.member import Member, ShownMemberResponse
+from services.membership.member_record.permissions import OptionalPurpose
+from services.membership.member_record.queries import MembersQuery, list_in_union
+from services.membership.member_record.vault import Vault
 from services.membership.member_record.vocabulary import (
     TopicData,
     VocabularyQuery,
@@ -22,30 +26,48 @@ from services.membership.member_record.vocabulary import (
 
 
 class MemberRecordEntrypoints(EntrypointsBase):
+    @route("GET", "/members", "membership:read")
+    def list_members(
+        self, session: Session, tree: Tree, query: MembersQuery, headers: OptionalPurpose
+    ) -> Page[ShownMemberResponse]:
+        """List the members of a unit and its descendants, newest members first."""
+        view = self.member_view(session, headers.purpose)
+        read = partial(queries.list_members, session, tree)
+        page = list_in_union(view.vault, query, read, attrgetter("personal"))
+        return Page(view.show_members(page.items, "list"), page.next)
+
+    @route("GET", "/members/<uuid:member_id>", "membership:read")
+    def get_member(
+        self, session: Session, member: Member, headers: OptionalPurpose
+    ) -> ShownMemberResponse:
+        """Read a member.
+
+        Reading personal data requires an `X-Purpose` header and the scope `membership:personal`.
+        """
+        view = self.member_view(session, headers.purpose)
+        return view.show_members([member], "read")[0]
+
     @route("GET", "/vocabulary", "membership:read", response=WordResponse)
-    def list_vocabulary(self, query: VocabularyQuery) -> Page[VocabularyWord]:
+    def list_vocabulary(self, session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
         """List the vocabulary of interests and competences."""
-        with self.database.read_only() as session:
-            return vocabulary.list_words(session, query)
+        return vocabulary.list_words(session, query)
 
     @route("POST", "/vocabulary", "membership:write", response=WordResponse)
-    def add_vocabulary_word(self, body: WordRequest) -> Created[VocabularyWord]:
+    def add_vocabulary_word(self, session: Session, body: WordRequest) -> Created[VocabularyWord]:
         """Add a word to the vocabulary of the whole party."""
-        with self.database.transaction() as session:
-            self.authorise_unit(session, ROOT)
-            return Created(*vocabulary.add_word(session, body))
+        self.authorise_unit(session, ROOT)
+        return Created(*vocabulary.add_word(session, body))
 
     @route("PUT", "/members/<uuid:member_id>/gender", "membership:write")
-    def set_gender(self, member_id: UUID, body: GenderRequest) -> GenderRequest:
+    def set_gender(
+        self, session: Session, vault: Vault, member: Member, body: GenderRequest
+    ) -> GenderRequest:
         """Set a member's self-reported gender.
 
         Gender is used only for aggregate statistics on elected officials.
         """
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            member = self.get_reachable(session, Member, member_id, lock=True)
-            member.check_visible()
-            set_gender(member, body.gender, vault)
+        member.check_visible()
+        set_gender(member, body.gender, vault)
         return body
 
     @subscribe("campaign.topic_added.v1")

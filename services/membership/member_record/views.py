@@ -112,7 +112,11 @@ class OfficerResponse:
 
 
 class Names:
-    """The names of some members. A merged duplicate has the name of the member who remains."""
+    """The names of some members. A merged duplicate has the name of the member who remains.
+
+    An officer is named to the people whom their action concerns, so these names are not logged as
+    read.
+    """
 
     def __init__(self, session: Session, vault: Vault, ids: Iterable[UUID | None]) -> None:
         self._vault = vault

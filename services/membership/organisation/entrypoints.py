@@ -1,5 +1,4 @@
 from functools import partial
-from uuid import UUID
 
 from sqlalchemy.orm import Session
 
@@ -9,12 +8,13 @@ from infra.database.paging import Page
 from infra.events import outbox
 from infra.events.event import Event
 from infra.http import MAX_BODY, Created, route
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.organisation.units import Unit
 from infra.service import subscribe
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase
+from services.membership.member_record.vault import Vault
 from services.membership.organisation import activity_counts, commitments, support, units
 from services.membership.organisation.activity_counts import (
     ActivityData,
@@ -45,54 +45,50 @@ class OrganisationEntrypoints(EntrypointsBase):
                 outbox.sequence(session)
 
     @route("GET", "/units", "membership:read", response=units.UnitResponse)
-    def list_units(self, query: units.UnitsQuery) -> Page[Unit]:
+    def list_units(self, session: Session, query: units.UnitsQuery) -> Page[Unit]:
         """List units in code order, optionally filtered by kind or parent."""
-        with self.database.read_only() as session:
-            return units.list_units(session, query)
+        return units.list_units(session, query)
 
     @route("GET", "/units/<code>", "membership:read", response=units.UnitResponse)
-    def get_unit(self, code: str) -> Unit:
+    def get_unit(self, session: Session, code: str) -> Unit:
         """Read a unit."""
-        with self.database.read_only() as session:
-            return units.get_unit(session, code)
+        return units.get_unit(session, code)
 
     @route("POST", "/units", "membership:appoint", response=units.UnitResponse)
-    def register_unit(self, body: units.UnitRequest) -> Created[Unit]:
+    def register_unit(self, session: Session, body: units.UnitRequest) -> Created[Unit]:
         """Add a unit to the organisation."""
-        with self.database.transaction() as session:
-            tree = units.lock_tree(session)
-            self.caller.must_reach(tree, body.parent)
-            return Created(*units.register_unit(session, tree, body))
+        tree = units.lock_tree(session)
+        self.caller.must_reach(tree, body.parent)
+        return Created(*units.register_unit(session, tree, body))
 
     @route("PATCH", "/units/<code>", "membership:appoint", response=units.UnitResponse)
-    def change_unit(self, code: str, body: units.UnitPatch) -> Unit:
+    def change_unit(self, session: Session, code: str, body: units.UnitPatch) -> Unit:
         """Rename, move or close a unit, effective from a given day."""
-        with self.database.transaction() as session:
-            tree = units.lock_tree(session)
-            self.caller.must_reach(tree, units.get_unit(session, code).code)
-            if body.parent is not None:
-                self.caller.must_reach(tree, body.parent)
-            unit, _ = units.change_unit(session, tree, code, body)
+        tree = units.lock_tree(session)
+        self.caller.must_reach(tree, units.get_unit(session, code).code)
+        if body.parent is not None:
+            self.caller.must_reach(tree, body.parent)
+        unit, _ = units.change_unit(session, tree, code, body)
         return unit
 
     @route("POST", "/units/editions", "membership:appoint", max_body=MAX_BODY)
-    def load_unit_edition(self, body: units.EditionRequest) -> units.EditionResponse:
+    def load_unit_edition(
+        self, session: Session, body: units.EditionRequest
+    ) -> units.EditionResponse:
         """Replace the whole organisation with a new list of units.
 
         If the list is invalid, nothing is changed.
         """
-        with self.database.transaction() as session:
-            self.caller.must_reach(self.units.tree(session), ROOT)
-            return units.load_edition(session, body.units, body.national)
+        self.caller.must_reach(self.units.tree(session), ROOT)
+        return units.load_edition(session, body.units, body.national)
 
     @route("GET", "/commitments", "membership:read")
     def list_commitments(
-        self, query: commitments.CommitmentsQuery
+        self, session: Session, tree: Tree, query: commitments.CommitmentsQuery
     ) -> Page[commitments.CommitmentResponse]:
         """List the commitments of a unit and its child units, with their progress."""
         year = query.year or clock.today().year
-        with self.read_only_in(query.unit) as (session, tree):
-            return Page(commitments.list_commitments(session, tree, query, year), None)
+        return Page(commitments.list_commitments(session, tree, query, year), None)
 
     @route(
         "POST",
@@ -101,91 +97,84 @@ class OrganisationEntrypoints(EntrypointsBase):
         response=commitments.FulfilmentResponse,
     )
     def fulfil_commitment(
-        self, code: str, commitment: str, body: commitments.FulfilmentRequest
+        self,
+        session: Session,
+        tree: Tree,
+        code: str,
+        commitment: str,
+        body: commitments.FulfilmentRequest,
     ) -> Commitment:
         """Record that a unit has fulfilled a commitment."""
-        with self.database.transaction() as session:
-            tree = self.tree.get(session, lock=True)
-            unit = get_unit(session, code).code
-            self.caller.must_reach(tree, unit)
-            return commitments.fulfil_commitment(session, tree, unit, commitment, body.fulfilled_on)
+        unit = get_unit(session, code).code
+        self.caller.must_reach(tree, unit)
+        return commitments.fulfil_commitment(session, tree, unit, commitment, body.fulfilled_on)
 
     @route("POST", "/units/<code>/commitments/<commitment>/void", "membership:organise")
     def void_fulfilment(
-        self, code: str, commitment: str, body: commitments.FulfilmentRequest
+        self, session: Session, code: str, commitment: str, body: commitments.FulfilmentRequest
     ) -> commitments.FulfilmentResponse:
         """Undo a fulfilment that a unit recorded by mistake, as if it had never been recorded."""
-        with self.database.transaction() as session:
-            self.authorise_unit(session, get_unit(session, code).code)
-            commitments.void_fulfilment(session, code, commitment, body.fulfilled_on)
+        self.authorise_unit(session, get_unit(session, code).code)
+        commitments.void_fulfilment(session, code, commitment, body.fulfilled_on)
         return commitments.FulfilmentResponse(
             unit=code, key=commitment, fulfilled_on=body.fulfilled_on
         )
 
     @route("GET", "/support-needs", "membership:read")
-    def list_support_needs(self, query: UnitQuery) -> Page[support.NeedResponse]:
+    def list_support_needs(
+        self, session: Session, tree: Tree, query: UnitQuery
+    ) -> Page[support.NeedResponse]:
         """List child units in order of their need for support."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return Page(list_support_needs(session, tree, query.unit, clock.today()), None)
+        return Page(list_support_needs(session, tree, query.unit, clock.today()), None)
 
     @route("GET", "/units/<code>/support-need", "membership:read")
-    def get_support_need(self, code: str) -> support.NeedResponse:
+    def get_support_need(self, session: Session, code: str) -> support.NeedResponse:
         """Show how much support one unit needs."""
-        with self.database.read_only() as session:
-            tree = self.authorise_unit(session, get_unit(session, code).code)
-            return get_support_need(session, tree, code, clock.today())
+        tree = self.authorise_unit(session, get_unit(session, code).code)
+        return get_support_need(session, tree, code, clock.today())
 
     @route("GET", "/follow-ups", "membership:read")
-    def list_follow_ups(self, query: UnitPageQuery) -> Page[support.ListedFollowUp]:
+    def list_follow_ups(
+        self, session: Session, tree: Tree, vault: Vault, query: UnitPageQuery
+    ) -> Page[support.ListedFollowUp]:
         """List the open and ended follow-ups of a unit and its descendants, latest first."""
-        vault = self.open_vault()
-        with self.read_only_in(query.unit) as (session, tree):
-            return support.list_follow_ups(session, tree, query, vault)
+        return support.list_follow_ups(session, tree, query, vault)
 
     @route("POST", "/follow-ups", "membership:appoint")
-    def start_follow_up(self, body: support.FollowUpRequest) -> Created[support.FollowUpResponse]:
+    def start_follow_up(
+        self, session: Session, tree: Tree, vault: Vault, body: support.FollowUpRequest
+    ) -> Created[support.FollowUpResponse]:
         """Record the support that was agreed for a unit."""
-        vault = self.open_vault()
-        with self.transaction_in(body.unit) as (session, tree):
-            reaches = partial(self.caller.reaches, tree)
-            follow_up, new = support.create_follow_up(session, tree, body, vault, reaches)
+        reaches = partial(self.caller.reaches, tree)
+        follow_up, new = support.create_follow_up(session, tree, body, vault, reaches)
         return Created(support.decrypt_follow_up(vault, follow_up), new)
 
     @route("POST", "/follow-ups/<uuid:follow_up_id>/end", "membership:appoint")
     def end_follow_up(
-        self, follow_up_id: UUID, body: support.FollowUpEndRequest
+        self, session: Session, vault: Vault, follow_up: FollowUp, body: support.FollowUpEndRequest
     ) -> support.FollowUpResponse:
         """End a follow-up."""
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            follow_up = self.get_reachable(session, FollowUp, follow_up_id, lock=True)
-            follow_up.end(body.ended_on)
+        follow_up.end(body.ended_on)
         return support.decrypt_follow_up(vault, follow_up)
 
     @route("POST", "/follow-ups/<uuid:follow_up_id>/reopen", "membership:appoint")
     def reopen_follow_up(
-        self, follow_up_id: UUID, body: support.FollowUpUndoRequest
+        self, session: Session, vault: Vault, follow_up: FollowUp, body: support.FollowUpUndoRequest
     ) -> support.FollowUpResponse:
         """Undo the end of a follow-up."""
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            follow_up = self.get_reachable(session, FollowUp, follow_up_id, lock=True)
-            follow_up.reopen()
+        follow_up.reopen()
         return support.decrypt_follow_up(vault, follow_up)
 
     @route("POST", "/follow-ups/<uuid:follow_up_id>/void", "membership:appoint")
     def void_follow_up(
-        self, follow_up_id: UUID, body: support.FollowUpUndoRequest
+        self, session: Session, vault: Vault, follow_up: FollowUp, body: support.FollowUpUndoRequest
     ) -> support.FollowUpResponse:
         """Void a follow-up that was a mistake, and delete its text.
 
         If it was made from above, the caller needs access to the unit `counted_for`.
         """
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            follow_up = self.get_reachable(session, FollowUp, follow_up_id, lock=True)
-            self.authorise_unit(session, follow_up.counted_for or follow_up.unit)
-            support.void_follow_up(session, follow_up)
+        self.authorise_unit(session, follow_up.counted_for or follow_up.unit)
+        support.void_follow_up(session, follow_up)
         return support.decrypt_follow_up(vault, follow_up)
 
     @subscribe("campaign.conversation_logged.v1")

@@ -12,7 +12,6 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.chunks import in_chunks
 from infra.database import Base, insert_ignore
-from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.ids import new_id
@@ -47,13 +46,14 @@ class Draw(Base):
 
 
 def invite_sample(
-    session: Session, tree: Tree, wave_id: UUID, request: InvitationsRequest
+    session: Session, tree: Tree, wave: Wave, request: InvitationsRequest
 ) -> tuple[Draw, bool]:
     """Draw a random sample of the members whom mail reaches, and who are not yet invited.
 
     Returns (draw, created). A request that repeats an earlier seed gets the earlier draw.
+
+    The wave must be locked.
     """
-    wave = get_row(session, Wave, wave_id, lock=True)
     earlier = session.get(Draw, (wave.id, request.seed))
     if earlier is not None:
         if earlier.size != request.size:

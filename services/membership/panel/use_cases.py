@@ -78,9 +78,11 @@ def record_answer(session: Session, vault: Vault, request: PanelRequest) -> None
     tally.add(request)
 
 
-def close_wave(session: Session, wave_id: UUID) -> Wave:
-    """Close a survey wave and publish its answers. This function is idempotent."""
-    wave = get_row(session, Wave, wave_id, lock=True)
+def close_wave(session: Session, wave: Wave) -> Wave:
+    """Close a survey wave and publish its answers. This function is idempotent.
+
+    The wave must be locked.
+    """
     if wave.closed_on is None:
         _close(session, wave)
     return wave

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.idempotent_create import ID_IN_USE, create_one, matches_request
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, get_row, is_within, matches
+from infra.database.queries import agrees, is_within, matches
 from infra.errors import Conflict, Invalid, Problem
 from infra.events import outbox
 from infra.ids import new_id
@@ -223,13 +223,14 @@ def start_assignment(
 
 
 def end_assignment(
-    session: Session, assignment_id: UUID, ended_on: date
+    session: Session, assignment: Assignment, ended_on: date
 ) -> tuple[Assignment, bool]:
     """End an assignment. Return (assignment, changed).
 
     `changed` is False if the assignment had already ended on that day.
+
+    The assignment must be locked.
     """
-    assignment = get_row(session, Assignment, assignment_id, lock=True)
     check_chair_remains(session, [assignment])
     new = assignment.end(ended_on)
     if new:
@@ -334,13 +335,14 @@ def _ended(assignment: Assignment) -> AssignmentEnded:
     return from_attributes(AssignmentEnded, assignment, assignment_id=assignment.id)
 
 
-def void_assignment(session: Session, assignment_id: UUID) -> tuple[Assignment, bool]:
+def void_assignment(session: Session, assignment: Assignment) -> tuple[Assignment, bool]:
     """Void an assignment. Return (assignment, changed).
 
     `changed` is False if the assignment was already voided. If the voided assignment was marked as
     the member's first, the earliest remaining assignment is marked instead.
+
+    The assignment must be locked.
     """
-    assignment = get_row(session, Assignment, assignment_id, lock=True)
     if assignment.voided:
         return assignment, False
     check_chair_remains(session, [assignment])

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, get_row, is_within
+from infra.database.queries import agrees, is_within
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.ids import new_id
@@ -167,13 +167,14 @@ def start_mentorship(
 
 
 def end_mentorship(
-    session: Session, mentorship_id: UUID, ended_on: date
+    session: Session, mentorship: Mentorship, ended_on: date
 ) -> tuple[Mentorship, bool]:
     """End a mentorship. Return (mentorship, changed).
 
     `changed` is False if the mentorship had already ended on that day.
+
+    The mentorship must be locked.
     """
-    mentorship = get_row(session, Mentorship, mentorship_id, lock=True)
     new = mentorship.end(ended_on)
     if new:
         outbox.append(session, _ended(mentorship))

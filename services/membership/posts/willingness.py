@@ -12,7 +12,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, Instant, upsert_all
 from infra.database.paging import Page, page_of_rows
-from infra.database.queries import agrees, get_row, is_within, matches
+from infra.database.queries import agrees, is_within, matches
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
 from infra.validation.fields import QueryFlag, UnitCode
@@ -85,9 +85,11 @@ class WillingMember:
     name: str | None = UNSET
 
 
-def set_consent(session: Session, member_id: UUID, request: WillingnessRequest) -> TaskConsent:
-    """Store the member's consent, replacing any earlier one."""
-    member = get_row(session, Member, member_id, lock=True)
+def set_consent(session: Session, member: Member, request: WillingnessRequest) -> TaskConsent:
+    """Store the member's consent, replacing any earlier one.
+
+    The member must be locked.
+    """
     member.check_visible()
     if member.status != "member":
         raise Conflict("Only present members can agree to tasks and posts.")

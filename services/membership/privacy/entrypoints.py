@@ -1,13 +1,15 @@
 from collections.abc import Mapping
 from functools import partial
 from operator import attrgetter
+from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
-from infra.errors import Conflict, Forbidden, Unavailable, invalid
+from infra.database.queries import get_row
+from infra.errors import Forbidden, Unavailable, invalid
 from infra.events.event import Event
 from infra.http import Created, route
 from infra.organisation.tree import ROOT, Tree
@@ -18,6 +20,7 @@ from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import (
+    check_prospect,
     get_prospect,
     prospect_ids_of,
     without_members,
@@ -55,6 +58,7 @@ from services.membership.privacy.export import (
     ExportResponse,
     ProspectExportResponse,
     all_ids_of,
+    check_exportable,
     export_member,
     export_prospect,
     unit_names,
@@ -78,50 +82,50 @@ class PrivacyEntrypoints(EntrypointsBase):
     daily_reports = DailyReports()
 
     @route("GET", "/me/access-log", "me")
-    def list_my_access_log(self, query: AccessQuery) -> Page[AccessResponse]:
+    def list_my_access_log(
+        self, session: Session, tree: Tree, vault: Vault, query: AccessQuery
+    ) -> Page[AccessResponse]:
         """List who read the details of the member who has signed in, newest first."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            ids = merged_ids_of(session, get_own_member(session).id)
-            page = accesses_to_member(session, ids, query)
-            tree = self.unit_tree(session)
-            return Page(describe_accesses(session, vault, tree, page.items), page.next)
+        ids = merged_ids_of(session, get_own_member(session).id)
+        page = accesses_to_member(session, ids, query)
+        return Page(describe_accesses(session, vault, tree, page.items), page.next)
 
     @route(
         "GET", "/members/<uuid:member_id>/export", "membership:personal", response=ExportResponse
     )
-    def export_member(self, member_id: UUID, headers: RequiredPurpose) -> Mapping[str, object]:
+    def export_member(
+        self, vault: Vault, member: Annotated[Member, check_exportable], headers: RequiredPurpose
+    ) -> Mapping[str, object]:
         """Export everything that all services store about a member, except secret answers.
 
         A person must have just used their passkey. Responds with 503 if a service does not answer.
         """
         self.caller.require_confirmation()
-        vault = self.open_vault()
         with self.database.read_only() as session:
-            self._get_exportable(session, member_id)
-            ids = all_ids_of(session, member_id)
+            ids = all_ids_of(session, member.id)
         others = self._export_from_others(PersonRequest(ids=ids))
-        with self.open_view(headers.purpose) as view:
-            member = self._get_exportable(view.session, member_id)
-            view.log([member_id], "export")
-            record(view.session, "member_exported", member.unit, [member_id])
-            return self._join(view.session, export_member(view.session, vault, member_id), others)
+        with self.database.transaction() as session:
+            # The member may have changed while the other services answered.
+            member = get_row(session, Member, member.id)
+            check_exportable(self.caller, self.unit_tree(session), member)
+            self._log_access(session, member.id, headers.purpose, "export")
+            record(session, "member_exported", member.unit, [member.id])
+            return self._combine_exports(session, export_member(session, vault, member.id), others)
 
     @route("GET", "/me/export", "me", response=ExportResponse)
-    def export_me(self) -> Mapping[str, object]:
+    def export_me(self, vault: Vault) -> Mapping[str, object]:
         """Export everything that all services store about the member who has signed in.
 
         Only this export has their answers to consultations. It is logged.
         """
-        vault = self.open_vault()
         with self.database.read_only() as session:
             member_id = get_own_member(session).id
             ids = all_ids_of(session, member_id)
         others = self._export_from_others(PersonRequest(ids=ids, is_own=True))
-        with self.open_view(OWN_EXPORT, "me") as view:
-            view.log([member_id], "export")
-            own = export_member(view.session, vault, member_id, is_own=True)
-            return self._join(view.session, own, others)
+        with self.database.transaction() as session:
+            self._log_access(session, member_id, OWN_EXPORT, "export")
+            own = export_member(session, vault, member_id, is_own=True)
+            return self._combine_exports(session, own, others)
 
     @route(
         "GET",
@@ -129,63 +133,63 @@ class PrivacyEntrypoints(EntrypointsBase):
         "membership:personal",
         response=ProspectExportResponse,
     )
-    def export_prospect(self, prospect_id: UUID, headers: RequiredPurpose) -> Mapping[str, object]:
+    def export_prospect(
+        self, vault: Vault, prospect: Annotated[Prospect, check_prospect], headers: RequiredPurpose
+    ) -> Mapping[str, object]:
         """Export everything that all services store about a prospect who has not joined.
 
         A person must have just used their passkey. Responds with 503 if a service does not answer.
         """
         self.caller.require_confirmation()
-        vault = self.open_vault()
+        prospect.check_not_joined()
         with self.database.read_only() as session:
-            self._get_exportable_prospect(session, prospect_id)
-            ids = without_members(session, [prospect_id])
+            ids = without_members(session, [prospect.id])
         others = self._export_from_others(PersonRequest(ids=ids))
-        with self.open_view(headers.purpose) as view:
-            prospect = self._get_exportable_prospect(view.session, prospect_id)
-            view.log([prospect_id], "export")
-            record(view.session, "prospect_exported", prospect.unit, [None])
-            return self._join(view.session, export_prospect(view.session, vault, prospect), others)
+        with self.database.transaction() as session:
+            prospect = get_prospect(session, prospect.id)
+            prospect.check_not_joined()
+            self._log_access(session, prospect.id, headers.purpose, "export")
+            record(session, "prospect_exported", prospect.unit, [None])
+            return self._combine_exports(session, export_prospect(session, vault, prospect), others)
 
     @route("POST", "/prospects/<uuid:prospect_id>/erase", "membership:erase")
-    def erase_prospect(self, prospect_id: UUID, body: EraseRequest) -> ErasedProspectResponse:
+    def erase_prospect(
+        self, session: Session, prospect: Prospect, body: EraseRequest
+    ) -> ErasedProspectResponse:
         """Erase a prospect who has not joined, in all services. Statistics are not affected.
 
         A person must have just used their passkey.
         """
         self.caller.require_confirmation()
-        with self.database.transaction() as session:
-            erase_prospect(session, self.get_reachable(session, Prospect, prospect_id, lock=True))
-        return ErasedProspectResponse(id=prospect_id)
+        erase_prospect(session, prospect)
+        return ErasedProspectResponse(id=prospect.id)
 
     @route("POST", "/members/<uuid:member_id>/erase", "membership:erase")
-    def erase_member(self, member_id: UUID, body: EraseRequest) -> MemberResponse:
+    def erase_member(self, session: Session, member: Member, body: EraseRequest) -> MemberResponse:
         """Erase a former member's personal data. Statistics are not affected.
 
         A person must have just used their passkey.
         """
         self.caller.require_confirmation()
-        with self.database.transaction() as session:
-            self.get_reachable(session, Member, member_id, lock=True).check_visible()
-            reaches = partial(self.caller.reaches, self.tree.get(session))
-            member, _ = erase_member(session, member_id, reaches)
+        member.check_visible()
+        reaches = partial(self.caller.reaches, self.unit_tree(session))
+        erase_member(session, member, reaches)
         return describe_member(MemberResponse, member)
 
     @route("GET", "/members/<uuid:member_id>/history", "history:read")
-    def get_member_history(self, member_id: UUID, headers: RequiredPurpose) -> HistoryResponse:
+    def get_member_history(
+        self, tree: Tree, vault: Vault, member: Member, headers: RequiredPurpose
+    ) -> HistoryResponse:
         """Read what has happened to a member, in all services. The reading is logged.
 
         Calls are shown only with `membership:contacts`. An erased or merged member has no history.
         """
-        vault = self.open_vault()
-        with self.open_view(headers.purpose, "history:read") as view:
-            session = view.session
-            member = self.get_reachable(session, Member, member_id)
+        with self.database.transaction() as session:
             member.check_visible()
             if member.status in ("erased", "merged"):
                 return HistoryResponse(entries=[], missing=[])
-            view.log([member_id], "history")
-            tree = self.unit_tree(session)
-            ids = merged_ids_of(session, member_id)
+            self._log_access(session, member.id, headers.purpose, "history")
+            ids = merged_ids_of(session, member.id)
             prospect_ids = prospect_ids_of(session, ids)
             entries = [
                 *history.prospect_history(session, prospect_ids),
@@ -198,27 +202,27 @@ class PrivacyEntrypoints(EntrypointsBase):
         return self._complete_history(tree, entries, ids)
 
     @route("GET", "/prospects/<uuid:prospect_id>/history", "history:read")
-    def get_prospect_history(self, prospect_id: UUID, headers: RequiredPurpose) -> HistoryResponse:
+    def get_prospect_history(
+        self, tree: Tree, prospect: Annotated[Prospect, check_prospect], headers: RequiredPurpose
+    ) -> HistoryResponse:
         """Read what has happened to a prospect, in all services. The reading is logged."""
-        with self.open_view(headers.purpose, "history:read") as view:
-            prospect = get_prospect(view.session, prospect_id)
-            tree = self.authorise_unit(view.session, prospect.unit)
-            view.log([prospect_id], "history")
-            entries = [*history.prospect_history(view.session, [prospect_id])]
+        with self.database.transaction() as session:
+            self._log_access(session, prospect.id, headers.purpose, "history")
+            entries = [*history.prospect_history(session, [prospect.id])]
             # The rest is now a member's history, and that member may be protected.
             has_joined = prospect.status == "joined"
-            ids = [] if has_joined else without_members(view.session, [prospect_id])
+            ids = [] if has_joined else without_members(session, [prospect.id])
         return self._complete_history(tree, entries, ids)
 
     @route("GET", "/audit", "membership:appoint")
-    def list_audit(self, query: UnitPageQuery) -> Page[AuditResponse]:
+    def list_audit(
+        self, session: Session, tree: Tree, vault: Vault, query: UnitPageQuery
+    ) -> Page[AuditResponse]:
         """List what was done with posts and personal data in a unit and below, newest first.
 
         Names need the scope `membership:contacts`. They are not recorded in the access log.
         """
-        vault = self.open_vault()
-        with self.read_only_in(query.unit) as (session, tree):
-            return list_audit(session, vault, tree, query, self.caller)
+        return list_audit(session, vault, tree, query, self.caller)
 
     @route(
         "PUT",
@@ -227,84 +231,86 @@ class PrivacyEntrypoints(EntrypointsBase):
         response=harassment.ContactsResponse,
     )
     def set_harassment_contacts(
-        self, code: str, body: harassment.ContactsRequest
+        self, session: Session, tree: Tree, code: str, body: harassment.ContactsRequest
     ) -> HarassmentContacts:
         """Name the two members who receive a unit's harassment reports.
 
         Needs a party-wide token. They count as holders of a post in the party.
         """
-        with self.transaction_in(ROOT) as (session, tree):
-            contacts = harassment.name_contacts(session, tree, code, body.members)
-            for member_id in contacts.members:
-                check_own_address(session, member_id, "members")
+        self.authorise_unit(session, ROOT)
+        contacts = harassment.name_contacts(session, tree, code, body.members)
+        for member_id in contacts.members:
+            check_own_address(session, member_id, "members")
         return contacts
 
     @route("GET", "/harassment-contacts", "membership:read", response=harassment.ContactsResponse)
-    def list_harassment_contacts(self, query: Paging) -> Page[HarassmentContacts]:
+    def list_harassment_contacts(self, session: Session, query: Paging) -> Page[HarassmentContacts]:
         """List the units that accept harassment reports, with their two contacts."""
-        with self.database.read_only() as session:
-            return harassment.list_contacts(session, query)
+        return harassment.list_contacts(session, query)
 
     @route("GET", "/me/harassment-contacts", "me", anonymous=True)
     def get_own_harassment_contacts(
-        self, headers: OptionalPurpose
+        self, session: Session, vault: Vault, headers: OptionalPurpose
     ) -> harassment.OwnContactsResponse:
         """Show to whom the caller can report harassment. The names need a purpose.
 
         The access log names the service as the reader, so that the contacts cannot see who asked.
         """
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            member, tree = self._get_reporter(session), self.unit_tree(session)
-            shown = vault if headers.purpose else None
-            view = MemberView(session, f"service:{self.name}", CONTACTS_PURPOSE, shown, whole=False)
-            units = [
-                harassment.OwnContacts(
-                    unit=each.unit,
-                    unit_name=tree.check_known(each.unit).name,
-                    names=[name for name in view.names(each.members, bool).values() if name],
-                )
-                for each in harassment.contacts_above(session, tree, member.unit)
-            ]
-            is_recipient = report_recipients.is_recipient(session, member.id)
+        member, tree = self._get_reporter(session), self.unit_tree(session)
+        shown = vault if headers.purpose else None
+        view = MemberView(session, f"service:{self.name}", CONTACTS_PURPOSE, shown, whole=False)
+        units = [
+            harassment.OwnContacts(
+                unit=each.unit,
+                unit_name=tree.check_known(each.unit).name,
+                names=[name for name in view.names(each.members, bool).values() if name],
+            )
+            for each in harassment.contacts_above(session, tree, member.unit)
+        ]
+        is_recipient = report_recipients.is_recipient(session, member.id)
         return harassment.OwnContactsResponse(is_recipient=is_recipient, units=units)
 
     @route(
-        "POST", "/me/harassment-reports", "me", response=harassment.ReceiptResponse, anonymous=True
+        "POST",
+        "/me/harassment-reports",
+        "me",
+        response=harassment.ReceiptResponse,
+        anonymous=True,
+        checks_itself=("unit",),
     )
     def report_harassment(
-        self, body: harassment.HarassmentReportRequest
+        self, session: Session, vault: Vault, body: harassment.HarassmentReportRequest
     ) -> Created[HarassmentReport]:
         """Report harassment to a unit's two contacts. Nothing stores who sent the report.
 
         A member can send ten reports a day; more get status 429.
         """
-        person, vault = self.caller.require_person(), self.open_vault()
-        with self.database.transaction() as session:
-            if not self.unit_tree(session).within(self._get_reporter(session).unit, body.unit):
-                raise invalid("unit", "Use a unit from GET /me/harassment-contacts.")
-            report, is_new = harassment.report_harassment(session, vault, body)
-            if is_new:
-                self.daily_reports.count(person.member_id)
-            return Created(report, is_new)
+        person = self.caller.require_person()
+        if not self.unit_tree(session).within(self._get_reporter(session).unit, body.unit):
+            raise invalid("unit", "Use a unit from GET /me/harassment-contacts.")
+        report, is_new = harassment.report_harassment(session, vault, body)
+        if is_new:
+            self.daily_reports.count(person.member_id)
+        return Created(report, is_new)
 
-    @route("GET", "/me/harassment-reports", "me")
-    def list_harassment_reports(self, query: Paging) -> Page[harassment.HarassmentReportResponse]:
+    @route("GET", "/me/harassment-reports", "me", writes=True)
+    def list_harassment_reports(
+        self, session: Session, vault: Vault, query: Paging
+    ) -> Page[harassment.HarassmentReportResponse]:
         """Read the harassment reports addressed to the caller. The reading is logged.
 
         A recipient needs a confirmation, with a passkey that opens the party's posts, since a chair
         further down can reset any other.
         """
-        person, vault = self.caller.require_person(), self.open_vault()
-        with self.database.transaction() as session:
-            if report_recipients.is_recipient(session, person.member_id):
-                person.require_confirmation()
-                if person.reach != ROOT:
-                    raise Forbidden("Use the passkey from your invitation as a recipient.")
-            page = harassment.list_reports(session, person.member_id, query)
-            ids, who = [report.id for report in page.items], self.caller.subject
-            log_access(session, who=who, members=ids, purpose=READING_PURPOSE, what="read")
-            tree = self.unit_tree(session)
+        person = self.caller.require_person()
+        if report_recipients.is_recipient(session, person.member_id):
+            person.require_confirmation()
+            if person.reach != ROOT:
+                raise Forbidden("Use the passkey from your invitation as a recipient.")
+        page = harassment.list_reports(session, person.member_id, query)
+        ids, who = [report.id for report in page.items], self.caller.subject
+        log_access(session, who=who, members=ids, purpose=READING_PURPOSE, what="read")
+        tree = self.unit_tree(session)
         return Page([_describe_report(vault, tree, report) for report in page.items], page.next)
 
     @subscribe("access.invitation_issued.v1")
@@ -326,19 +332,10 @@ class PrivacyEntrypoints(EntrypointsBase):
         with self.database.transaction() as session:
             return check_readings(session, self.unit_tree(session))
 
-    def _get_exportable(self, session: Session, member_id: UUID) -> Member:
-        member = self.get_reachable(session, Member, member_id)
-        if member.protected and member.unit != self.caller.unit:
-            raise Forbidden("Only the member's own unit can export a protected identity.")
-        if member.merged_into is not None:
-            raise Conflict("The member has been merged. Export the member who remains.")
-        return member
-
-    def _get_exportable_prospect(self, session: Session, prospect_id: UUID) -> Prospect:
-        prospect = get_prospect(session, prospect_id)
-        self.authorise_unit(session, prospect.unit)
-        prospect.check_not_joined()
-        return prospect
+    def _log_access(self, session: Session, person_id: UUID, purpose: str, what: str) -> None:
+        log_access(
+            session, who=self.caller.subject, members=[person_id], purpose=purpose, what=what
+        )
 
     def _export_from_others(self, request: PersonRequest) -> Mapping[str, object]:
         replies = self.ask_services(OTHER_SERVICES, "export_person", request, PersonExport)
@@ -349,7 +346,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             )
         return {name: reply.sections for name, reply in replies.items()}
 
-    def _join(
+    def _combine_exports(
         self, session: Session, own: Mapping[str, object], others: Mapping[str, object]
     ) -> Mapping[str, object]:
         export = {**own, **others}

@@ -71,7 +71,7 @@ class ErasedProspectResponse:
     id: UUID
 
 
-def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[Member, bool]:
+def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Member, bool]:
     """Erase the personal data of a former member and of their merged duplicates.
 
     Returns (member, changed). `changed` is False if everything was already erased.
@@ -79,14 +79,14 @@ def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[M
     Dates, units, source and reason for leaving are kept for statistics. Identifying blind indexes
     are kept, so that an old import cannot restore the person. Prospect records in units that the
     caller cannot access are not deleted.
+
+    The member must be locked.
     """
-    # Lock the member first, so that a concurrent merge cannot change the list of merged duplicates.
-    member = get_row(session, Member, member_id, lock=True)
     if member.status == "member":
         raise Conflict("The membership has not ended. End it before you erase the member.")
     check_may_change(session, member)
     members = [
-        get_row(session, Member, each, lock=True) for each in merged_ids_of(session, member_id)
+        get_row(session, Member, each, lock=True) for each in merged_ids_of(session, member.id)
     ]
     # A merged duplicate has no personal data, but the digest of its registration request must still
     # be erased.

@@ -10,9 +10,11 @@ from sqlalchemy.orm import Session
 from infra.config import SERVICES
 from infra.database import Base
 from infra.database.queries import get_row
+from infra.errors import Conflict, Forbidden
 from infra.organisation.tree import Tree
 from infra.privacy.schemas import PersonRequest, Rows
 from infra.privacy.sections import Section, read_sections
+from infra.security.caller import Caller
 from services.membership.importing.use_cases import export_import_rows
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.joining.prospects.models import InterestKey, Prospect
@@ -107,6 +109,14 @@ EXPORTS: Mapping[str, ExportRows] = {
     "audit": export_audit,
 }
 """Each function returns one feature's rows about a member."""
+
+
+def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:
+    caller.must_reach(tree, member.unit)
+    if member.protected and member.unit != caller.unit:
+        raise Forbidden("Only the member's own unit can export a protected identity.")
+    if member.merged_into is not None:
+        raise Conflict("The member has been merged. Export the member who remains.")
 
 
 def all_ids_of(session: Session, member_id: UUID) -> list[UUID]:

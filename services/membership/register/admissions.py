@@ -11,6 +11,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from infra.security.url_keys import digest
@@ -28,7 +29,7 @@ from services.membership.joining.applications import (
     needs_approval,
 )
 from services.membership.member_record.identities import Erased, lock_identities
-from services.membership.member_record.member import MemberPatch, MemberRequest
+from services.membership.member_record.member import Member, MemberPatch, MemberRequest
 from services.membership.member_record.vault import Vault
 from services.membership.register.joins import JoinRules, prepare_joins, store_joins
 from services.membership.register.memberships import RejoinRequest, rejoin_member
@@ -123,5 +124,6 @@ def _readmit(
     request = RejoinRequest(
         unit=application.unit, joined_on=clock.today(), source=details["source"]
     )
-    rejoin_member(session, tree, member_id, request)
-    update_member(session, member_id, changes, vault)
+    member = get_row(session, Member, member_id, lock=True)
+    rejoin_member(session, tree, member, request)
+    update_member(session, member, changes, vault)

@@ -2,28 +2,24 @@ import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import partial
-from operator import attrgetter
 from typing import Annotated, Any
 from uuid import UUID
 
 import structlog
 from nameko.extensions import DependencyProvider
+from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import FormerAddress, FormerAddressRequest
 from infra.database.idempotent_create import Outcome
-from infra.database.paging import Page
 from infra.errors import Conflict, invalid
 from infra.http import Created, route
 from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
-from infra.organisation.tree import ROOT
-from infra.rpc.internal import internal
+from infra.organisation.tree import Tree
 from infra.service.job import job
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
-from services.membership.dependencies import JOINING, EntrypointsBase
-from services.membership.member_record import queries
+from services.membership.dependencies import EntrypointsBase
 from services.membership.member_record.access_log import log_access
 from services.membership.member_record.identities import Duplicate, lock_identities
 from services.membership.member_record.member import (
@@ -31,8 +27,8 @@ from services.membership.member_record.member import (
     MemberRequest,
     MemberResponse,
     RevisedMemberPatch,
-    ShownMemberResponse,
     changed_fields,
+    check_revision,
     describe_member,
     scope_to_update,
 )
@@ -42,7 +38,8 @@ from services.membership.member_record.permissions import (
     OptionalPurpose,
     RequiredPurpose,
 )
-from services.membership.member_record.queries import MembersQuery, get_own_member, list_in_union
+from services.membership.member_record.queries import get_own_member
+from services.membership.member_record.vault import Vault
 from services.membership.posts.assignments import VoidRequest
 from services.membership.register import corrections, duplicates, merges, union_contacts
 from services.membership.register.addresses import (
@@ -56,7 +53,6 @@ from services.membership.register.corrections import (
     RestoredMemberResponse,
     VoidLeaveRequest,
 )
-from services.membership.register.correspondence.recipients import get_former_address
 from services.membership.register.duplicates import (
     REASONS,
     DifferentRequest,
@@ -138,97 +134,99 @@ class RegisterEntrypoints(EntrypointsBase):
     stands_still = StandstillProvider()
 
     @route("POST", "/members", "membership:join")
-    def join(self, body: MemberRequest) -> Created[MemberResponse]:
+    def join(
+        self, session: Session, tree: Tree, vault: Vault, body: MemberRequest
+    ) -> Created[MemberResponse]:
         """Register a person who joins the party."""
         if "membership:write" not in self.caller.scopes:
             if body.personal_number is not None:
                 # Otherwise a caller could probe personal numbers to find out who is a member.
                 self.caller.require(PERSONAL_SCOPE)
             check_recent_join(body)
-        vault = self.open_vault()
-        with self.log_refusal(JOINING), self.transaction_in(body.unit) as (session, tree):
-            try:
-                member, new = join(session, tree, body, vault, partial(self.caller.reaches, tree))
-            except Duplicate as duplicate:
-                if PERSONAL_SCOPE in self.caller.scopes:
-                    duplicate.more["member_id"] = duplicate.member_id
-                raise
-            if not self.caller.reaches(tree, member.unit):
-                # Do not return the member for a replayed request. That would reveal their new unit
-                # and membership status.
-                raise Conflict("The member was registered, and has moved to another unit.")
+        try:
+            member, new = join(session, tree, body, vault, partial(self.caller.reaches, tree))
+        except Duplicate as duplicate:
+            if PERSONAL_SCOPE in self.caller.scopes:
+                duplicate.more["member_id"] = duplicate.member_id
+            raise
+        if not self.caller.reaches(tree, member.unit):
+            # Do not return the member for a replayed request. That would reveal their new unit
+            # and membership status.
+            raise Conflict("The member was registered, and has moved to another unit.")
         return Created(describe_member(MemberResponse, member), new)
 
-    @route("GET", "/members", "membership:read")
-    def list_members(
-        self, query: MembersQuery, headers: OptionalPurpose
-    ) -> Page[ShownMemberResponse]:
-        """List the members of a unit and its descendants, newest members first."""
-        with self.open_view(headers.purpose) as view:
-            tree = self.authorise_unit(view.session, query.unit)
-            read = partial(queries.list_members, view.session, tree)
-            page = list_in_union(view.vault, query, read, attrgetter("personal"))
-            return Page(view.show_members(page.items, "list"), page.next)
+    @route("POST", "/members/batch", "membership:write")
+    def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
+        """Register up to 1,000 people. Each item gets its own result."""
 
-    @route("GET", "/members/<uuid:member_id>", "membership:read")
-    def get_member(self, member_id: UUID, headers: OptionalPurpose) -> ShownMemberResponse:
-        """Read a member.
+        def store(part: LoadedItems[MemberRequest]) -> list[Outcome[Member]]:
+            with self.database.transaction() as session:
+                tree = self.unit_tree(session, lock=True)
+                part.check(lambda item: self.caller.must_reach(tree, item.unit))
+                reaches = partial(self.caller.reaches, tree)
+                outcomes = join_all(session, tree, part.good, vault, reaches)
+            problems = [outcome.problem for outcome in outcomes]
+            self.log_duplicates(
+                [each for each in problems if isinstance(each, Duplicate)], self.refusal_purpose
+            )
+            return outcomes
 
-        Reading personal data requires an `X-Purpose` header and the scope `membership:personal`.
-        """
-        with self.open_view(headers.purpose) as view:
-            member = self.get_reachable(view.session, Member, member_id)
-            return view.show_members([member], "read")[0]
+        return store_items(MemberRequest, body.items, store)
 
     @route("POST", "/members/<uuid:member_id>/leave", "membership:write")
-    def leave(self, member_id: UUID, body: LeaveRequest) -> MemberResponse:
+    def leave(self, session: Session, member: Member, body: LeaveRequest) -> MemberResponse:
         """End a membership."""
-        with self.database.transaction() as session:
-            self.lock_unchanged(session, member_id, body)
-            member, _ = end_membership(session, member_id, body)
+        check_revision(member, body.revision)
+        end_membership(session, member, body)
         return describe_member(MemberResponse, member)
 
     @route("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
-    def void_leave(self, member_id: UUID, body: VoidLeaveRequest) -> RestoredMemberResponse:
+    def void_leave(
+        self, session: Session, tree: Tree, member: Member, body: VoidLeaveRequest
+    ) -> RestoredMemberResponse:
         """Undo a member's mistaken departure, and reopen their assignments and mentorships."""
-        with self.database.transaction() as session:
-            tree = self.unit_tree(session, lock=True)
-            member = self.lock_unchanged(session, member_id, body)
-            must_reach = partial(self.caller.must_reach, tree)
-            refusals = corrections.void_leave(session, tree, member, body.left_on, must_reach)
-            ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
-            return describe_member(RestoredMemberResponse, member, not_restored=ended)
+        check_revision(member, body.revision)
+        must_reach = partial(self.caller.must_reach, tree)
+        refusals = corrections.void_leave(session, tree, member, body.left_on, must_reach)
+        ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
+        return describe_member(RestoredMemberResponse, member, not_restored=ended)
 
     @route("POST", "/members/<uuid:member_id>/correct", "membership:write")
-    def correct_membership(self, member_id: UUID, body: CorrectionRequest) -> MemberResponse:
+    def correct_membership(
+        self, session: Session, tree: Tree, member: Member, body: CorrectionRequest
+    ) -> MemberResponse:
         """Correct how a membership started or ended. Membership statistics are updated too."""
-        with self.database.transaction() as session:
-            tree = self.unit_tree(session, lock=True)
-            member = self.lock_unchanged(session, member_id, body)
-            for unit in (member.joined_unit, body.unit or member.unit):
-                self.authorise_unit(session, unit)
-            corrections.correct_membership(session, tree, member, body)
+        check_revision(member, body.revision)
+        self.caller.must_reach(tree, member.joined_unit)
+        corrections.correct_membership(session, tree, member, body)
         return describe_member(MemberResponse, member)
 
     @route("POST", "/members/<uuid:member_id>/transfer", "membership:write")
-    def transfer_member(self, member_id: UUID, body: TransferRequest) -> MemberResponse:
+    def transfer_member(
+        self, session: Session, tree: Tree, member: Member, body: TransferRequest
+    ) -> MemberResponse:
         """Move a member to another unit. This does not count as joining or leaving the party."""
-        with self.transaction_in(body.unit) as (session, tree):
-            self.lock_unchanged(session, member_id, body)
-            member, _ = transfer_member(session, tree, member_id, body)
+        check_revision(member, body.revision)
+        transfer_member(session, tree, member, body)
         return describe_member(MemberResponse, member)
 
     @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write")
-    def rejoin(self, member_id: UUID, body: RejoinRequest) -> MemberResponse:
+    def rejoin(
+        self, session: Session, tree: Tree, member: Member, body: RejoinRequest
+    ) -> MemberResponse:
         """Start a new membership for a former member."""
-        with self.transaction_in(body.unit) as (session, tree):
-            self.lock_unchanged(session, member_id, body)
-            member, _ = rejoin_member(session, tree, member_id, body)
+        check_revision(member, body.revision)
+        rejoin_member(session, tree, member, body)
         return describe_member(MemberResponse, member)
 
-    @route("PATCH", "/members/<uuid:member_id>", "membership:welcome")
+    @route("PATCH", "/members/<uuid:member_id>", "membership:welcome", checks_itself=("member_id",))
     def change_member(
-        self, member_id: UUID, body: RevisedMemberPatch, headers: OptionalPurpose
+        self,
+        session: Session,
+        vault: Vault,
+        member_id: UUID,
+        body: RevisedMemberPatch,
+        headers: OptionalPurpose,
     ) -> MemberResponse:
         """Correct a member's details.
 
@@ -243,54 +241,35 @@ class RegisterEntrypoints(EntrypointsBase):
             purpose = headers.purpose
             if purpose is None:
                 raise invalid("X-Purpose", "Send this header with the reason for the change.")
-        vault = self.open_vault()
-        with self.log_refusal(purpose or ""), self.database.transaction() as session:
-            lock_identities(session)
-            self.lock_unchanged(session, member_id, body)
-            member = update_member(session, member_id, body, vault)
-            if purpose is not None:
-                who = self.caller.subject
-                log_access(session, who=who, members=[member_id], purpose=purpose, what="patch")
+        # Not in `Member.before_lock`, where every write to a member would wait for imports.
+        lock_identities(session)
+        member = self.get_reachable(session, Member, member_id, lock=True)
+        check_revision(member, body.revision)
+        update_member(session, member, body, vault)
+        if purpose is not None:
+            who = self.caller.subject
+            log_access(session, who=who, members=[member_id], purpose=purpose, what="patch")
         return describe_member(MemberResponse, member)
 
-    @route("POST", "/members/batch", "membership:write")
-    def join_batch(self, body: MembersBatch) -> BatchResponse:
-        """Register up to 1,000 people. Each item gets its own result."""
-        vault = self.open_vault()
-
-        def store(part: LoadedItems[MemberRequest]) -> list[Outcome[Member]]:
-            with self.database.transaction() as session:
-                tree = self.unit_tree(session, lock=True)
-                part.check(lambda item: self.caller.must_reach(tree, item.unit))
-                reaches = partial(self.caller.reaches, tree)
-                outcomes = join_all(session, tree, part.good, vault, reaches)
-            problems = [outcome.problem for outcome in outcomes]
-            self.log_duplicates([each for each in problems if isinstance(each, Duplicate)], JOINING)
-            return outcomes
-
-        return store_items(MemberRequest, body.items, store)
-
-    @route("GET", "/members/<uuid:member_id>/address", "membership:appoint")
-    def get_member_address(self, member_id: UUID) -> AddressResponse:
+    @route("GET", "/members/<uuid:member_id>/address", "membership:appoint", writes=True)
+    def get_member_address(self, session: Session, vault: Vault, member: Member) -> AddressResponse:
         """Show where the invitation to a post would go, and who set that address.
 
         The request is recorded in the member's access log.
         """
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            member = self.get_reachable(session, Member, member_id)
-            return read_address(session, vault, member, self.caller.subject)
+        return read_address(session, vault, member, self.caller.subject)
 
     @route("GET", "/duplicates", PERSONAL_SCOPE)
-    def list_duplicates(self, query: UnitPageQuery, headers: OptionalPurpose) -> PairsResponse:
+    def list_duplicates(
+        self, tree: Tree, vault: Vault, query: UnitPageQuery, headers: OptionalPurpose
+    ) -> PairsResponse:
         """List possible duplicate members in a unit and its descendants.
 
         The response reveals which details each pair shares, so the request is recorded in the
         members' access logs.
         """
-        vault = self.open_vault()
         # The search reads every member of the unit, so it must not hold up those who write.
-        with self.read_only_in(query.unit) as (session, tree):
+        with self.database.read_only() as session:
             page = duplicates.list_duplicates(session, tree, query)
             total = None if query.cursor else len(page.items)
             if total and page.next:
@@ -314,102 +293,98 @@ class RegisterEntrypoints(EntrypointsBase):
         return PairsResponse(items=pairs, next=page.next, total=total)
 
     @route("POST", "/duplicates/dismiss", "membership:write")
-    def dismiss_duplicate(self, body: DifferentRequest) -> DifferentRequest:
+    def dismiss_duplicate(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Record that two members are different people, so they are not listed as duplicates."""
-        with self.database.transaction() as session:
-            must_reach = partial(self.caller.must_reach, self.tree.get(session))
-            duplicates.dismiss_duplicate(session, body, must_reach)
+        must_reach = partial(self.caller.must_reach, self.unit_tree(session))
+        duplicates.dismiss_duplicate(session, body, must_reach)
         return body
 
     @route("POST", "/duplicates/dismiss/void", "membership:write")
-    def void_dismissal(self, body: DifferentRequest) -> DifferentRequest:
+    def void_dismissal(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Take back that two members are different people, so they can be listed again."""
-        with self.database.transaction() as session:
-            must_reach = partial(self.caller.must_reach, self.tree.get(session))
-            duplicates.void_dismissal(session, body, must_reach)
+        must_reach = partial(self.caller.must_reach, self.unit_tree(session))
+        duplicates.void_dismissal(session, body, must_reach)
         return body
 
-    @route("POST", "/members/<uuid:member_id>/merge", "membership:write")
-    def merge_member(self, member_id: UUID, body: MergeRequest) -> MemberResponse:
+    @route(
+        "POST", "/members/<uuid:member_id>/merge", "membership:write", checks_itself=("member_id",)
+    )
+    def merge_member(
+        self, session: Session, vault: Vault, member_id: UUID, body: MergeRequest
+    ) -> MemberResponse:
         """Merge a duplicate into a target member, and return the duplicate's record.
 
         If the caller has the scope `membership:personal`, the target's missing personal data is
         filled in from the duplicate.
         """
         add_personal = PERSONAL_SCOPE in self.caller.scopes
-        vault = self.open_vault()
-        with self.log_refusal("Merging members"), self.database.transaction() as session:
-            must_reach = partial(self.caller.must_reach, self.tree.get(session))
-            member, _ = merges.merge_members(
-                session,
-                vault,
-                member_id,
-                body.into,
-                must_reach,
-                add_personal=add_personal,
-                revisions=(body.revision, body.into_revision),
-            )
+        self.refusal_purpose = "Merging members"
+        must_reach = partial(self.caller.must_reach, self.unit_tree(session))
+        member, _ = merges.merge_members(
+            session,
+            vault,
+            member_id,
+            body.into,
+            must_reach,
+            add_personal=add_personal,
+            revisions=(body.revision, body.into_revision),
+        )
         return describe_member(MemberResponse, member)
 
-    @route("POST", "/members/<uuid:member_id>/merge/void", "membership:write")
-    def void_merge(self, member_id: UUID, body: VoidRequest) -> MemberResponse:
+    @route(
+        "POST",
+        "/members/<uuid:member_id>/merge/void",
+        "membership:write",
+        checks_itself=("member_id",),
+    )
+    def void_merge(
+        self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: VoidRequest
+    ) -> MemberResponse:
         """Void a mistaken merge within 30 days, and return the restored member."""
-        vault = self.open_vault()
-        with self.log_refusal("Voiding a merge"), self.database.transaction() as session:
-            tree = self.unit_tree(session, lock=True)
-            must_reach = partial(self.caller.must_reach, tree)
-            member, _ = void_merge(session, tree, vault, member_id, must_reach)
+        self.refusal_purpose = "Voiding a merge"
+        must_reach = partial(self.caller.must_reach, tree)
+        member, _ = void_merge(session, tree, vault, member_id, must_reach)
         return describe_member(MemberResponse, member)
 
     @route("GET", "/union-contacts", "membership:union")
     def list_union_contacts(
-        self, query: UnitPageQuery, headers: RequiredPurpose
+        self,
+        session: Session,
+        tree: Tree,
+        vault: Vault,
+        query: UnitPageQuery,
+        headers: RequiredPurpose,
     ) -> UnionContactsResponse:
         """List the members who agreed to be contacted about union work, latest first."""
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            tree = self.authorise_unit(session, query.unit)
-            page = union_contacts.list_union_contacts(session, vault, tree, query)
-            ids, who = [each.member_id for each in page.items], self.caller.subject
-            log_access(session, who=who, members=ids, purpose=headers.purpose, what="list")
+        page = union_contacts.list_union_contacts(session, vault, tree, query)
+        ids, who = [each.member_id for each in page.items], self.caller.subject
+        log_access(session, who=who, members=ids, purpose=headers.purpose, what="list")
         return page
 
     @route("PUT", "/members/<uuid:member_id>/union-contact", "membership:union")
-    def set_union_contact(self, member_id: UUID, body: UnionChoice) -> UnionChoice:
+    def set_union_contact(self, session: Session, member: Member, body: UnionChoice) -> UnionChoice:
         """Record that a member agreed to be contacted about union work, or no longer does.
 
         An agreement also needs `membership:contacts`, since it shows the member's contact details.
         """
         if body.agreed:
             self.caller.require(CONTACTS_SCOPE)
-        with self.database.transaction() as session:
-            member = self.get_reachable(session, Member, member_id, lock=True)
-            member.check_visible()
-            union_contacts.set_union_consent(session, member, agreed=body.agreed)
+        member.check_visible()
+        union_contacts.set_union_consent(session, member, agreed=body.agreed)
         return body
 
     @route("GET", "/me/union-contact", "me")
-    def get_my_union_contact(self) -> UnionChoice:
+    def get_my_union_contact(self, session: Session) -> UnionChoice:
         """Show whether the member who has signed in agreed to be contacted about union work."""
-        with self.database.read_only() as session:
-            member = get_own_member(session)
-            return UnionChoice(agreed=session.get(UnionConsent, member.id) is not None)
+        member = get_own_member(session)
+        return UnionChoice(agreed=session.get(UnionConsent, member.id) is not None)
 
     @route("PUT", "/me/union-contact", "me")
-    def set_my_union_contact(self, body: UnionChoice) -> UnionChoice:
+    def set_my_union_contact(self, session: Session, body: UnionChoice) -> UnionChoice:
         """Agree to be contacted about union work, or withdraw that consent."""
-        with self.database.transaction() as session:
-            member = get_own_member(session, lock=True)
-            union_contacts.set_union_consent(session, member, agreed=body.agreed)
+        member = get_own_member(session, lock=True)
+        union_contacts.set_union_consent(session, member, agreed=body.agreed)
         return body
-
-    @internal("membership:mail")
-    def internal_get_former_address(self, body: FormerAddressRequest) -> FormerAddress:
-        """Read the address that a change replaced, so that mail can report the change to it."""
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            self.authorise_unit(session, ROOT)
-            return get_former_address(session, vault, body.change_id, self.caller.subject)
 
     @job(3600)
     def delete_former_addresses(self) -> bool:

@@ -8,7 +8,6 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from infra.database.queries import get_row
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.fields import UnitCode, Word
@@ -50,12 +49,13 @@ class RejoinRequest(Revised):
     source: Annotated[str, Word(*SOURCES)]
 
 
-def end_membership(session: Session, member_id: UUID, request: LeaveRequest) -> tuple[Member, bool]:
+def end_membership(session: Session, member: Member, request: LeaveRequest) -> tuple[Member, bool]:
     """End a membership, along with the member's assignments and mentorships.
 
     Returns (member, changed), where `changed` is False for a replayed request.
+
+    The member must be locked.
     """
-    member = get_row(session, Member, member_id, lock=True)
     left_on, reason = request.left_on, request.reason
     if member.previous_left_on is not None and left_on <= member.previous_left_on:
         # A delayed retry of the request that ended an earlier membership must not end the current
@@ -101,7 +101,7 @@ def end_assignments_and_mentorships(session: Session, member_id: UUID, left_on: 
 
 
 def transfer_member(
-    session: Session, tree: Tree, member_id: UUID, request: TransferRequest
+    session: Session, tree: Tree, member: Member, request: TransferRequest
 ) -> tuple[Member, bool]:
     """Move a member to another unit. Return (member, changed).
 
@@ -109,11 +109,12 @@ def transfer_member(
     party.
 
     The member keeps only the assignments in the new unit and its ancestors.
+
+    The member must be locked.
     """
-    member = get_row(session, Member, member_id, lock=True)
     unit, on = request.unit, request.on
     is_replay = exists().where(
-        Transfer.member_id == member_id, Transfer.to_unit == unit, Transfer.on == on
+        Transfer.member_id == member.id, Transfer.to_unit == unit, Transfer.on == on
     )
     if session.scalar(select(is_replay)):
         return member, False
@@ -136,7 +137,7 @@ def transfer_member(
 def rejoin_member(
     session: Session,
     tree: Tree,
-    member_id: UUID,
+    member: Member,
     request: RejoinRequest,
     *,
     imported: bool = False,
@@ -144,8 +145,9 @@ def rejoin_member(
     """Readmit a former member. Return (member, changed).
 
     `changed` is False for a replayed request.
+
+    The member must be locked.
     """
-    member = get_row(session, Member, member_id, lock=True)
     if _is_rejoin_replay(session, member, request):
         return member, False
     if request.unit != member.unit:

@@ -1,12 +1,9 @@
 """Updates the details of a member, field by field."""
 
-from uuid import UUID
-
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import context
-from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
 from infra.validation.date_checks import check_not_before
 from infra.validation.schema import provided_fields
@@ -35,13 +32,14 @@ address from the party's next import.
 
 
 def update_member(
-    session: Session, member_id: UUID, changes: MemberPatch, vault: Vault, way: Way = "edit"
+    session: Session, member: Member, changes: MemberPatch, vault: Vault, way: Way = "edit"
 ) -> Member:
     """Set the fields provided in `changes`. None removes a value.
 
     Raises Duplicate if the new details match another member.
+
+    The member must be locked.
     """
-    member = get_row(session, Member, member_id, lock=True)
     if member.status not in ("member", "left"):
         raise Conflict("The member has been erased or merged.")
     # Whoever sets a member's address can sign in as them, and read who they are.

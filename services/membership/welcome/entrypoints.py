@@ -7,6 +7,7 @@ from infra import clock
 from infra.database.paging import Page
 from infra.events.event import Event
 from infra.http import Created, route
+from infra.organisation.tree import Tree
 from infra.service import subscribe
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
@@ -17,6 +18,7 @@ from services.membership.member_record.permissions import (
     OptionalPurpose,
     RequiredPurpose,
 )
+from services.membership.member_record.vault import Vault
 from services.membership.organisation.activity_counts import count_facts, course_facts
 from services.membership.posts.assignments import VoidRequest
 from services.membership.register.lists.search import (
@@ -51,99 +53,100 @@ from services.membership.welcome.onboarding import (
 class WelcomeEntrypoints(EntrypointsBase):
     @route("GET", "/call-list", CONTACTS_SCOPE)
     def list_people_to_call(
-        self, query: call_lists.CallListQuery, headers: OptionalPurpose
+        self,
+        session: Session,
+        tree: Tree,
+        query: call_lists.CallListQuery,
+        headers: OptionalPurpose,
     ) -> Page[call_lists.PersonToCall]:
         """List the people to call in a unit and its descendants, the most urgent first."""
-        with self.open_view(headers.purpose, CONTACTS_SCOPE) as view:
-            tree = self.authorise_unit(view.session, query.unit)
-            page = call_lists.list_people(view.session, tree, query)
-            return Page(describe_people(view, tree, query.unit, page.items, "list"), page.next)
+        view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
+        page = call_lists.list_people(session, tree, query)
+        return Page(describe_people(view, tree, query.unit, page.items, "list"), page.next)
 
     @route("GET", "/call-list/counts", "membership:read")
-    def get_call_counts(self, query: UnitQuery) -> call_lists.CallCounts:
+    def get_call_counts(
+        self, session: Session, tree: Tree, query: UnitQuery
+    ) -> call_lists.CallCounts:
         """Count the people on each call list. This reads no personal data."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return call_lists.count_people(session, tree, query.unit)
+        return call_lists.count_people(session, tree, query.unit)
 
-    @route("POST", "/call-list/search", CONTACTS_SCOPE)
+    @route("POST", "/call-list/search", CONTACTS_SCOPE, writes=False)
     def search_people_to_call(
-        self, body: PersonSearchRequest, headers: RequiredPurpose
+        self,
+        session: Session,
+        tree: Tree,
+        vault: Vault,
+        body: PersonSearchRequest,
+        headers: RequiredPurpose,
     ) -> call_lists.FoundPeople:
         """Search all members and prospects, and describe them as the call list does.
 
         Each result is recorded in the access log.
         """
-        vault = self.open_vault()
         unit = body.unit or self.caller.unit
-        with self.open_view(headers.purpose, CONTACTS_SCOPE) as view:
-            tree = self.authorise_unit(view.session, unit)
-            prospects = search_prospects(view.session, tree, vault, unit, body)
-            members = search_members(view.session, tree, vault, unit, SearchRequest(**vars(body)))
-            ids = [each.id for each in prospects[:MAX_FOUND]]
-            ids += [each.id for each in members[:MAX_FOUND]]
-            return call_lists.FoundPeople(
-                items=describe_people(view, tree, unit, ids, "search"),
-                truncated=len(prospects) + len(members) > len(ids),
-            )
+        view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
+        prospects = search_prospects(session, tree, vault, unit, body)
+        members = search_members(session, tree, vault, unit, SearchRequest(**vars(body)))
+        ids = [each.id for each in prospects[:MAX_FOUND]]
+        ids += [each.id for each in members[:MAX_FOUND]]
+        return call_lists.FoundPeople(
+            items=describe_people(view, tree, unit, ids, "search"),
+            truncated=len(prospects) + len(members) > len(ids),
+        )
 
     @route("GET", "/members/<uuid:member_id>/mentors", "membership:read")
     def get_possible_mentors(
-        self, member_id: UUID, headers: OptionalPurpose
+        self, session: Session, tree: Tree, member: Member, headers: OptionalPurpose
     ) -> call_lists.MentorsResponse:
         """List who can be a member's mentor: the mentors of their unit and the units above it."""
-        with self.open_view(headers.purpose, CONTACTS_SCOPE) as view:
-            member = self.get_reachable(view.session, Member, member_id)
-            tree = self.unit_tree(view.session)
-            reaches = partial(self.caller.reaches, tree)
-            units = [unit for unit in tree.path(member.unit) if reaches(unit)]
-            rows = call_lists.list_mentors(view.session, units)
-            rows = [row for row in rows if row.member_id != member_id]
-            contacts = view.contacts([row.member_id for row in rows], reaches)
-            mentors = [
-                from_attributes(call_lists.Mentor, row, contact=contacts[row.member_id])
-                for row in rows
-            ]
+        view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
+        reaches = partial(self.caller.reaches, tree)
+        units = [unit for unit in tree.path(member.unit) if reaches(unit)]
+        rows = call_lists.list_mentors(session, units)
+        rows = [row for row in rows if row.member_id != member.id]
+        contacts = view.contacts([row.member_id for row in rows], reaches)
+        mentors = [
+            from_attributes(call_lists.Mentor, row, contact=contacts[row.member_id]) for row in rows
+        ]
         return call_lists.MentorsResponse(mentors=mentors)
 
     @route(
         "POST", "/members/<uuid:member_id>/calls", "membership:welcome", response=MemberCallResponse
     )
-    def record_member_call(self, member_id: UUID, body: MemberCallRequest) -> Created[MemberCall]:
+    def record_member_call(
+        self, session: Session, member: Member, body: MemberCallRequest
+    ) -> Created[MemberCall]:
         """Record a phone call to a member. The answer decides when the next call is due.
 
         The token says who called. Only a protected member's own unit can record a call to them.
         """
-        with self.database.transaction() as session:
-            member = self.get_reachable(session, Member, member_id, lock=True)
-            return Created(*record_call(session, member, body))
+        return Created(*record_call(session, member, body))
 
     @route(
         "POST",
         "/member-calls/<uuid:call_id>/void",
         "membership:welcome",
         response=MemberCallResponse,
+        checks_itself=("call_id",),
     )
-    def void_member_call(self, call_id: UUID, body: VoidRequest) -> MemberCall:
+    def void_member_call(self, session: Session, call_id: UUID, body: VoidRequest) -> MemberCall:
         """Void a call that was recorded by mistake. The call before it applies again."""
-        with self.database.transaction() as session:
-            must_reach = partial(self.caller.must_reach, self.tree.get(session))
-            return void_call(session, call_id, must_reach)
+        must_reach = partial(self.caller.must_reach, self.unit_tree(session))
+        return void_call(session, call_id, must_reach)
 
     @route("GET", "/members/<uuid:member_id>/journey", "membership:read")
-    def get_journey(self, member_id: UUID) -> JourneyResponse:
+    def get_journey(self, session: Session, member: Member) -> JourneyResponse:
         """Show a member's onboarding progress, from joining the party to their first task."""
-        with self.database.read_only() as session:
-            member = self.get_reachable(session, Member, member_id)
-            return describe_journey(session, member)
+        return describe_journey(session, member)
 
     @route("GET", "/path", "membership:read")
-    def get_path(self, query: PathQuery) -> PathResponse:
+    def get_path(self, session: Session, tree: Tree, query: PathQuery) -> PathResponse:
         """Count a year's path from curious to active, in a unit and the units below it.
 
         The response also says how many new members of the two years before are still members.
         """
-        with self.read_only_in(query.unit) as (session, tree):
-            return describe_path(session, tree, query.unit, query.year or clock.today().year)
+        return describe_path(session, tree, query.unit, query.year or clock.today().year)
 
     @subscribe("training.obligation_opened.v1")
     @subscribe("training.obligation_met.v1")

@@ -25,6 +25,7 @@ from services.membership.register.corrections import (
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.merges import merge_members, void_merge
 from services.membership.register.updates import update_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import create_member, leave, transfer
 
 LEFT = date(2025, 1, 1)
@@ -42,7 +43,10 @@ class Changes:
         return create_member(self.database, self.vault, **changes).id
 
     def edit(self, member_id: UUID, **fields: Any) -> None:
-        self._run(update_member, member_id, MemberPatch(**fields), self.vault)
+        with self.database.transaction() as session:
+            update_member(
+                session, locked(session, Member, member_id), MemberPatch(**fields), self.vault
+            )
 
     def apply_row(self, member_id: UUID, **fields: Any) -> str:
         """Import a row for the member, and return its status."""
@@ -68,7 +72,11 @@ class Changes:
 
     def rejoin(self, member_id: UUID) -> None:
         request = RejoinRequest(unit="1280", joined_on=LATER, source="digital")
-        self._run(lambda session: rejoin_member(session, load_tree(session), member_id, request))
+        self._run(
+            lambda session: rejoin_member(
+                session, load_tree(session), locked(session, Member, member_id), request
+            )
+        )
 
     def merge(self, member_id: UUID, into_id: UUID) -> None:
         self._run(merge_members, self.vault, member_id, into_id, lambda _: None)
@@ -78,7 +86,8 @@ class Changes:
             void_merge(session, load_tree(session), self.vault, member_id, lambda _: None)
 
     def erase(self, member_id: UUID) -> None:
-        self._run(erase_member, member_id, reaches_all)
+        with self.database.transaction() as session:
+            erase_member(session, locked(session, Member, member_id), reaches_all)
 
     def _run_on(self, use_case: Callable[..., object], member_id: UUID, *more: Any) -> None:
         def work(session: Session) -> None:

@@ -27,6 +27,7 @@ from services.membership.register.memberships import (
     end_membership,
     transfer_member,
 )
+from tests.membership.concurrency import locked
 from tests.support import people
 
 Row = dict[str, Any]
@@ -117,13 +118,19 @@ def leave(
     database: Database, member_id: UUID, left_on: date, reason: str = "own_request"
 ) -> tuple[Member, bool]:
     with database.transaction() as session:
-        return end_membership(session, member_id, LeaveRequest(left_on=left_on, reason=reason))
+        return end_membership(
+            session,
+            locked(session, Member, member_id),
+            LeaveRequest(left_on=left_on, reason=reason),
+        )
 
 
 def transfer(database: Database, member_id: UUID, unit: str, on: date) -> tuple[Member, bool]:
     request = TransferRequest(unit=unit, on=on)
     with database.transaction() as session:
-        return transfer_member(session, lock_tree(session), member_id, request)
+        return transfer_member(
+            session, lock_tree(session), locked(session, Member, member_id), request
+        )
 
 
 def stored_member(database: Database, member_id: UUID) -> Member:

@@ -26,6 +26,7 @@ from services.membership.panel.use_cases import (
 )
 from services.membership.register.correspondence.audience import list_audience
 from services.membership.register.joins import join_all
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import Row, clear_published, join_request
 
 TODAY = clock.today()
@@ -63,7 +64,9 @@ def invite(
     """
     with database.transaction() as session:
         tree = load_tree(session)
-        draw, new = invite_sample(session, tree, wave_id, InvitationsRequest(seed=seed, size=size))
+        draw, new = invite_sample(
+            session, tree, locked(session, Wave, wave_id), InvitationsRequest(seed=seed, size=size)
+        )
         if not new:
             return None
         audience = AudienceRequest(units=["SE"], sender_unit="SE", draw_id=draw.id)
@@ -109,7 +112,7 @@ def submit_answer(database: Database, token: str, **changes: Any) -> None:
 
 def end_wave(database: Database, wave_id: UUID) -> Wave:
     with database.transaction() as session:
-        return close_wave(session, wave_id)
+        return close_wave(session, locked(session, Wave, wave_id))
 
 
 def closing_on(day: date) -> Row:

@@ -58,7 +58,9 @@ def ask_prospect(
 ) -> tuple[RecruitmentContact, bool]:
     """Record that the prospect was asked to join."""
     with database.transaction() as session:
-        return contact_prospect(session, prospect_id, ask_request(asked_on, **changes))
+        return contact_prospect(
+            session, get_prospect(session, prospect_id, lock=True), ask_request(asked_on, **changes)
+        )
 
 
 def decline_prospect(database: Database, prospect_id: UUID, on: date) -> tuple[Prospect, bool]:

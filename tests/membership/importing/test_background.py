@@ -35,8 +35,10 @@ from services.membership.posts.assignments import (
     end_assignment,
     start_assignment,
 )
+from services.membership.posts.models import Assignment
 from services.membership.register.updates import update_member
 from tests.infra.tables.spreadsheets import SAVED
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     JOINED,
     count_members,
@@ -213,7 +215,9 @@ def test_row_does_no_more_than_its_preview_said(any_database: Database, vault: V
     upload = Upload(database, vault, *lines).preview()
     assert upload.statuses == ["changed", "created", "created"]
     with database.transaction() as session:
-        update_member(session, member_id, MemberPatch(name="Åsa Ek Öberg"), vault)
+        update_member(
+            session, locked(session, Member, member_id), MemberPatch(name="Åsa Ek Öberg"), vault
+        )
     other_id = seed_member(database, vault, member_number="72", name="Åsa Ek")
     before = count_members(database)
 
@@ -258,7 +262,7 @@ def test_stopped_import_lists_only_applied_rows(
     upload.jobs.apply_step()
     with upload.open() as (session, stored):
         if cause == "post":
-            end_assignment(session, assignment_id, clock.today())
+            end_assignment(session, locked(session, Assignment, assignment_id), clock.today())
         elif cause == "cancel":
             use_cases.cancel_import(session, stored)
         else:
@@ -326,7 +330,7 @@ def test_old_file_does_not_restore_an_ended_post(database: Database, vault: Vaul
     Upload(database, vault, line("1", post="registrar")).preview().apply()
     assignment_id = published_events(database)[-1][1]["assignment_id"]
     with database.transaction() as session:
-        end_assignment(session, UUID(assignment_id), clock.today())
+        end_assignment(session, locked(session, Assignment, UUID(assignment_id)), clock.today())
     (row,) = Upload(database, vault, line("1", post="registrar")).preview().rows
     assert (row.status, row.fields) == ("rejected", ["posts"])
 

@@ -33,6 +33,7 @@ from services.membership.register import admissions
 from services.membership.register.joins import join
 from services.membership.register.memberships import LeaveRequest, end_membership
 from services.membership.register.updates import update_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request
 
 ASA: dict[str, Any] = {"name": "Åsa Öberg", "email": "asa@example.se", "phone": "+46701740605"}
@@ -77,7 +78,11 @@ def register(session: Session, vault: Vault, **changes: Any) -> Member:
 
 
 def leave(session: Session, member_id: UUID) -> None:
-    end_membership(session, member_id, LeaveRequest(left_on=clock.today(), reason="own_request"))
+    end_membership(
+        session,
+        locked(session, Member, member_id),
+        LeaveRequest(left_on=clock.today(), reason="own_request"),
+    )
 
 
 def show_interest(session: Session, vault: Vault, **changes: Any) -> str:
@@ -190,7 +195,7 @@ def test_strangers_name_and_number_reveal_nothing(session: Session, vault: Vault
     assert vault.decrypt(member.personal)["phone"] == ASA["phone"]
     own = Person(member_id=member.id, session_id=uuid4())
     with context.working_on(context.NOTHING.of("member", "1280", own)):
-        update_member(session, member.id, MemberPatch(city="Malmö"), vault)
+        update_member(session, locked(session, Member, member.id), MemberPatch(city="Malmö"), vault)
     assert member.name_phone_mark is None
 
 
@@ -222,7 +227,7 @@ def test_former_member_rejoins_with_old_record_after_approval(
 def test_person_erased_on_their_first_day_waits(session: Session, vault: Vault) -> None:
     member = register(session, vault, joined_on=clock.today())
     leave(session, member.id)
-    erase_member(session, member.id, lambda _: True)
+    erase_member(session, locked(session, Member, member.id), lambda _: True)
     assert Form(session, vault).confirm() == "waiting"
 
 

@@ -33,6 +33,7 @@ from services.membership.organisation.units import load_edition, lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.register import joins as members_joins
 from services.membership.register.memberships import LeaveRequest, end_membership
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,
     count_members,
@@ -378,9 +379,11 @@ def test_erased_person_gets_new_id_when_joining_again(database: Database, vault:
     with database.transaction() as session:
         member, _ = members_joins.join(session, load_tree(session), request, vault)
         end_membership(
-            session, member.id, LeaveRequest(left_on=clock.today(), reason="own_request")
+            session,
+            locked(session, Member, member.id),
+            LeaveRequest(left_on=clock.today(), reason="own_request"),
         )
-        erase_member(session, member.id, reaches_all)
+        erase_member(session, locked(session, Member, member.id), reaches_all)
     with database.transaction() as session:
         with pytest.raises(Erased):
             members_joins.join(session, load_tree(session), request, vault)

@@ -27,9 +27,11 @@ from services.membership.organisation.commitments import (
 from services.membership.organisation.entrypoints import OrganisationEntrypoints
 from services.membership.organisation.support import FollowUpRequest, create_follow_up
 from services.membership.posts.assignments import end_assignment
-from services.membership.welcome.entrypoints import JourneyHandlers
+from services.membership.posts.models import Assignment
+from services.membership.welcome.entrypoints import WelcomeEntrypoints
 from services.membership.welcome.onboarding import CompletedData
 from tests.conftest import System
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import STARTED, assignment_request, create_assignment
 from tests.membership.factories.members import seed_member
 from tests.support.process import eventually
@@ -41,8 +43,8 @@ HANDLERS = {
     "campaign.activity_held.v1": OrganisationEntrypoints.count_activities,
     "campaign.conference_attended.v1": OrganisationEntrypoints.count_attendance,
     "metrics.goal_status_changed.v1": OrganisationEntrypoints.count_targets,
-    "training.course_completed.v1": JourneyHandlers.follow_courses,
-    "training.course_completion_voided.v1": JourneyHandlers.follow_voided_courses,
+    "training.course_completed.v1": WelcomeEntrypoints.follow_courses,
+    "training.course_completion_voided.v1": WelcomeEntrypoints.follow_voided_courses,
 }
 
 
@@ -235,7 +237,7 @@ def test_commitment_is_fulfilled_while_required_role_is_filled(
     for assignment in assignments:
         assert fulfilled_on(database, "1280", key) == STARTED
         with database.transaction() as session:
-            end_assignment(session, assignment.id, LATER)
+            end_assignment(session, locked(session, Assignment, assignment.id), LATER)
 
     assert fulfilled_on(database, "1280", key) is None
     assert fulfilled_on(database, "1280", key, 2024) == STARTED

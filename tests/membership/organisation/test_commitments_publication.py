@@ -11,6 +11,8 @@ from services.membership.member_record.vault import Vault
 from services.membership.organisation.activity_counts import count_facts
 from services.membership.organisation.commitments import publish_commitments
 from services.membership.posts.assignments import end_assignment, void_assignment
+from services.membership.posts.models import Assignment
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import clear_published, published_events, seed_member
 
@@ -89,7 +91,7 @@ def test_commitment_stays_fulfilled_while_someone_holds_the_role(
 
     def end(assignment_id: UUID, day: date) -> None:
         with database.transaction() as session:
-            end_assignment(session, assignment_id, day)
+            end_assignment(session, locked(session, Assignment, assignment_id), day)
 
     end(first, LATER)
     assert publish_changes(database) == [
@@ -111,8 +113,8 @@ def test_voided_assignment_does_not_keep_commitment_fulfilled(
     assert publish_changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
 
     with database.transaction() as session:
-        void_assignment(session, mistake)
-        end_assignment(session, real, DAY)
+        void_assignment(session, locked(session, Assignment, mistake))
+        end_assignment(session, locked(session, Assignment, real), DAY)
 
     assert publish_changes(database) == [("reopened", OFFICER, "2025-03-01")]
 

@@ -30,7 +30,9 @@ from services.membership.organisation.support import (
 )
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
 from services.membership.posts.assignments import void_assignment
+from services.membership.posts.models import Assignment
 from tests.membership.client import Client
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import Row, create_member, leave, transfer, unit_request
 
@@ -150,7 +152,7 @@ def test_voided_assignment_does_not_update_last_activity_date(
     )
     assignment, _ = create_assignment(database, request)
     with database.transaction() as session:
-        void_assignment(session, assignment.id)
+        void_assignment(session, locked(session, Assignment, assignment.id))
 
     assert needs_by_unit(database, "skane")["1280"]["heard_on"] is None
 

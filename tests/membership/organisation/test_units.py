@@ -13,7 +13,7 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import TreeVersion, Unit, VersionCache, load_tree
-from services.membership.member_record.member import SIDE_ORGANISATIONS
+from services.membership.member_record.member import SIDE_ORGANISATIONS, Member
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.organisation_file import EditionUnit, reference_units
 from services.membership.organisation.units import (
@@ -28,6 +28,7 @@ from services.membership.organisation.units import (
 )
 from services.membership.posts.models import Assignment
 from services.membership.register.memberships import LeaveRequest, end_membership
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import (
     clear_outbox,
@@ -430,7 +431,9 @@ def test_unit_with_members_or_open_children_cannot_be_closed(
 def test_empty_unit_can_be_closed(small_database: Database, vault: Vault) -> None:
     member = create_member(small_database, vault, unit="0003")
     with small_database.transaction() as session:
-        end_membership(session, member.id, LeaveRequest(left_on=DAY, reason="unpaid"))
+        end_membership(
+            session, locked(session, Member, member.id), LeaveRequest(left_on=DAY, reason="unpaid")
+        )
     change(small_database, "0001-by", open=False)
 
     assert change(small_database, "0003", open=False)[1]

@@ -20,6 +20,7 @@ from services.membership.panel.use_cases import (
     record_answer,
     waves_with_counts,
 )
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import published_events
 from tests.membership.factories.panel import (
     SIGNER,
@@ -47,7 +48,7 @@ def answer_work(token: str) -> Callable[[Session], Any]:
 
 def close_work(found: Wave) -> Callable[[Session], Any]:
     """Return a function that closes the wave."""
-    return lambda session: close_wave(session, found.id)
+    return lambda session: close_wave(session, locked(session, Wave, found.id))
 
 
 def test_token_used_twice_concurrently_counts_once(with_members: Database) -> None:
@@ -108,7 +109,9 @@ def test_concurrent_identical_sampling_requests_draw_once(with_members: Database
 
     def draw(session: Session) -> Any:
         tree = load_tree(session)
-        return invite_sample(session, tree, panel_wave.id, InvitationsRequest(seed=1, size=5))[1]
+        return invite_sample(
+            session, tree, locked(session, Wave, panel_wave.id), InvitationsRequest(seed=1, size=5)
+        )[1]
 
     assert during(with_members, draw, draw).result() is False
 

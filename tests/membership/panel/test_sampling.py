@@ -12,11 +12,13 @@ from infra import clock, context
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
+from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
-from services.membership.panel.models import Tally
+from services.membership.panel.models import Tally, Wave
 from services.membership.panel.sampling import draw_members, invite_sample
 from services.membership.panel.schemas import InvitationsRequest
 from services.membership.register.memberships import LeaveRequest, end_membership
+from tests.membership.concurrency import locked
 from tests.membership.factories.mail import bounce
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.panel import (
@@ -92,7 +94,9 @@ def test_sampling_skips_former_and_already_invited_members(
     member_ids = seed_members(database, vault, 20, "1280")
     (gone,) = seed_members(database, vault, 1, "1280")
     with database.transaction() as session:
-        end_membership(session, gone, LeaveRequest(left_on=TODAY, reason="unpaid"))
+        end_membership(
+            session, locked(session, Member, gone), LeaveRequest(left_on=TODAY, reason="unpaid")
+        )
     panel_wave = create_wave(database)
 
     drawn_ids = []
@@ -142,7 +146,9 @@ def test_draw_publishes_one_event_without_members(database: Database, vault: Vau
 
     for _ in range(2):
         with database.transaction() as session:
-            draw, _new = invite_sample(session, load_tree(session), wave_id, request)
+            draw, _new = invite_sample(
+                session, load_tree(session), locked(session, Wave, wave_id), request
+            )
 
     data = {"wave_id": str(wave_id), "draw_id": str(draw.id)}
     assert published_events(database) == [("panel_sample_drawn", data)]

@@ -26,6 +26,7 @@ from services.membership.posts.assignments import (
     reassign_assignments,
 )
 from services.membership.posts.models import Assignment
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     STARTED,
     assignment_request,
@@ -48,7 +49,7 @@ LATER = date(2024, 9, 1)
 
 def end(database: Database, assignment: Assignment, on: date) -> tuple[Assignment, bool]:
     with database.transaction() as session:
-        return end_assignment(session, assignment.id, on)
+        return end_assignment(session, locked(session, Assignment, assignment.id), on)
 
 
 def invalid_fields(database: Database, request: AssignmentRequest) -> set[str]:
@@ -170,7 +171,7 @@ def test_end_date_must_be_between_start_date_and_today(
 
 def test_unknown_assignment_cannot_be_ended(database: Database) -> None:
     with pytest.raises(NotFound), database.transaction() as session:
-        end_assignment(session, uuid4(), LATER)
+        end_assignment(session, locked(session, Assignment, uuid4()), LATER)
 
 
 @pytest.mark.parametrize("unit", ["1280", "skane", "SE"])

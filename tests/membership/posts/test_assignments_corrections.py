@@ -11,6 +11,8 @@ from services.membership.posts.assignments import (
     list_assignments,
     void_assignment,
 )
+from services.membership.posts.models import Assignment
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     STARTED,
     assignment_request,
@@ -23,7 +25,7 @@ from tests.membership.factories.members import clear_outbox, published_events, s
 def void(database: Database, assignment_id: UUID) -> bool:
     """Void an assignment. Returns False if it was already voided."""
     with database.transaction() as session:
-        return void_assignment(session, assignment_id)[1]
+        return void_assignment(session, locked(session, Assignment, assignment_id))[1]
 
 
 def test_elected_post_can_be_refilled_after_assignment_is_voided(

@@ -2,6 +2,7 @@
 
 from infra.database import Database
 from infra.organisation.units import load_tree
+from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 from services.membership.posts.counts import count_lists
 from services.membership.posts.mentorships import count_mentees
@@ -11,6 +12,7 @@ from services.membership.posts.willingness import (
     list_willing,
     set_consent,
 )
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     create_mentorship,
     mentorship_request,
@@ -26,7 +28,7 @@ def test_counts_agree_with_pages(any_database: Database, vault: Vault) -> None:
     consent = WillingnessRequest(tasks=True, posts=False, consent_at=CONSENT)
     with any_database.transaction() as session:
         for member_id in (mentor, mentee):
-            set_consent(session, member_id, consent)
+            set_consent(session, locked(session, Member, member_id), consent)
 
     with any_database.read_only() as session:
         tree = load_tree(session)

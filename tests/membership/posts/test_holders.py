@@ -19,6 +19,7 @@ from services.membership.privacy.harassment import (
     name_contacts,
     report_harassment,
 )
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.changes import LATER, LEFT, Changes
 from tests.membership.factories.members import personal_number_of, published_events
@@ -68,13 +69,13 @@ def post_of(database: Database, member_id: UUID) -> UUID:
 def end_post(database: Database, member_id: UUID) -> None:
     assignment_id = post_of(database, member_id)
     with database.transaction() as session:
-        end_assignment(session, assignment_id, LEFT)
+        end_assignment(session, locked(session, Assignment, assignment_id), LEFT)
 
 
 def void_post(database: Database, member_id: UUID) -> None:
     assignment_id = post_of(database, member_id)
     with database.transaction() as session:
-        void_assignment(session, assignment_id)
+        void_assignment(session, locked(session, Assignment, assignment_id))
 
 
 @pytest.mark.parametrize("name", CHANGES)
@@ -195,7 +196,7 @@ def test_two_last_chairs_cannot_step_down_at_once(small_postgresql: Database, va
 
         def work(session: Session) -> None:
             with acting(chair, "SE", "chair"):
-                end_assignment(session, assignment_id, LEFT)
+                end_assignment(session, locked(session, Assignment, assignment_id), LEFT)
 
         return work
 

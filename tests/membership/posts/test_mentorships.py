@@ -24,6 +24,7 @@ from services.membership.posts.mentorships import (
     reassign_mentorships,
 )
 from services.membership.privacy.history import task_history
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     STARTED,
     assignment_request,
@@ -47,7 +48,7 @@ LATER = date(2024, 9, 1)
 def end(database: Database, mentorship: Mentorship, on: date) -> tuple[Mentorship, bool]:
     """End a mentorship."""
     with database.transaction() as session:
-        return end_mentorship(session, mentorship.id, on)
+        return end_mentorship(session, locked(session, Mentorship, mentorship.id), on)
 
 
 def errors(database: Database, request: MentorshipRequest) -> dict[str, list[str]]:
@@ -182,7 +183,7 @@ def test_end_date_must_be_between_start_date_and_today(
 
 def test_unknown_assignment_cannot_be_ended(database: Database) -> None:
     with pytest.raises(NotFound), database.transaction() as session:
-        end_mentorship(session, uuid4(), LATER)
+        end_mentorship(session, locked(session, Mentorship, uuid4()), LATER)
 
 
 def test_mentee_has_one_mentor_at_a_time(database: Database, vault: Vault) -> None:

@@ -30,6 +30,7 @@ from services.membership.register.segments.counting import (
     next_members,
 )
 from services.membership.register.segments.published_numbers import office_holders
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     assignment_request,
     create_assignment,
@@ -82,7 +83,7 @@ def hopeful(database: Database, vault: Vault, *competences: str, **changes: Any)
     found = seed_member(database, vault, competences=list(competences), **changes)
     told = WillingnessRequest(tasks=False, posts=True, consent_at=CONSENT)
     with database.transaction() as session:
-        set_consent(session, found, told)
+        set_consent(session, locked(session, Member, found), told)
     return found
 
 
@@ -106,7 +107,7 @@ def test_ended_assignment_is_not_listed_as_ending_mandate(database: Database, va
     request = elected_post_request(seed_member(database, vault), mandate_until=TODAY)
     assignment, _ = create_assignment(database, request)
     with database.transaction() as session:
-        end_assignment(session, assignment.id, date(2024, 9, 1))
+        end_assignment(session, locked(session, Assignment, assignment.id), date(2024, 9, 1))
 
     assert mandates(database).items == []
 
@@ -181,7 +182,7 @@ def test_mass_appointments_cannot_reveal_union_status_of_one_officer(
     count_segments(database, vault, month + timedelta(days=1))
     with database.transaction() as session:
         for assignment, _ in others:
-            end_assignment(session, assignment.id, TODAY)
+            end_assignment(session, locked(session, Assignment, assignment.id), TODAY)
     holder(database, vault, "one")
     count_segments(database, vault, month + timedelta(days=2))
     assert holders(database)["union"] == 0.5

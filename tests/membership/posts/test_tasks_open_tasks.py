@@ -11,9 +11,11 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
+from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import end_assignment
+from services.membership.posts.models import Assignment
 from services.membership.posts.tasks import (
     LocalTask,
     OpenTasksQuery,
@@ -33,6 +35,7 @@ from services.membership.posts.willingness import (
     set_consent,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import leave, published_events, seed_member
 from tests.support.typed_requests import request_of
@@ -59,7 +62,7 @@ def give_consent(database: Database, member_id: UUID, **changes: Any) -> TaskCon
         **{"tasks": False, "posts": False, "consent_at": CONSENT, **changes}
     )
     with database.transaction() as session:
-        return set_consent(session, member_id, request)
+        return set_consent(session, locked(session, Member, member_id), request)
 
 
 def suggested_members(
@@ -96,7 +99,7 @@ def test_task_is_listed_as_open_only_while_unassigned(database: Database, vault:
     with pytest.raises(Conflict):
         create_assignment(database, assignment_request(seed_member(database, vault), **local))
     with database.transaction() as session:
-        end_assignment(session, assignment.id, date(2024, 9, 1))
+        end_assignment(session, locked(session, Assignment, assignment.id), date(2024, 9, 1))
     assert set(suggested_members(database)) == {task.id, other.id}
 
 
@@ -179,7 +182,7 @@ def test_rejoined_member_has_no_task_consent(database: Database, vault: Vault) -
 
     with database.transaction() as session:
         request = RejoinRequest(unit="1280", joined_on=date(2024, 10, 1), source="digital")
-        rejoin_member(session, lock_tree(session), one, request)
+        rejoin_member(session, lock_tree(session), locked(session, Member, one), request)
 
         assert export_consents(session, vault, one) == []
 
@@ -234,7 +237,7 @@ def test_renaming_task_does_not_change_existing_assignment_title(
 
     assignment, _ = create_assignment(database, request)
     with database.transaction() as session:
-        end_assignment(session, assignment.id, date(2024, 9, 1))
+        end_assignment(session, locked(session, Assignment, assignment.id), date(2024, 9, 1))
     change(database, task.id, title="Läxhjälp")
 
     assert assignment.title == "Språkkafé"
@@ -251,7 +254,7 @@ def test_only_unassigned_task_can_be_changed_or_withdrawn(database: Database, va
     with pytest.raises(Conflict, match="holds the task"):
         withdraw(database, task.id)
     with database.transaction() as session:
-        end_assignment(session, assignment.id, date(2024, 9, 1))
+        end_assignment(session, locked(session, Assignment, assignment.id), date(2024, 9, 1))
 
     change(database, task.id, title="Värd")
     with pytest.raises(Invalid):

@@ -10,11 +10,12 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.errors import Conflict, Invalid
+from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
 from services.membership.posts.mentorships import MentorshipRequest, start_mentorship
 from services.membership.register.memberships import LeaveRequest, end_membership
-from tests.membership.concurrency import locked_tree
+from tests.membership.concurrency import locked, locked_tree
 from tests.membership.factories.assignments import (
     assignment_request,
     create_assignment,
@@ -94,7 +95,7 @@ def test_assignment_is_rejected_while_member_is_leaving(
     holder = seed_branch_member(small_postgresql, vault)
 
     def leave(session: Session) -> Any:
-        return end_membership(session, holder, LEAVING)
+        return end_membership(session, locked(session, Member, holder), LEAVING)
 
     refused = during(
         small_postgresql, leave, starts(assignment_request(holder, unit="0003"))
@@ -110,7 +111,7 @@ def test_concurrently_started_assignment_is_ended_when_member_leaves(
     holder = seed_branch_member(small_postgresql, vault)
 
     def leave(session: Session) -> Any:
-        return end_membership(session, holder, LEAVING)
+        return end_membership(session, locked(session, Member, holder), LEAVING)
 
     during(small_postgresql, starts(assignment_request(holder, unit="0003")), leave).result()
 

@@ -9,7 +9,9 @@ from infra.organisation.units import load_tree
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, load_edition, lock_tree
 from services.membership.posts.assignments import end_assignment
+from services.membership.posts.models import Assignment
 from services.membership.posts.vacancies import vacancies_of_units
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import edition_unit, seed_member, small_edition
 
@@ -53,7 +55,7 @@ def test_post_is_vacant_again_after_assignment_ends(
 
     assert ("0003", "welcome_officer") not in vacancies_of(small_with_club)
     with small_with_club.transaction() as session:
-        end_assignment(session, assignment.id, date(2024, 9, 1))
+        end_assignment(session, locked(session, Assignment, assignment.id), date(2024, 9, 1))
     assert ("0003", "welcome_officer") in vacancies_of(small_with_club)
 
 

@@ -21,6 +21,7 @@ from services.membership.member_record.audit_log import (
     record_invitation,
     record_passkey,
 )
+from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 from services.membership.member_record.views import OfficerResponse
 from services.membership.posts.assignments import (
@@ -28,11 +29,13 @@ from services.membership.posts.assignments import (
     resume_assignments,
     void_assignment,
 )
+from services.membership.posts.models import Assignment
 from services.membership.privacy.audit import AuditResponse, list_audit
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.privacy.harassment import name_contacts
 from services.membership.register.merges import merge_members, void_merge
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import create_member, leave, transfer
 from tests.membership.factories.officers import acting, officer
@@ -80,8 +83,8 @@ def test_every_way_to_end_a_post_is_recorded_once(database: Database, vault: Vau
         create_assignment(database, request)
     for _ in range(2):
         with database.transaction() as session:
-            end_assignment(session, requests[0].id, LATER)
-            void_assignment(session, requests[1].id)
+            end_assignment(session, locked(session, Assignment, requests[0].id), LATER)
+            void_assignment(session, locked(session, Assignment, requests[1].id))
     transfer(database, ids[2], "0180", LATER)
     leave(database, ids[3], LATER)
     with database.transaction() as session:
@@ -136,7 +139,7 @@ def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: 
     leave(database, kept, LATER)
     for _ in range(2):
         with database.transaction() as session:
-            erase_member(session, kept, lambda _: True)
+            erase_member(session, locked(session, Member, kept), lambda _: True)
 
     appointment, erasure = audit(database, vault)
     assert (appointment.who, appointment.actor and appointment.actor.name) == (str(double), None)

@@ -31,6 +31,7 @@ from services.membership.register.memberships import (
 )
 from services.membership.register.merges import merge_members
 from tests.membership.client import Client
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     join_request,
     published_events,
@@ -60,13 +61,13 @@ def create_former_member(
     """Create a former member and return its id."""
     member_id = register_member(database, vault, request or join_request())[0].id
     with database.transaction() as session:
-        end_membership(session, member_id, LEFT)
+        end_membership(session, locked(session, Member, member_id), LEFT)
     return member_id
 
 
 def erase(database: Database, member_id: UUID) -> tuple[Member, bool]:
     with database.transaction() as session:
-        return erase_member(session, member_id, reaches_all)
+        return erase_member(session, locked(session, Member, member_id), reaches_all)
 
 
 def become(database: Database, member_id: UUID, **changes: Any) -> None:
@@ -149,12 +150,12 @@ def test_erased_member_cannot_leave_or_transfer(database: Database, vault: Vault
     erase(database, member_id)
 
     with database.transaction() as session:
-        assert end_membership(session, member_id, LEFT)[1] is False
+        assert end_membership(session, locked(session, Member, member_id), LEFT)[1] is False
     with pytest.raises(Conflict), database.transaction() as session:
-        end_membership(session, member_id, replace(LEFT, reason="unpaid"))
+        end_membership(session, locked(session, Member, member_id), replace(LEFT, reason="unpaid"))
     move = TransferRequest(unit="0114", on=date(2024, 9, 1))
     with pytest.raises(Conflict), database.transaction() as session:
-        transfer_member(session, lock_tree(session), member_id, move)
+        transfer_member(session, lock_tree(session), locked(session, Member, member_id), move)
 
     assert stored_member(database, member_id).status == "erased"
 
@@ -163,8 +164,8 @@ def test_erasure_keeps_transfers_for_statistics(database: Database, vault: Vault
     member_id = register_member(database, vault, join_request())[0].id
     with database.transaction() as session:
         move = TransferRequest(unit="0114", on=date(2024, 8, 1))
-        transfer_member(session, lock_tree(session), member_id, move)
-        end_membership(session, member_id, LEFT)
+        transfer_member(session, lock_tree(session), locked(session, Member, member_id), move)
+        end_membership(session, locked(session, Member, member_id), LEFT)
 
     erase(database, member_id)
 
@@ -248,7 +249,7 @@ def test_concurrent_erasures_publish_one_event(postgresql: Database, vault: Vaul
     member_id = create_former_member(postgresql, vault)
 
     def work(session: Session) -> tuple[Member, bool]:
-        return erase_member(session, member_id, reaches_all)
+        return erase_member(session, locked(session, Member, member_id), reaches_all)
 
     _, new = during(postgresql, work, work).result()
 
@@ -264,7 +265,7 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
         member.status, member.left_on, member.leave_reason = "member", None, None
 
     def work(session: Session) -> tuple[Member, bool]:
-        return erase_member(session, member_id, reaches_all)
+        return erase_member(session, locked(session, Member, member_id), reaches_all)
 
     assert isinstance(during(postgresql, come_back, work).exception(), Conflict)
     assert decrypt_member(vault, stored_member(postgresql, member_id))["name"] is not None

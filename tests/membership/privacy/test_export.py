@@ -17,6 +17,7 @@ from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.export import EXPORTS, export_member
 from services.membership.register.memberships import TransferRequest, transfer_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import create_member
 from tests.membership.member_record.test_access_log import (
     WHY,
@@ -29,7 +30,7 @@ def add_transfer(database: Database, member_id: UUID) -> None:
     """Transfer the member to another unit."""
     with database.transaction() as session:
         request = TransferRequest(unit="0114", on=DAY)
-        transfer_member(session, lock_tree(session), member_id, request)
+        transfer_member(session, lock_tree(session), locked(session, Member, member_id), request)
 
 
 def add_past_membership(database: Database, member_id: UUID) -> None:

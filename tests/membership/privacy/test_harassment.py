@@ -10,6 +10,7 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import Paging
+from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.privacy.erasure import erase_member
@@ -21,6 +22,7 @@ from services.membership.privacy.harassment import (
     report_harassment,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import leave, published_events, seed_member
 
 ALL = Paging(limit=100, cursor=None)
@@ -119,10 +121,10 @@ def test_contact_who_leaves_permanently_loses_access_to_reports(
 
     with database.transaction() as session:
         if then == "erase":
-            erase_member(session, one, lambda _: True)
+            erase_member(session, locked(session, Member, one), lambda _: True)
         else:
             rejoin = RejoinRequest(unit="1280", joined_on=date(2025, 1, 1), source="digital")
-            rejoin_member(session, load_tree(session), one, rejoin)
+            rejoin_member(session, load_tree(session), locked(session, Member, one), rejoin)
 
     assert (readable(database, one), readable(database, other)) == ([], [request.id])
     with database.read_only() as session:

@@ -34,6 +34,7 @@ from services.membership.privacy.key_rotation import (
     rotate_rows,
 )
 from services.membership.register.joins import join
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request
 
 OLD, NEW, LOST = (Fernet.generate_key().decode() for _ in range(3))
@@ -187,7 +188,7 @@ def test_erased_person_stays_erased_after_rotation(database: Database) -> None:
     vault = Vaults(Cipher([OLD])).open(database)
     with database.transaction() as session:
         member, _ = join(session, lock_tree(session), request, vault)
-        erase_member(session, member.id, reaches_all)
+        erase_member(session, locked(session, Member, member.id), reaches_all)
 
     list(rotate_rows(database, KEYS))
 

@@ -21,6 +21,7 @@ from services.membership.register.corrections import (
     void_leave,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     STARTED,
     assignment_request,
@@ -65,7 +66,7 @@ def correct(database: Database, member_id: UUID, **changes: Any) -> Member:
 def rejoin(database: Database, member_id: UUID, unit: str = "1280") -> None:
     with database.transaction() as session:
         request = RejoinRequest(unit=unit, joined_on=LATER, source="digital")
-        rejoin_member(session, lock_tree(session), member_id, request)
+        rejoin_member(session, lock_tree(session), locked(session, Member, member_id), request)
 
 
 def event_names(database: Database) -> list[str]:

@@ -10,6 +10,8 @@ from services.membership.posts.assignments import (
     lock_open_assignments,
 )
 from services.membership.posts.mentorships import lock_open_mentorships
+from services.membership.posts.models import Assignment
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     STARTED,
     assignment_request,
@@ -90,7 +92,7 @@ def test_leaving_does_not_change_already_ended_assignments(
     holder = seed_member(database, vault)
     assignment, _ = create_assignment(database, assignment_request(holder))
     with database.transaction() as session:
-        end_assignment(session, assignment.id, STARTED)
+        end_assignment(session, locked(session, Assignment, assignment.id), STARTED)
     clear_outbox(database)
 
     leave(database, holder, LEFT)

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra.errors import Forbidden, Invalid
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_record.identities import erase_identity_indexes
-from services.membership.member_record.member import MemberRequest
+from services.membership.member_record.member import Member, MemberRequest
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.duplicates import (
@@ -23,6 +23,7 @@ from services.membership.register.duplicates import (
 )
 from services.membership.register.joins import join_all
 from services.membership.register.memberships import LeaveRequest, end_membership
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request, personal_number_of
 
 FAMILY = {"email": "familjen@example.se"}
@@ -130,7 +131,11 @@ def test_pair_is_listed_only_if_unit_contains_both_members(session: Session, vau
 
 def test_former_member_can_be_listed_as_duplicate(session: Session, vault: Vault) -> None:
     pair = join_all_in(session, vault, join_request(**FAMILY), join_request(**FAMILY))
-    end_membership(session, pair[0], LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"))
+    end_membership(
+        session,
+        locked(session, Member, pair[0]),
+        LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"),
+    )
 
     assert duplicate_pairs(session) == [(*pair, ["email"])]
 

@@ -21,6 +21,7 @@ from services.membership.register.memberships import (
     end_membership,
     transfer_member,
 )
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,
     clear_published,
@@ -328,11 +329,15 @@ def test_erased_or_merged_member_cannot_leave_or_transfer(
         leave(database, member.id, date(2024, 9, 1), "unpaid")
     request = TransferRequest(unit="0114", on=date(2024, 9, 1))
     with pytest.raises(Conflict), database.transaction() as session:
-        transfer_member(session, lock_tree(session), member.id, request)
+        transfer_member(session, lock_tree(session), locked(session, Member, member.id), request)
 
     assert len(published_events(database)) == 1
 
 
 def test_ending_membership_of_unknown_member_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound), database.transaction() as session:
-        end_membership(session, uuid4(), LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"))
+        end_membership(
+            session,
+            locked(session, Member, uuid4()),
+            LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"),
+        )

@@ -23,6 +23,7 @@ from services.membership.register.memberships import (
     transfer_member,
 )
 from services.membership.register.merges import merge_members
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import Row, clear_published, join_request, published_events
 
 NUMBER = "198001021230"
@@ -39,12 +40,16 @@ def join_in(session: Session, vault: Vault, **changes: Any) -> Member:
 
 
 def leave_in(session: Session, member: Member, left_on: date, reason: str = "unpaid") -> None:
-    end_membership(session, member.id, LeaveRequest(left_on=left_on, reason=reason))
+    end_membership(
+        session, locked(session, Member, member.id), LeaveRequest(left_on=left_on, reason=reason)
+    )
 
 
 def transfer_in(session: Session, member: Member, unit: str, on: date) -> None:
     tree = lock_tree(session)
-    transfer_member(session, tree, member.id, TransferRequest(unit=unit, on=on))
+    transfer_member(
+        session, tree, locked(session, Member, member.id), TransferRequest(unit=unit, on=on)
+    )
 
 
 def merge_in(session: Session, vault: Vault, mistake: UUID, into: UUID, reach: Any = str) -> bool:

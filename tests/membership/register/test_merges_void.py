@@ -24,6 +24,7 @@ from services.membership.register.merges import (
     void_merge,
 )
 from services.membership.register.updates import update_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     assignment_request,
     create_assignment,
@@ -111,7 +112,9 @@ def test_voiding_merge_keeps_later_changes(database: Database, vault: Vault) -> 
     anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
     merge(database, vault, anna, bo)
     with database.transaction() as session:
-        update_member(session, bo, MemberPatch(phone="+46701234567"), vault)
+        update_member(
+            session, locked(session, Member, bo), MemberPatch(phone="+46701234567"), vault
+        )
 
     void(database, vault, anna)
 
@@ -150,7 +153,7 @@ def test_merge_cannot_be_voided_after_target_is_erased(database: Database, vault
     leave(database, bo, clock.today())
 
     with database.transaction() as session:
-        erase_member(session, bo, lambda _: True)
+        erase_member(session, locked(session, Member, bo), lambda _: True)
         assert session.get(MergeDetails, anna) is None
     with pytest.raises(Conflict):
         void(database, vault, anna)

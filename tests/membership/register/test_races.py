@@ -39,7 +39,7 @@ from services.membership.register.memberships import (
     transfer_member,
 )
 from services.membership.register.merges import merge_members
-from tests.membership.concurrency import locked_tree
+from tests.membership.concurrency import locked, locked_tree
 from tests.membership.factories.members import (
     edition_unit,
     join_request,
@@ -187,7 +187,7 @@ def test_concurrent_identical_transfers_publish_one_event(
     def move(session: Session) -> tuple[Member, bool]:
         tree = locked_tree(session)
         request = TransferRequest(unit="0001", on=DAY)
-        return transfer_member(session, tree, member.id, request)
+        return transfer_member(session, tree, locked(session, Member, member.id), request)
 
     _, new = during(small_postgresql, move, move).result()
 
@@ -200,12 +200,14 @@ def test_concurrent_identical_rejoins_publish_one_event(
 ) -> None:
     with small_postgresql.transaction() as session:
         member, _ = join_work(vault)(session)
-        end_membership(session, member.id, LeaveRequest(left_on=DAY, reason="unpaid"))
+        end_membership(
+            session, locked(session, Member, member.id), LeaveRequest(left_on=DAY, reason="unpaid")
+        )
 
     def rejoin(session: Session) -> tuple[Member, bool]:
         tree = locked_tree(session)
         request = RejoinRequest(unit="0001", joined_on=DAY, source="digital")
-        return rejoin_member(session, tree, member.id, request)
+        return rejoin_member(session, tree, locked(session, Member, member.id), request)
 
     _, new = during(small_postgresql, rejoin, rejoin).result()
 

@@ -19,6 +19,7 @@ from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.joins import join
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,
     clear_published,
@@ -50,7 +51,7 @@ def rejoin(database: Database, former_member: Member, **changes: Any) -> tuple[M
     request = replace(RejoinRequest(unit="0114", joined_on=BACK, source="recruiter"), **changes)
     with database.transaction() as session:
         tree = lock_tree(session)
-        return rejoin_member(session, tree, former_member.id, request)
+        return rejoin_member(session, tree, locked(session, Member, former_member.id), request)
 
 
 def past_memberships(database: Database, former_member: Member) -> list[PastMembership]:

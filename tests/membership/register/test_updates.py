@@ -30,6 +30,7 @@ from services.membership.register.memberships import (
     rejoin_member,
 )
 from services.membership.register.updates import changes_personal_data, update_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,
     clear_published,
@@ -58,7 +59,9 @@ def member(database: Database, vault: Vault) -> Member:
 def patch(database: Database, vault: Vault, member: Member, **changes: Any) -> Member:
     """Apply `changes` to the member in one transaction."""
     with database.transaction() as session:
-        return update_member(session, member.id, MemberPatch(**changes), vault)
+        return update_member(
+            session, locked(session, Member, member.id), MemberPatch(**changes), vault
+        )
 
 
 def decrypted(vault: Vault, member: Member) -> Row:
@@ -172,9 +175,9 @@ def test_birth_date_cannot_be_after_first_join_date(
 ) -> None:
     with database.transaction() as session:
         request = LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid")
-        end_membership(session, member.id, request)
+        end_membership(session, locked(session, Member, member.id), request)
         again = RejoinRequest(unit="1280", joined_on=date(2025, 1, 1), source="digital")
-        rejoin_member(session, lock_tree(session), member.id, again)
+        rejoin_member(session, lock_tree(session), locked(session, Member, member.id), again)
 
     with pytest.raises(Invalid):
         patch(database, vault, member, birth_date=date(2024, 5, 7))
@@ -183,7 +186,11 @@ def test_birth_date_cannot_be_after_first_join_date(
 
 def test_former_member_can_be_updated(database: Database, vault: Vault, member: Member) -> None:
     with database.transaction() as session:
-        end_membership(session, member.id, LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"))
+        end_membership(
+            session,
+            locked(session, Member, member.id),
+            LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"),
+        )
 
     assert decrypted(vault, patch(database, vault, member, name="Åsa Lind"))["name"] == "Åsa Lind"
 

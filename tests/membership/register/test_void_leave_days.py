@@ -14,6 +14,7 @@ from services.membership.register.memberships import (
     end_membership,
     rejoin_member,
 )
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request
 from tests.membership.factories.members import clear_published, join_request, published_events
 
@@ -25,10 +26,18 @@ def test_undoing_departure_does_not_affect_assignments_of_earlier_membership(
         tree = lock_tree(session)
         member_id = join(session, tree, join_request(joined_on=date(2024, 1, 1)), vault)[0].id
         start_assignment(session, tree, assignment_request(member_id, started_on=date(2024, 9, 1)))
-        end_membership(session, member_id, LeaveRequest(left_on=date(2024, 2, 1), reason="unpaid"))
+        end_membership(
+            session,
+            locked(session, Member, member_id),
+            LeaveRequest(left_on=date(2024, 2, 1), reason="unpaid"),
+        )
         rejoin = RejoinRequest(unit="1280", joined_on=date(2024, 8, 1), source="digital")
-        rejoin_member(session, tree, member_id, rejoin)
-        end_membership(session, member_id, LeaveRequest(left_on=date(2025, 1, 1), reason="unpaid"))
+        rejoin_member(session, tree, locked(session, Member, member_id), rejoin)
+        end_membership(
+            session,
+            locked(session, Member, member_id),
+            LeaveRequest(left_on=date(2025, 1, 1), reason="unpaid"),
+        )
         clear_published(session)
 
         member = get_row(session, Member, member_id)

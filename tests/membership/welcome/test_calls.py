@@ -21,6 +21,7 @@ from services.membership.welcome.calls import (
     latest_calls,
     record_call,
 )
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import create_members, paid_request
 
 TODAY = clock.today()
@@ -46,7 +47,9 @@ def test_earlier_call_is_disregarded_once_member_has_paid(database: Database, va
 def test_invalid_call_is_rejected(database: Database, vault: Vault) -> None:
     gone, member_id = create_members(database, vault, paid_request(3), paid_request(3))
     with database.transaction() as session:
-        end_membership(session, gone, LeaveRequest(left_on=TODAY, reason="unpaid"))
+        end_membership(
+            session, locked(session, Member, gone), LeaveRequest(left_on=TODAY, reason="unpaid")
+        )
 
     with pytest.raises(Conflict):
         call_member(database, gone, "later")

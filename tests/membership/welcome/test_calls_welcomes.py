@@ -26,6 +26,7 @@ from services.membership.register.merges import merge_members, void_merge
 from services.membership.welcome.call_lists import describe_people
 from services.membership.welcome.calls import void_call
 from services.membership.welcome.onboarding import WelcomeCall, describe_journey
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.prospects import ask_prospect, create_prospect
 from tests.membership.welcome.test_calls import call_member
@@ -98,11 +99,17 @@ def test_backdated_rejoin_is_welcomed_and_survives_erasure(
     call_member(database, member, "reached")
 
     with database.transaction() as session:
-        end_membership(session, member, LeaveRequest(left_on=ago(50), reason="unpaid"))
+        end_membership(
+            session, locked(session, Member, member), LeaveRequest(left_on=ago(50), reason="unpaid")
+        )
         request = RejoinRequest(unit="1281", joined_on=ago(2), source="digital")
-        rejoin_member(session, load_tree(session), member, request)
-        end_membership(session, member, LeaveRequest(left_on=ago(0), reason="own_request"))
-        erase_member(session, member, reaches_all)
+        rejoin_member(session, load_tree(session), locked(session, Member, member), request)
+        end_membership(
+            session,
+            locked(session, Member, member),
+            LeaveRequest(left_on=ago(0), reason="own_request"),
+        )
+        erase_member(session, locked(session, Member, member), reaches_all)
 
     assert welcomes(database) == [(member, "1281", ago(2))]
 

@@ -21,6 +21,7 @@ from services.membership.register.memberships import RejoinRequest, rejoin_membe
 from services.membership.welcome.calls import MemberCall
 from services.membership.welcome.curious_to_active import PathResponse, describe_path
 from services.membership.welcome.onboarding import CompletedTraining
+from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import create_member, join_request, leave, transfer
 from tests.membership.factories.officers import acting
@@ -66,7 +67,7 @@ def take_steps(
 def rejoin(database: Database, member_id: UUID, day: date, unit: str = "1280") -> None:
     with database.transaction() as session:
         again = RejoinRequest(unit=unit, joined_on=day, source="digital")
-        rejoin_member(session, lock_tree(session), member_id, again)
+        rejoin_member(session, lock_tree(session), locked(session, Member, member_id), again)
 
 
 def test_steps_count_each_new_member_once_in_first_year(

@@ -150,7 +150,7 @@ def apply_row(
     if row.joined_on and is_return(member, row):
         unit, source = row.unit or member.unit, row.source or "import"
         request = RejoinRequest(unit=unit, joined_on=row.joined_on, source=source)
-        rejoin_member(session, tree, member.id, request, imported=True)
+        rejoin_member(session, tree, member, request, imported=True)
     else:
         is_first = is_first_row(vault, member, row)
         if is_first:
@@ -165,7 +165,7 @@ def apply_row(
         text = "An import cannot change this field of the member. Correct the row, or the member."
         raise Invalid("Some fields cannot be changed.", {name: [text] for name in remaining})
     if details:
-        update_member(session, member.id, MemberPatch(**details), vault, "import")
+        update_member(session, member, MemberPatch(**details), vault, "import")
 
 
 def _correct(
@@ -207,11 +207,11 @@ def _move_and_leave(session: Session, tree: Tree, member: Member, row: RegisterR
         member.check_leave_day(row.left_on)
     if row.unit and row.unit != member.unit:
         transfer = TransferRequest(unit=row.unit, on=row.left_on or clock.today())
-        _, is_new = transfer_member(session, tree, member.id, transfer)
+        _, is_new = transfer_member(session, tree, member, transfer)
         if not is_new:
             raise invalid("unit", "The member moved there and back today. Try again tomorrow.")
     if row.left_on and row.reason:
-        end_membership(session, member.id, LeaveRequest(left_on=row.left_on, reason=row.reason))
+        end_membership(session, member, LeaveRequest(left_on=row.left_on, reason=row.reason))
 
 
 def missing_posts(

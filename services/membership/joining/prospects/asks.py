@@ -15,7 +15,6 @@ from infra.events import outbox
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.events import ProspectAsked, ProspectAskVoided
 from services.membership.joining.prospects.models import Prospect
-from services.membership.joining.prospects.queries import get_prospect
 from services.membership.joining.prospects.schemas import AskRequest
 from services.membership.member_record.access_log import Acted, acting_now
 
@@ -42,27 +41,28 @@ ASK_ORDER = (RecruitmentContact.asked_on, RecruitmentContact.recorded_at)
 
 
 def contact_prospect(
-    session: Session, prospect_id: UUID, request: AskRequest
+    session: Session, prospect: Prospect, request: AskRequest
 ) -> tuple[RecruitmentContact, bool]:
     """Record that a prospect was asked to join. Returns (contact, created).
 
     If the answer is "declined", the prospect is marked as declined. If the answer is "joined", the
     prospect is not yet marked as joined. That happens when a member is registered with the
     prospect's id.
+
+    The prospect must be locked.
     """
-    prospect = get_prospect(session, prospect_id, lock=True)
     contact, new = create_one(
         session,
         RecruitmentContact(
             **vars(request),
             **acting_now(),
-            prospect_id=prospect_id,
+            prospect_id=prospect.id,
             unit=prospect.unit,
             recorded_at=clock.now(),
             voided=False,
         ),
         is_replay=lambda stored: (
-            stored.prospect_id == prospect_id and matches_request(stored, request)
+            stored.prospect_id == prospect.id and matches_request(stored, request)
         ),
     )
     if new:

@@ -5,7 +5,7 @@ from sqlalchemy import JSON, LargeBinary, String, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
-from infra.errors import Conflict
+from infra.errors import Conflict, NotFound
 from infra.validation.date_checks import check_not_before, check_not_future
 
 STATUSES = ("registered", "asked", "joined", "declined")
@@ -93,6 +93,10 @@ class Prospect(Base):
     def check_not_joined(self) -> None:
         if self.status == "joined":
             raise Conflict("The prospect has joined. Export or erase the member instead.")
+
+    def check_not_deleted(self) -> None:
+        if self.status in (DELETED, WITHDRAWN):
+            raise NotFound("There is no such prospect.")
 
     def decline(self, declined_on: date) -> bool:
         """Mark the prospect as declined.

@@ -8,14 +8,12 @@ from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within, matches
-from infra.errors import NotFound
 from infra.organisation.tree import ROOT, Tree
 from infra.organisation.units import Unit
+from infra.security.caller import Caller
 from services.membership.joining.prospects.models import (
-    DELETED,
     OPEN_STATUSES,
     PERSONAL_FIELDS,
-    WITHDRAWN,
     Prospect,
 )
 from services.membership.joining.prospects.schemas import ProspectsQuery
@@ -27,9 +25,14 @@ from services.membership.member_record.vocabulary import has_word
 def get_prospect(session: Session, prospect_id: UUID, *, lock: bool = False) -> Prospect:
     """Return the prospect. Raises NotFound if it is unknown, deleted or withdrawn."""
     prospect = get_row(session, Prospect, prospect_id, lock=lock)
-    if prospect.status in (DELETED, WITHDRAWN):
-        raise NotFound("There is no such prospect.")
+    prospect.check_not_deleted()
     return prospect
+
+
+def check_prospect(caller: Caller, tree: Tree, prospect: Prospect) -> None:
+    """Raise NotFound for a deleted prospect, and Forbidden outside the caller's units."""
+    prospect.check_not_deleted()
+    caller.must_reach(tree, prospect.unit)
 
 
 def decrypt_prospect(vault: Vault, prospect: Prospect) -> Mapping[str, object]:

@@ -4,6 +4,8 @@ from infra.correspondence.recipients import (
     AudienceCounts,
     AudiencePage,
     AudienceRequest,
+    FormerAddress,
+    FormerAddressRequest,
     RecipientsRequest,
     RecipientsResponse,
 )
@@ -26,6 +28,7 @@ from services.membership.register.correspondence.recipients import (
     apply_bounces,
     apply_call_choices,
     find_owners,
+    get_former_address,
     get_identities,
     get_recipients,
 )
@@ -36,13 +39,15 @@ class CorrespondenceEntrypoints(EntrypointsBase):
     @internal("membership:mail")
     def internal_list_audience(self, body: AudienceRequest) -> AudiencePage:
         """List the ids of the members whom a message is for. This reads no personal data."""
-        with self.read_only_in(ROOT) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, ROOT)
             return list_audience(session, tree, body)
 
     @internal("membership:mail")
     def internal_count_audience(self, body: AudienceRequest) -> AudienceCounts:
         """Count the members whom a message is for. This reads no personal data."""
-        with self.read_only_in(ROOT) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, ROOT)
             return count_audience(session, tree, body)
 
     @internal("membership:mail")
@@ -54,22 +59,33 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             return get_recipients(session, vault, body, self.caller.subject)
 
     @internal("membership:mail")
+    def internal_get_former_address(self, body: FormerAddressRequest) -> FormerAddress:
+        """Read the address that a change replaced, so that mail can report the change to it."""
+        vault = self.open_vault()
+        with self.database.transaction() as session:
+            self.authorise_unit(session, ROOT)
+            return get_former_address(session, vault, body.change_id, self.caller.subject)
+
+    @internal("membership:mail")
     def internal_get_week(self, body: WeekRequest) -> PeopleOfUnits:
         """Count the people who wait for a call or a course, or want a task, and the vacancies."""
-        with self.read_only_in(body.unit) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, body.unit)
             return count_people(session, tree, body)
 
     @internal("membership:mail")
     def internal_list_officers(self, body: OfficersRequest) -> Officers:
         """List the ids of the branches' officers, with their posts."""
-        with self.read_only_in(body.unit) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, body.unit)
             return list_officers(session, tree, body.unit)
 
     @internal("membership:identify")
     def internal_find_address_owners(self, body: AddressRequest) -> AddressOwners:
         """Find the members who have an address. This decrypts nothing."""
         vault = self.open_vault()
-        with self.read_only_in(ROOT) as (session, _):
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
             return find_owners(session, vault, body.email)
 
     @internal("membership:identify")

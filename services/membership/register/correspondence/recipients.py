@@ -1,4 +1,7 @@
-"""Finds people's addresses for mail and access, and stores what mail reports about them."""
+"""Finds people's addresses for mail and access, and stores what mail reports about them.
+
+Reports about erased and unknown people are dropped.
+"""
 
 from collections.abc import Collection, Iterable
 from contextlib import suppress

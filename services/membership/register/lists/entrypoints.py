@@ -1,14 +1,19 @@
 from collections.abc import Iterable
+from typing import Annotated
 from uuid import UUID
+
+from sqlalchemy.orm import Session
 
 from infra.chunks import in_chunks
 from infra.database.paging import Page
 from infra.errors import Unavailable, invalid
 from infra.http import Raw, exports, route
+from infra.organisation.tree import Tree
 from infra.privacy.schemas import Seats, SeatsRequest
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
-from services.membership.joining.prospects.queries import get_prospect
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.queries import check_prospect
 from services.membership.member_record.access_log import log_access
 from services.membership.member_record.audit_log import record
 from services.membership.member_record.member import Member
@@ -19,6 +24,7 @@ from services.membership.member_record.permissions import (
     PERSONAL_SCOPE,
     RequiredPurpose,
 )
+from services.membership.member_record.vault import Vault
 from services.membership.member_record.views import contact_of
 from services.membership.register.lists import named_lists, profiles
 from services.membership.register.lists.named_lists import describe_members
@@ -37,7 +43,7 @@ ENTRIES_PER_TRANSACTION = 2000
 class ListEntrypoints(EntrypointsBase):
     @route("GET", "/member-list", NAMES_SCOPE)
     def get_member_list(
-        self, query: named_lists.MemberListQuery, headers: RequiredPurpose
+        self, tree: Tree, vault: Vault, query: named_lists.MemberListQuery, headers: RequiredPurpose
     ) -> Page[named_lists.ListedMember]:
         """List the members on a named list. Each one is recorded in the access log.
 
@@ -45,8 +51,8 @@ class ListEntrypoints(EntrypointsBase):
         """
         if query.member_list == "left":
             self.caller.require(CONTACTS_SCOPE)
-        vault, with_details = self.open_vault(), CONTACTS_SCOPE in self.caller.scopes
-        with self.read_only_in(query.unit) as (session, tree):
+        with_details = CONTACTS_SCOPE in self.caller.scopes
+        with self.database.read_only() as session:
             ids = named_lists.list_ids(session, tree, vault, query)
             members = describe_members(session, tree, vault, ids.items, with_details=with_details)
         self._log_listed((each.id for each in members), headers.purpose, "list")
@@ -54,15 +60,14 @@ class ListEntrypoints(EntrypointsBase):
 
     @route("GET", "/member-list/counts", "membership:read")
     def get_member_list_counts(
-        self, query: named_lists.MemberFilters
+        self, session: Session, tree: Tree, query: named_lists.MemberFilters
     ) -> named_lists.MemberListCounts:
         """Count the members on each named list. This reads no personal data."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return named_lists.count_lists(session, tree, query)
+        return named_lists.count_lists(session, tree, query)
 
     @route("POST", "/member-list/search", NAMES_SCOPE)
     def search_member_lists(
-        self, body: SearchRequest, headers: RequiredPurpose
+        self, tree: Tree, vault: Vault, body: SearchRequest, headers: RequiredPurpose
     ) -> named_lists.FoundListedMembers:
         """Search all lists, and describe the members as a list does. Each hit is logged.
 
@@ -72,9 +77,9 @@ class ListEntrypoints(EntrypointsBase):
             self.caller.require(PERSONAL_SCOPE)
         if body.phone or body.email:
             self.caller.require(CONTACTS_SCOPE)
-        vault, with_details = self.open_vault(), CONTACTS_SCOPE in self.caller.scopes
+        with_details = CONTACTS_SCOPE in self.caller.scopes
         unit = body.unit or self.caller.unit
-        with self.read_only_in(unit) as (session, tree):
+        with self.database.read_only() as session:
             hits = search_members(session, tree, vault, unit, body)
             ids = [each.id for each in hits if with_details or each.status == "member"]
             shown = ids[:MAX_FOUND]
@@ -84,15 +89,18 @@ class ListEntrypoints(EntrypointsBase):
 
     @route("GET", "/member-list.xlsx", EXPORT_SCOPE)
     def export_member_list(
-        self, query: named_lists.MemberListSelection, headers: RequiredPurpose
+        self,
+        tree: Tree,
+        vault: Vault,
+        query: named_lists.MemberListSelection,
+        headers: RequiredPurpose,
     ) -> Raw:
         """Export a named list of at most 20,000 members as an Excel file, in order of name.
 
         A person must have just used their passkey. The audit and the access log record it.
         """
         self.caller.require_confirmation()
-        vault = self.open_vault()
-        with self.read_only_in(query.unit) as (session, tree):
+        with self.database.read_only() as session:
             rows = named_lists.export_rows(session, tree, vault, query)
         workbook = exports.table_as_workbook([named_lists.EXPORT_HEADER, *rows.values()])
         with self.database.transaction() as session:
@@ -100,64 +108,63 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed(rows, headers.purpose, "export")
         return workbook
 
-    @route("POST", "/members/search", CONTACTS_SCOPE)
-    def search_members(self, body: SearchRequest, headers: RequiredPurpose) -> SearchResponse:
+    @route("POST", "/members/search", CONTACTS_SCOPE, writes=False)
+    def search_members(
+        self,
+        session: Session,
+        tree: Tree,
+        vault: Vault,
+        body: SearchRequest,
+        headers: RequiredPurpose,
+    ) -> SearchResponse:
         """Search for members in the caller's units. Each result is recorded in the access log."""
         if body.personal_number is not None:
             self.caller.require(PERSONAL_SCOPE)
-        vault = self.open_vault()
         unit = body.unit or self.caller.unit
-        with self.open_view(headers.purpose, CONTACTS_SCOPE) as view:
-            tree = self.authorise_unit(view.session, unit)
-            hits = search_members(view.session, tree, vault, unit, body)
-            members = hits[:MAX_FOUND]
-            contacts = [contact_of(vault.decrypt(member.personal)) for member in members]
-            results = [
-                from_attributes(FoundMember, member, contact=contact)
-                for member, contact in zip(
-                    view.show_members(members, "search"), contacts, strict=True
-                )
-            ]
-            return SearchResponse(members=results, truncated=len(hits) > MAX_FOUND)
+        view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
+        hits = search_members(session, tree, vault, unit, body)
+        members = hits[:MAX_FOUND]
+        contacts = [contact_of(vault.decrypt(member.personal)) for member in members]
+        results = [
+            from_attributes(FoundMember, member, contact=contact)
+            for member, contact in zip(view.show_members(members, "search"), contacts, strict=True)
+        ]
+        return SearchResponse(members=results, truncated=len(hits) > MAX_FOUND)
 
     @route("GET", "/members/<uuid:member_id>/profile", NAMES_SCOPE)
     def get_member_profile(
-        self, member_id: UUID, headers: RequiredPurpose
+        self, session: Session, tree: Tree, vault: Vault, member: Member, headers: RequiredPurpose
     ) -> profiles.MemberProfile:
         """Read what the caller's scopes allow of a member. The access log records it.
 
         Only the member's own unit can read a protected identity.
         """
-        vault = self.open_vault()
-        with self.open_view(headers.purpose, NAMES_SCOPE) as view:
-            member = self.get_reachable(view.session, Member, member_id)
-            tree = self.unit_tree(view.session)
-            return profiles.describe_member_profile(view, vault, tree, self.caller, member)
+        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
+        return profiles.describe_member_profile(view, vault, tree, self.caller, member)
 
     @route("POST", "/names/search", NAMES_SCOPE)
     def search_names(
-        self, body: profiles.NamesRequest, headers: RequiredPurpose
+        self, tree: Tree, vault: Vault, body: profiles.NamesRequest, headers: RequiredPurpose
     ) -> profiles.NamesResponse:
         """Read the names of members and prospects by their ids. The access log records each one."""
-        vault, unit = self.open_vault(), body.unit or self.caller.unit
+        unit = body.unit or self.caller.unit
         seated = self._find_seated(body.session_id, body.members) if body.session_id else set()
-        with self.open_view(headers.purpose, NAMES_SCOPE) as view:
-            self.authorise_unit(view.session, unit)
-            tree = self.unit_tree(view.session)
-            tree.check_known(unit)
+        with self.database.transaction() as session:
+            view = self.member_view(session, headers.purpose, NAMES_SCOPE)
             return read_names(view, vault, lambda code: tree.within(code, unit), body, seated)
 
     @route("GET", "/prospects/<uuid:prospect_id>/profile", NAMES_SCOPE)
     def get_prospect_profile(
-        self, prospect_id: UUID, headers: RequiredPurpose
+        self,
+        session: Session,
+        tree: Tree,
+        vault: Vault,
+        prospect: Annotated[Prospect, check_prospect],
+        headers: RequiredPurpose,
     ) -> profiles.ProspectProfile:
         """Read what the caller's scopes allow of a prospect. The access log records it."""
-        vault = self.open_vault()
-        with self.open_view(headers.purpose, NAMES_SCOPE) as view:
-            prospect = get_prospect(view.session, prospect_id)
-            tree = self.unit_tree(view.session)
-            self.caller.must_reach(tree, prospect.unit)
-            return profiles.describe_prospect_profile(view, vault, tree, self.caller, prospect)
+        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
+        return profiles.describe_prospect_profile(view, vault, tree, self.caller, prospect)
 
     def _log_listed(self, ids: Iterable[UUID], purpose: str, what: str) -> None:
         """Log in short transactions after the reading, so that decrypting blocks no writer."""

@@ -1,4 +1,7 @@
-"""The named lists of members: who is on them, their counts, their order and their export."""
+"""The named lists of members: who is on them, their counts, their order and their export.
+
+Screens, exports and mail all select with these lists. An export has no personal number or union.
+"""
 
 import unicodedata
 from collections.abc import Sequence

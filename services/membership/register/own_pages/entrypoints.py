@@ -1,17 +1,20 @@
 from uuid import UUID
 
+from sqlalchemy.orm import Session
+
 from infra import clock
 from infra.correspondence.recipients import AddressCode, AddressCodeRequest
 from infra.database.paging import Page
 from infra.errors import Conflict
 from infra.http import route
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.validation.schema import provided_fields
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_record.identities import lock_identities
 from services.membership.member_record.member import MemberPatch
 from services.membership.member_record.queries import get_own_member
+from services.membership.member_record.vault import Vault
 from services.membership.member_record.vocabulary import (
     VocabularyQuery,
     VocabularyWord,
@@ -30,40 +33,41 @@ OWN_CHANGE = "Ändring av egna uppgifter"
 
 class OwnPageEntrypoints(EntrypointsBase):
     @route("GET", "/me", "me")
-    def get_me(self) -> details.MeResponse:
+    def get_me(self, session: Session, tree: Tree, vault: Vault) -> details.MeResponse:
         """Read the details of the member who has signed in. This is not logged."""
-        vault = self.open_vault()
-        with self.database.read_only() as session:
-            return describe_self(vault, self.unit_tree(session), get_own_member(session))
+        return describe_self(vault, tree, get_own_member(session))
 
     @route("PATCH", "/me", "me")
-    def change_me(self, body: details.MePatch) -> details.MeResponse:
+    def change_me(
+        self, session: Session, vault: Vault, body: details.MePatch
+    ) -> details.MeResponse:
         """Change the details of the member who has signed in."""
-        vault = self.open_vault()
-        with self.log_refusal(OWN_CHANGE), self.database.transaction() as session:
-            lock_identities(session)
-            with acting_for_self(session) as member:
-                update_member(session, member.id, MemberPatch(**provided_fields(body)), vault)
-                return describe_self(vault, self.unit_tree(session), member)
+        self.refusal_purpose = OWN_CHANGE
+        lock_identities(session)
+        with acting_for_self(session) as member:
+            update_member(session, member, MemberPatch(**provided_fields(body)), vault)
+            return describe_self(vault, self.unit_tree(session), member)
 
     @route("POST", "/me/address", "me")
-    def request_new_address(self, body: new_address.NewAddressRequest) -> details.EmptyRequest:
+    def request_new_address(
+        self, session: Session, vault: Vault, body: new_address.NewAddressRequest
+    ) -> details.EmptyRequest:
         """Mail a code to the address that the member who has signed in wants to change to.
 
         A member can ask five times a day. The holder of a post must have just used their passkey.
         """
-        vault = self.open_vault()
-        with self.database.transaction() as session, acting_for_self(session) as member:
+        with acting_for_self(session) as member:
             new_address.request_address(session, vault, member, body.email)
         return details.EmptyRequest()
 
     @route("POST", "/me/address/confirm", "me")
-    def confirm_new_address(self, body: new_address.AddressConfirmation) -> details.MeResponse:
+    def confirm_new_address(
+        self, vault: Vault, body: new_address.AddressConfirmation
+    ) -> details.MeResponse:
         """Change the address with its code. Sessions that a mailed code opened then end.
 
         The problem of a wrong code has `attempts_left`. At 0, ask for a new code.
         """
-        vault = self.open_vault()
         with self.log_refusal(OWN_CHANGE), self.database.transaction() as session:
             lock_identities(session)
             with acting_for_self(session) as member:
@@ -74,69 +78,71 @@ class OwnPageEntrypoints(EntrypointsBase):
         return me
 
     @route("GET", "/me/vocabulary", "me", response=WordResponse)
-    def list_my_vocabulary(self, query: VocabularyQuery) -> Page[VocabularyWord]:
+    def list_my_vocabulary(self, session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
         """List the interests and competences that a member can choose from."""
-        with self.database.read_only() as session:
-            get_own_member(session)
-            return list_words(session, query)
+        get_own_member(session)
+        return list_words(session, query)
 
     @route("GET", "/me/willingness", "me")
-    def get_my_willingness(self) -> tasks.OwnWillingness:
+    def get_my_willingness(self, session: Session) -> tasks.OwnWillingness:
         """Read what the member who has signed in agreed to be asked about."""
-        with self.database.read_only() as session:
-            consent = session.get(TaskConsent, get_own_member(session).id)
+        consent = session.get(TaskConsent, get_own_member(session).id)
         if consent is None:
             return tasks.OwnWillingness(tasks=False, posts=False)
         return tasks.OwnWillingness(tasks=consent.tasks, posts=consent.posts)
 
     @route("PUT", "/me/willingness", "me")
-    def set_my_willingness(self, body: tasks.OwnWillingness) -> tasks.OwnWillingness:
+    def set_my_willingness(
+        self, session: Session, body: tasks.OwnWillingness
+    ) -> tasks.OwnWillingness:
         """Agree to be asked about tasks and elected posts, or take that back."""
-        with self.database.transaction() as session, acting_for_self(session) as member:
+        with acting_for_self(session) as member:
             stored = session.get(TaskConsent, member.id)
             if stored is None or (stored.tasks, stored.posts) != (body.tasks, body.posts):
                 request = WillingnessRequest(**vars(body), consent_at=clock.now())
-                set_consent(session, member.id, request)
+                set_consent(session, member, request)
         return body
 
     @route("GET", "/me/tasks", "me")
-    def get_my_tasks(self) -> tasks.OwnTasks:
+    def get_my_tasks(self, session: Session, tree: Tree) -> tasks.OwnTasks:
         """List the tasks that the member who has signed in holds, and those they can take."""
-        with self.database.read_only() as session:
-            return tasks.list_tasks(session, self.unit_tree(session), get_own_member(session))
+        return tasks.list_tasks(session, tree, get_own_member(session))
 
     @route("POST", "/me/tasks", "me")
-    def take_task(self, body: tasks.TakeTaskRequest) -> tasks.OwnTasks:
+    def take_task(
+        self, session: Session, tree: Tree, body: tasks.TakeTaskRequest
+    ) -> tasks.OwnTasks:
         """Take an open task from today. Responds with 409 if another member was first."""
-        with self.database.transaction() as session:
-            tree = self.unit_tree(session, lock=True)
-            with acting_for_self(session) as member:
-                tasks.take_task(session, tree, member, body.task_id)
-                return tasks.list_tasks(session, tree, member)
+        with acting_for_self(session) as member:
+            tasks.take_task(session, tree, member, body.task_id)
+            return tasks.list_tasks(session, tree, member)
 
-    @route("POST", "/me/tasks/<uuid:assignment_id>/end", "me")
-    def end_my_task(self, assignment_id: UUID, body: details.EmptyRequest) -> tasks.OwnTasks:
+    @route("POST", "/me/tasks/<uuid:assignment_id>/end", "me", checks_itself=("assignment_id",))
+    def end_my_task(
+        self, session: Session, assignment_id: UUID, body: details.EmptyRequest
+    ) -> tasks.OwnTasks:
         """Hand a task back, so that it is open again."""
-        with self.database.transaction() as session, acting_for_self(session) as member:
+        with acting_for_self(session) as member:
             tasks.hand_back(session, member, assignment_id)
             return tasks.list_tasks(session, self.unit_tree(session), member)
 
     @route("POST", "/me/leave", "me")
-    def leave_party(self, body: details.EmptyRequest) -> details.LeftResponse:
+    def leave_party(self, session: Session, body: details.EmptyRequest) -> details.LeftResponse:
         """End the membership of the member who has signed in, today and at their own request.
 
         The holder of a post must have just used their passkey.
         """
         request = LeaveRequest(left_on=clock.today(), reason="own_request")
-        with self.database.transaction() as session, acting_for_self(session) as member:
+        with acting_for_self(session) as member:
             if member.previous_left_on == request.left_on:
                 raise Conflict("You left and joined again today. You can leave from tomorrow on.")
-            end_membership(session, member.id, request)
+            end_membership(session, member, request)
         return details.LeftResponse(left_on=request.left_on)
 
     @internal("membership:mail")
     def internal_get_address_code(self, body: AddressCodeRequest) -> AddressCode:
         """Read a requested address and its code, so that mail can send the one to the other."""
         vault = self.open_vault()
-        with self.read_only_in(ROOT) as (session, _):
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
             return new_address.get_address_code(session, vault, body.request_id)

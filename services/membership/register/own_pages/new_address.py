@@ -83,7 +83,7 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
         refusal.more["attempts_left"] = request.attempts_left if request else 0
         return refusal
     email, request.wanted = vault.decrypt(request.wanted or b"")["email"], None
-    update_member(session, member.id, MemberPatch(email=email), vault)
+    update_member(session, member, MemberPatch(email=email), vault)
     # The member reads this mailbox, so they may learn that it is a post holder's in any unit.
     with context.working_on(replace(context.current(), unit=ROOT, scopes=(CONTACTS_SCOPE,))):
         check_holders_address(session, member)

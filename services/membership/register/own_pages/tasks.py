@@ -110,9 +110,9 @@ def hand_back(session: Session, member: Member, assignment_id: UUID) -> None:
     if assignment is None:
         raise NotFound("You hold no such task.")
     if assignment.ended_on is None and assignment.started_on == clock.today():
-        void_assignment(session, assignment_id)
+        void_assignment(session, assignment)
     elif assignment.ended_on is None:
-        end_assignment(session, assignment_id, clock.today())
+        end_assignment(session, assignment, clock.today())
 
 
 def _held(member: Member) -> Select[Assignment]:

@@ -21,6 +21,7 @@ from services.membership.organisation.units import lock_tree, register_unit
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.merges import merge_members
 from services.membership.register.updates import update_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,
     clear_published,
@@ -62,7 +63,7 @@ class Register:
 
     def erase(self, member_id: UUID) -> None:
         with self.database.transaction() as session:
-            erase_member(session, member_id, reaches_all)
+            erase_member(session, locked(session, Member, member_id), reaches_all)
 
     def merge(self, member_id: UUID, into_id: UUID) -> None:
         with self.database.transaction() as session:
@@ -136,7 +137,12 @@ def test_replayed_row_is_compared_with_current_member_data(register: Register) -
     row = person(member_number=None, phone="070-174 06 20")
     member = register.add(row)
     with register.database.transaction() as session:
-        update_member(session, member, MemberPatch(phone="+46701740621"), register.vault)
+        update_member(
+            session,
+            locked(session, Member, member),
+            MemberPatch(phone="+46701740621"),
+            register.vault,
+        )
 
     assert register.status(row) == "changed"
 

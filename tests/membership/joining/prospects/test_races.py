@@ -10,7 +10,7 @@ from infra.database import Database
 from infra.errors import Conflict
 from services.membership.joining.prospects.asks import contact_prospect
 from services.membership.joining.prospects.models import Prospect
-from services.membership.joining.prospects.queries import list_prospects_to_contact
+from services.membership.joining.prospects.queries import get_prospect, list_prospects_to_contact
 from services.membership.joining.prospects.retention import delete_old_prospects, delete_same_person
 from services.membership.joining.prospects.schemas import ProspectsQuery
 from services.membership.joining.prospects.use_cases import register_prospect
@@ -78,7 +78,7 @@ def test_prospect_cannot_be_contacted_while_joining(
         members_joins.join(session, tree, join_request(unit="0003", prospect_id=prospect.id), vault)
 
     def ask(session: Session) -> None:
-        contact_prospect(session, prospect.id, ask_request(DAY))
+        contact_prospect(session, get_prospect(session, prospect.id, lock=True), ask_request(DAY))
 
     refused = during(small_postgresql, join, ask).exception()
 
@@ -92,7 +92,7 @@ def test_concurrent_recruitment_contacts_are_both_counted(
     prospect = create_prospect(small_postgresql, vault, unit="0003")
 
     def ask(session: Session) -> None:
-        contact_prospect(session, prospect.id, ask_request(DAY))
+        contact_prospect(session, get_prospect(session, prospect.id, lock=True), ask_request(DAY))
 
     during(small_postgresql, ask, ask).result()
 
@@ -116,7 +116,9 @@ def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vaul
     requests = [join_request(unit="0003", prospect_id=each.id, joined_on=DAY) for each in found[:5]]
     with small_postgresql.transaction() as session:
         tree = locked_tree(session)
-        contact_prospect(session, found[0].id, ask_request(date(2024, 3, 11)))
+        contact_prospect(
+            session, get_prospect(session, found[0].id, lock=True), ask_request(date(2024, 3, 11))
+        )
         join_all(session, tree, requests, vault)
         mark = {"mark": vault.index("email", "nyfiken@example.se")}
         session.execute(text("UPDATE member SET email_mark = :mark"), mark)

@@ -20,6 +20,7 @@ from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree, register_unit
 from services.membership.register.joins import join
 from services.membership.register.memberships import LeaveRequest, end_membership
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request, unit_request
 from tests.membership.factories.prospects import ask_prospect, create_prospect, decline_prospect
 from tests.support.typed_requests import request_of
@@ -45,7 +46,9 @@ def former(
     with database.transaction() as session:
         tree = lock_tree(session)
         member, _ = join(session, tree, join_request(email=None, phone=None, unit=unit), vault)
-        end_membership(session, member.id, LeaveRequest(left_on=DAY, reason=reason))
+        end_membership(
+            session, locked(session, Member, member.id), LeaveRequest(left_on=DAY, reason=reason)
+        )
         kind = mark.removesuffix("_mark")
         session.execute(
             text(f"UPDATE member SET {mark} = :mark"), {"mark": vault.index(kind, value)}

@@ -16,10 +16,12 @@ from infra.database import Database
 from infra.organisation.units import load_tree
 from services.membership.joining.prospects.retention import delete_old_prospects, withdraw_prospect
 from services.membership.member_record.access_log import Access
+from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.correspondence.audience import list_audience
 from services.membership.register.merges import merge_members
+from tests.membership.concurrency import locked
 from tests.membership.factories.mail import recipients
 from tests.membership.factories.members import create_member, leave, seed_member
 from tests.membership.factories.prospects import create_prospect
@@ -100,7 +102,7 @@ def test_people_who_are_gone_are_not_members(any_database: Database, vault: Vaul
         leave(database, member_id, clock.today())
     leave(database, dead, clock.today(), "deceased")
     with database.transaction() as session:
-        erase_member(session, erased, lambda _: True)
+        erase_member(session, locked(session, Member, erased), lambda _: True)
         merge_members(session, vault, merged, target, lambda _: None)
         withdraw_prospect(session, withdrawn)
         delete_old_prospects(session, date.max)

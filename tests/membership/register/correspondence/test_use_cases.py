@@ -12,12 +12,14 @@ from infra.organisation.units import load_tree
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.member_record.contact_marks import BouncedAddress, CallChoice
 from services.membership.member_record.identities import update_identity_indexes
+from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 from services.membership.member_record.views import MemberView
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.merges import merge_members
 from services.membership.welcome.call_lists import describe_people
+from tests.membership.concurrency import locked
 from tests.membership.factories.mail import (
     bounce,
     bounce_of,
@@ -132,7 +134,7 @@ def test_marks_are_exported_and_stay_erased(database: Database, vault: Vault) ->
     leave(database, member_id, clock.today())
     with database.transaction() as session:
         exported = export_member(session, vault, member_id)["contact_marks"]
-        erase_member(session, member_id, lambda _: True)
+        erase_member(session, locked(session, Member, member_id), lambda _: True)
         withdraw_prospect(session, prospect_id)
     report()
 

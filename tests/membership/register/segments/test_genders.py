@@ -10,6 +10,7 @@ from services.membership.member_record.member import Member, MemberPatch
 from services.membership.member_record.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.register.updates import update_member
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import seed_member
 
 
@@ -19,7 +20,12 @@ def test_gender_is_still_exported_after_member_is_updated(database: Database, va
         with database.transaction() as session:
             set_gender(session.get_one(Member, member_id), gender, vault)
     with database.transaction() as session:
-        update_member(session, member_id, load(MemberPatch, {"name": "Åsa Lind"}), vault)
+        update_member(
+            session,
+            locked(session, Member, member_id),
+            load(MemberPatch, {"name": "Åsa Lind"}),
+            vault,
+        )
         exported = export_member(session, vault, member_id)["member"]
 
     assert isinstance(exported, dict)

@@ -32,6 +32,7 @@ from services.membership.register.segments.counting import (
     next_members,
 )
 from services.membership.register.segments.published_numbers import Cell
+from tests.membership.concurrency import locked
 from tests.membership.factories.members import clear_published, join_request, published_events
 
 TODAY = date(2025, 6, 1)
@@ -165,7 +166,11 @@ def test_former_members_are_not_counted(database: Database, vault: Vault) -> Non
     young = create_alike(database, vault, 3, **YOUNG)
     with database.transaction() as session:
         for member in young[:4]:
-            end_membership(session, member.id, LeaveRequest(left_on=TODAY, reason="unpaid"))
+            end_membership(
+                session,
+                locked(session, Member, member.id),
+                LeaveRequest(left_on=TODAY, reason="unpaid"),
+            )
 
     count(database, vault)
 
@@ -319,7 +324,7 @@ def test_published_count_is_unaffected_by_transfers_between_branches(
         tree = lock_tree(session)
         for number, member in enumerate(moving):
             request = TransferRequest(unit=BRANCHES[1 + number % 4], on=TODAY)
-            transfer_member(session, tree, member.id, request)
+            transfer_member(session, tree, locked(session, Member, member.id), request)
     create_alike(database, vault, 1, unit="1281", union=ACTIVE)
     count(database, vault, TODAY + timedelta(days=1))
     assert facts(database).get(("SE", "union_active")) == 69

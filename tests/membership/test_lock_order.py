@@ -1,0 +1,68 @@
+"""Tests the order of the routes' locks. Another order could deadlock with an import."""
+
+from typing import Any
+from unittest.mock import Mock
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import event
+from sqlalchemy.orm import Session
+
+from infra.database import Database
+from infra.errors import NotFound
+from infra.organisation.tree import Tree
+from infra.organisation.units import load_tree
+from infra.security.caller import Caller
+from infra.security.scopes import SCOPES
+from services.membership.joining.applications import DecisionRequest
+from services.membership.member_record import identities
+from services.membership.member_record.member import RevisedMemberPatch
+from services.membership.member_record.permissions import OptionalPurpose
+from services.membership.register.memberships import LeaveRequest, TransferRequest
+from services.membership.service import MembershipService
+from tests.membership.factories.members import JOINED
+
+LEAVE = LeaveRequest(left_on=JOINED, reason="unpaid")
+TRANSFER = TransferRequest(unit="1281", on=JOINED)
+PATCH = RevisedMemberPatch(paid_until=JOINED)
+
+
+@pytest.mark.parametrize(
+    ("route", "arguments", "expected"),
+    [
+        ("approve_application", [DecisionRequest()], ["tree", "identities", "Application"]),
+        ("change_member", [PATCH, OptionalPurpose()], ["identities", "Member"]),
+        ("transfer_member", [TRANSFER], ["tree", "Member"]),
+        ("leave", [LEAVE], ["Member"]),
+    ],
+)
+def test_route_locks_tree_then_identities_then_row(
+    database: Database,
+    monkeypatch: pytest.MonkeyPatch,
+    route: str,
+    arguments: list[object],
+    expected: list[str],
+) -> None:
+    locks = []
+
+    def get_tree(session: Session, *, lock: bool = False) -> Tree:
+        if lock:
+            locks.append("tree")
+        return load_tree(session)
+
+    def note_row_lock(state: Any) -> None:
+        if "FOR UPDATE" in str(state.statement):
+            locks.append(state.bind_mapper.class_.__name__)
+
+    service: Any = MembershipService()
+    service.database, service.tree, service.vaults = database, Mock(get=get_tree), Mock()
+    service.caller = Caller("test", frozenset(SCOPES), unit="SE", expires=0)
+    monkeypatch.setattr(identities, "advisory_lock", lambda *_: locks.append("identities"))
+    event.listen(Session, "do_orm_execute", note_row_lock)
+    try:
+        with pytest.raises(NotFound):
+            getattr(service, route)(uuid4(), *arguments)
+    finally:
+        event.remove(Session, "do_orm_execute", note_row_lock)
+
+    assert locks == expected

@@ -55,7 +55,9 @@ MAX_BODY = 2000
 
 
 class JoiningEntrypoints(EntrypointsBase):
-    @route("POST", "/prospects", "membership:prospect", response=schemas.ProspectResponse)
+    @route(
+        "POST", "/prospects", "membership:prospect", response=schemas.ProspectResponse, public=True
+    )
     def register_prospect(
         self, session: Session, tree: Tree, vault: Vault, body: schemas.ProspectRequest
     ) -> Created[Prospect]:
@@ -79,7 +81,7 @@ class JoiningEntrypoints(EntrypointsBase):
         log_access(session, who=who, members=same, purpose=REGISTERING, what="duplicate")
         return Created(prospect, new)
 
-    @route("GET", "/prospects", "membership:read")
+    @route("GET", "/prospects", "membership:read", public=True)
     def list_prospects(
         self, session: Session, tree: Tree, query: schemas.ProspectsQuery, headers: OptionalPurpose
     ) -> Page[schemas.ListedProspect]:

@@ -11,10 +11,11 @@ from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_record import queries, vocabulary
 from services.membership.member_record.genders import GenderRequest, set_gender
-from services.membership.member_record.member import Member, ShownMemberResponse
+from services.membership.member_record.member import Member
 from services.membership.member_record.permissions import OptionalPurpose
 from services.membership.member_record.queries import MembersQuery, list_in_union
 from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import ShownMemberResponse
 from services.membership.member_record.vocabulary import (
     TopicData,
     VocabularyQuery,
@@ -26,7 +27,7 @@ from services.membership.member_record.vocabulary import (
 
 
 class MemberRecordEntrypoints(EntrypointsBase):
-    @route("GET", "/members", "membership:read")
+    @route("GET", "/members", "membership:read", public=True)
     def list_members(
         self, session: Session, tree: Tree, query: MembersQuery, headers: OptionalPurpose
     ) -> Page[ShownMemberResponse]:
@@ -36,7 +37,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
         page = list_in_union(view.vault, query, read, attrgetter("personal"))
         return Page(view.show_members(page.items, "list"), page.next)
 
-    @route("GET", "/members/<uuid:member_id>", "membership:read")
+    @route("GET", "/members/<uuid:member_id>", "membership:read", public=True)
     def get_member(
         self, session: Session, member: Member, headers: OptionalPurpose
     ) -> ShownMemberResponse:
@@ -47,7 +48,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose)
         return view.show_members([member], "read")[0]
 
-    @route("GET", "/vocabulary", "membership:read", response=WordResponse)
+    @route("GET", "/vocabulary", "membership:read", response=WordResponse, public=True)
     def list_vocabulary(self, session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
         """List the vocabulary of interests and competences."""
         return vocabulary.list_words(session, query)
@@ -58,7 +59,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
         self.authorise_unit(session, ROOT)
         return Created(*vocabulary.add_word(session, body))
 
-    @route("PUT", "/members/<uuid:member_id>/gender", "membership:write")
+    @route("PUT", "/members/<uuid:member_id>/gender", "membership:write", public=True)
     def set_gender(
         self, session: Session, vault: Vault, member: Member, body: GenderRequest
     ) -> GenderRequest:

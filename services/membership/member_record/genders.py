@@ -13,9 +13,8 @@ GENDERS = ("woman", "man")
 
 @dataclass(frozen=True, kw_only=True)
 class GenderRequest:
-    """The gender that a member chose to state. Null removes it."""
-
     gender: Annotated[str | None, Word(*GENDERS)]
+    """The gender that the member chose to state. Null removes it."""
 
 
 def set_gender(member: Member, gender: str | None, vault: Vault) -> None:

@@ -365,57 +365,71 @@ def check_any_field(changes: object) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class Revised:
-    # The member's `revision` when the caller read it. If it has changed, the answer is 409.
     revision: Annotated[str | None, Text(high=16)] = None
+    """The `revision` that you read. If the record has changed since, the response is 409."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class UnionRequest:
     organisation: str
+    """The trade union's name."""
     official: bool = False
+    """Whether the person holds an office in the union."""
     consent_at: Annotated[datetime, CONSENT_PERIOD]
-
-
-@dataclass(frozen=True, kw_only=True)
-class UnionResponse:
-    organisation: str
-    official: bool
-    consent_at: datetime
+    """When the person agreed that the party stores this."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class MemberRequest:
-    # If omitted, the id is derived from the whole request or is random. See `joins._assign_ids`.
     id: UUID | None = None
+    """The member's id. If you leave it out, it is derived from the request, or is random."""
     unit: UnitCode
     joined_on: date
+    """The first day of the membership."""
     source: Annotated[str, Word(*SOURCES)]
+    """How the person came to the party."""
     prospect_id: UUID | None = None
+    """The prospect who becomes this member, and so keeps their history."""
     recruited_by: Annotated[str | None, Text(high=64)] = None
+    """An opaque reference to the recruiter, such as a member id."""
     name: str
+    """The person's full name."""
     email: Email | None = None
+    """The e-mail address."""
     phone: Phone | None = None
+    """The telephone number. It is Swedish unless it has a country code."""
     street: str | None = None
+    """The street address."""
     postal_code: PostalCode | None = None
+    """The postal code."""
     city: str | None = None
-    # The language of the member's mail. Null means Swedish.
+    """The postal town."""
     language: Annotated[str | None, Word(*LANGUAGES)] = None
+    """The language of the member's mail. Null means Swedish."""
     personal_number: PersonalNumber | None = None
+    """The Swedish personal or coordination number."""
     birth_date: date | None = None
+    """The date of birth."""
     union: UnionRequest | None = None
+    """The person's trade union, which needs their consent."""
     interests: VocabularyWords = field(default_factory=list)
+    """Interests from `GET /vocabulary`."""
     competences: VocabularyWords = field(default_factory=list)
+    """Competences from `GET /vocabulary`."""
     affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = (
         field(default_factory=list)
     )
+    """The side organisations that the member belongs to."""
     paid_until: date | None = None
-    # The member's number in another register.
+    """The last day that the membership fee covers."""
     member_number: Annotated[str | None, Text(high=40)] = None
-    # Set only when importing a former member. Such members are left out of the statistics.
+    """The member's number in another register."""
     left_on: date | None = None
+    """Only for a former member from another register. Statistics leave such members out."""
     reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
-    # Marks a protected identity, which only the member's own unit can see.
+    """Why the member left."""
     protected: bool = False
+    """Whether the identity is protected. Only the member's own unit can then see it."""
 
     def __post_init__(self) -> None:
         if (self.left_on is None) != (self.reason is None):
@@ -425,27 +439,35 @@ class MemberRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberResponse:
-    """A member without personal data.
-
-    `reason` is null without the scope `membership:contacts` or `membership:welcome`.
-    """
+    """A member without personal data."""
 
     id: UUID
     unit: UnitCode
     status: Annotated[str, Word(*STATUSES)]
+    """Whether the person is a member, has left, or was erased or merged."""
     joined_on: date
+    """The first day of the membership."""
     source: Annotated[str, Word(*SOURCES)]
+    """How the person came to the party."""
     prospect_id: UUID | None
     recruited_by: str | None
+    """An opaque reference to the recruiter, such as a member id."""
     left_on: date | None
+    """The day on which the member left."""
     reason: Annotated[str | None, Word(*LEAVE_REASONS)]
+    """Why the member left. Null without the scope `membership:contacts` or `membership:welcome`."""
     previous_left_on: date | None
+    """The day on which the previous membership ended, if the member has rejoined."""
     paid_until: date | None
+    """The last day that the membership fee covers."""
     interests: list[Annotated[str, Text(high=50)]]
+    """Interests from `GET /vocabulary`."""
     competences: list[Annotated[str, Text(high=50)]]
+    """Competences from `GET /vocabulary`."""
     merged_into: UUID | None
-    # Changes whenever the member does. Send it with a change, so that nothing is overwritten.
+    """The id of the member who remains, if this one was merged as a duplicate."""
     revision: str
+    """Changes whenever the member does. Send it with a change, so that nothing is overwritten."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -453,23 +475,39 @@ class MemberPatch:
     """Changes to a member. Null removes a value, and omitted fields stay unchanged."""
 
     name: str = UNSET
+    """The person's full name."""
     email: Email | None = UNSET
+    """The e-mail address."""
     phone: Phone | None = UNSET
+    """The telephone number. It is Swedish unless it has a country code."""
     street: str | None = UNSET
+    """The street address."""
     postal_code: PostalCode | None = UNSET
+    """The postal code."""
     city: str | None = UNSET
-    # The language of the member's mail. Null means Swedish.
+    """The postal town."""
     language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
+    """The language of the member's mail. Null means Swedish."""
     personal_number: PersonalNumber | None = UNSET
+    """The Swedish personal or coordination number."""
     birth_date: date | None = UNSET
+    """The date of birth."""
     union: UnionRequest | None = UNSET
+    """The person's trade union, which needs their consent."""
     affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = UNSET
+    """The side organisations that the member belongs to."""
     interests: VocabularyWords = UNSET
+    """Interests from `GET /vocabulary`."""
     competences: VocabularyWords = UNSET
+    """Competences from `GET /vocabulary`."""
     recruited_by: Annotated[str | None, Text(high=64)] = UNSET
+    """An opaque reference to the recruiter, such as a member id."""
     paid_until: date | None = UNSET
+    """The last day that the membership fee covers."""
     member_number: Annotated[str | None, Text(high=40)] = UNSET
+    """The member's number in another register."""
     protected: bool = UNSET
+    """Whether the identity is protected. Only the member's own unit can then see it."""
 
     def __post_init__(self) -> None:
         check_any_field(self)
@@ -478,35 +516,6 @@ class MemberPatch:
 @dataclass(frozen=True, kw_only=True)
 class RevisedMemberPatch(MemberPatch, Revised):
     """Changes to a member. Null removes a value, and omitted fields stay unchanged."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class PersonalResponse:
-    """A member's personal data. After erasure, all fields except `protected` are null."""
-
-    name: str | None
-    email: str | None
-    phone: str | None
-    street: str | None
-    postal_code: str | None
-    city: str | None
-    language: Annotated[str | None, Word(*LANGUAGES)]
-    personal_number: str | None
-    birth_date: date | None
-    union: UnionResponse | None
-    affiliations: list[Annotated[str, Word(*SIDE_ORGANISATIONS)]] | None
-    member_number: str | None
-    protected: bool
-
-
-@dataclass(frozen=True, kw_only=True)
-class ShownMemberResponse(MemberResponse):
-    """A person's record, optionally with personal data.
-
-    `personal` requires the `X-Purpose` header and the `membership:personal` scope.
-    """
-
-    personal: PersonalResponse = UNSET
 
 
 def personal_part(request: MemberRequest | MemberPatch) -> PersonalData:

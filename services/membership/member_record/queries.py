@@ -29,14 +29,10 @@ Item = TypeVar("Item")
 
 @dataclass(frozen=True, kw_only=True)
 class UnionQuery(Paging):
-    """Paging parameters with optional trade union filters.
-
-    `union` and `union_official` require `X-Purpose`. A filtered page may have fewer items than the
-    limit.
-    """
-
     union: str | None = None
+    """Only people in this trade union. Needs `X-Purpose`, and a page may then be short."""
     union_official: QueryFlag | None = None
+    """Whether the person holds an office in their union. Needs `X-Purpose`."""
 
     @property
     def filters_by_union(self) -> bool:
@@ -99,6 +95,7 @@ def _is_in_union(personal: Mapping[str, Any], query: UnionQuery) -> bool:
 @dataclass(frozen=True, kw_only=True)
 class MembersQuery(UnitPageQuery, WordsQuery, UnionQuery):
     status: Annotated[str | None, Word(*STATUSES)] = None
+    """Only members with this status."""
 
 
 def get_own_member(session: Session, *, lock: bool = False) -> Member:

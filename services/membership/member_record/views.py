@@ -2,18 +2,22 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields
-from typing import Any
+from datetime import date, datetime
+from typing import Annotated, Any
 from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.correspondence.languages import LANGUAGES
 from infra.organisation.tree import Tree
+from infra.validation.fields import Word
 from infra.validation.schema import UNSET
 from services.membership.member_record.access_log import Acted, log_access
 from services.membership.member_record.member import (
+    SIDE_ORGANISATIONS,
     Member,
-    ShownMemberResponse,
+    MemberResponse,
     describe_member,
 )
 from services.membership.member_record.permissions import Reaches
@@ -23,14 +27,64 @@ from services.membership.member_record.vault import Vault
 
 @dataclass(frozen=True, kw_only=True)
 class ContactResponse:
-    """A person's contact details, without any other personal data.
-
-    In a list item, they require the `X-Purpose` header and the `membership:contacts` scope.
-    """
+    """A person's contact details, without any other personal data."""
 
     name: str | None
+    """The person's full name."""
     phone: str | None
+    """The telephone number. It is Swedish unless it has a country code."""
     email: str | None
+    """The e-mail address."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnionResponse:
+    organisation: str
+    """The trade union's name."""
+    official: bool
+    """Whether the person holds an office in the union."""
+    consent_at: datetime
+    """When the person agreed that the party stores this."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonalResponse:
+    """A member's personal data. After erasure, all fields except `protected` are null."""
+
+    name: str | None
+    """The person's full name."""
+    email: str | None
+    """The e-mail address."""
+    phone: str | None
+    """The telephone number. It is Swedish unless it has a country code."""
+    street: str | None
+    """The street address."""
+    postal_code: str | None
+    """The postal code."""
+    city: str | None
+    """The postal town."""
+    language: Annotated[str | None, Word(*LANGUAGES)]
+    """The language of the member's mail. Null means Swedish."""
+    personal_number: str | None
+    """The Swedish personal or coordination number."""
+    birth_date: date | None
+    """The date of birth."""
+    union: UnionResponse | None
+    """The person's trade union, which needs their consent."""
+    affiliations: list[Annotated[str, Word(*SIDE_ORGANISATIONS)]] | None
+    """The side organisations that the member belongs to."""
+    member_number: str | None
+    """The member's number in another register."""
+    protected: bool
+    """Whether the identity is protected. Only the member's own unit can then see it."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShownMemberResponse(MemberResponse):
+    """A person's record, optionally with personal data."""
+
+    personal: PersonalResponse = UNSET
+    """Personal data. It needs `X-Purpose` and the scope `membership:personal`."""
 
 
 def contact_of(personal: Mapping[str, Any]) -> ContactResponse:

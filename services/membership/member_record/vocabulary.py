@@ -97,13 +97,17 @@ class WordRequest:
 @dataclass(frozen=True, kw_only=True)
 class WordResponse:
     kind: Annotated[str, Word(*WORD_KINDS)]
+    """Whether the word is an interest or a competence."""
     word: Annotated[str, Text(high=50)]
+    """The value to use in requests."""
     label: Annotated[str, Text(high=100)]
+    """The text to show."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class VocabularyQuery(Paging):
     kind: Annotated[str | None, Word(*WORD_KINDS)] = None
+    """Only words of this kind."""
 
 
 def add_word(session: Session, request: WordRequest) -> tuple[VocabularyWord, bool]:
@@ -165,18 +169,15 @@ def _words(request: object, field: str) -> Words:
 @dataclass(frozen=True, kw_only=True)
 class InterestQuery:
     interest: Annotated[VocabularyText, Text(high=50, post_load=current_word)] | None = None
+    """Only those with this interest."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class WordsQuery(InterestQuery):
-    """Filters members by interest and competence.
-
-    `mapped=true` selects members with at least one interest or competence, and `mapped=false`
-    selects those with none.
-    """
-
     competence: VocabularyText | None = None
+    """Only members with this competence."""
     mapped: QueryFlag | None = None
+    """Whether the member has at least one interest or competence."""
 
     @property
     def filters_by_words(self) -> bool:

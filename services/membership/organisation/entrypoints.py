@@ -44,24 +44,24 @@ class OrganisationEntrypoints(EntrypointsBase):
                 # become ready.
                 outbox.sequence(session)
 
-    @route("GET", "/units", "membership:read", response=units.UnitResponse)
+    @route("GET", "/units", "membership:read", response=units.UnitResponse, public=True)
     def list_units(self, session: Session, query: units.UnitsQuery) -> Page[Unit]:
         """List units in code order, optionally filtered by kind or parent."""
         return units.list_units(session, query)
 
-    @route("GET", "/units/<code>", "membership:read", response=units.UnitResponse)
+    @route("GET", "/units/<code>", "membership:read", response=units.UnitResponse, public=True)
     def get_unit(self, session: Session, code: str) -> Unit:
         """Read a unit."""
         return units.get_unit(session, code)
 
-    @route("POST", "/units", "membership:appoint", response=units.UnitResponse)
+    @route("POST", "/units", "membership:appoint", response=units.UnitResponse, public=True)
     def register_unit(self, session: Session, body: units.UnitRequest) -> Created[Unit]:
         """Add a unit to the organisation."""
         tree = units.lock_tree(session)
         self.caller.must_reach(tree, body.parent)
         return Created(*units.register_unit(session, tree, body))
 
-    @route("PATCH", "/units/<code>", "membership:appoint", response=units.UnitResponse)
+    @route("PATCH", "/units/<code>", "membership:appoint", response=units.UnitResponse, public=True)
     def change_unit(self, session: Session, code: str, body: units.UnitPatch) -> Unit:
         """Rename, move or close a unit, effective from a given day."""
         tree = units.lock_tree(session)

@@ -37,9 +37,13 @@ Errors = dict[str, list[str]]
 class EditionUnit:
     code: UnitCode
     name: str
+    """The unit's name."""
     kind: Annotated[str, Word(*KINDS)]
+    """The unit's level in the organisation."""
     parent: UnitCode | None = None
+    """The code of the unit above."""
     population: Annotated[int | None, Count(0, MAX_POPULATION)] = None
+    """The number of inhabitants in the unit's area."""
 
 
 def reference_units() -> list[EditionUnit]:

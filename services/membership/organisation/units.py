@@ -86,17 +86,23 @@ class EditionResponse:
 @dataclass(frozen=True, kw_only=True)
 class UnitRequest(EditionUnit):
     parent: UnitCode
+    """The code of the unit above."""
     on: date | None = None
+    """The unit's first day. The default is today."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class UnitPatch:
     on: date
+    """The day from which the change applies."""
     name: str | None = None
+    """The unit's new name."""
     parent: UnitCode | None = None
+    """The code of the unit to move it below."""
     open: Annotated[
         bool | None, Flag(validate=validate.Equal(False, error="A unit can be closed, not opened."))
     ] = None
+    """False closes the unit. It must have no members and no open units below."""
 
     def __post_init__(self) -> None:
         if self.name is None and self.parent is None and self.open is None:
@@ -106,14 +112,18 @@ class UnitPatch:
 @dataclass(frozen=True, kw_only=True)
 class UnitResponse(EditionUnit):
     open: bool
+    """False if the unit is closed."""
     version: int
     valid_from: date
+    """The day from which this version applies."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class UnitsQuery(Paging):
     kind: Annotated[str | None, Word(*KINDS)] = None
+    """Only units of this kind."""
     parent: UnitCode | None = None
+    """Only the units directly below this one."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -66,32 +66,40 @@ class AssignmentRequest:
     member_id: UUID
     unit: UnitCode
     role: Annotated[str, Word(*ROLES)]
+    """The post, position or kind of task."""
     title: Annotated[str | None, Label()] = None
+    """The name of an elected post or a local task."""
     sphere: Annotated[str | None, Word(*SPHERES)] = None
+    """Whether an elected post is in the party or is a public office."""
     area: Annotated[str | None, Label()] = None
+    """The area that the assignment concerns."""
     question: Annotated[str | None, Label()] = None
+    """The political issue that the assignment concerns."""
     task_id: UUID | None = None
     started_on: date
+    """The assignment's first day."""
     mandate_until: date | None = None
+    """The last day of an elected post's mandate."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class AssignmentResponse(AssignmentRequest):
-    """A member's role or task in a unit.
-
-    `grade` and `experience` are an evaluation of the role. `voided` marks an assignment that was
-    entered by mistake. Lists omit voided assignments.
-    """
+    """A member's role or task in a unit."""
 
     ended_on: date | None
+    """The day on which the assignment ended, or null while it lasts."""
     grade: int | None
+    """An evaluation of the role, from 1 to 5."""
     experience: str | None
+    """An evaluation of the role, in words."""
     voided: bool
+    """Whether the assignment was entered by mistake. Lists omit those."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ListedAssignment(AssignmentResponse):
     contact: ContactResponse = UNSET
+    """Contact details. They need `X-Purpose` and the scope `membership:contacts`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -114,19 +122,20 @@ class VoidRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AssignmentsQuery(UnitPageQuery):
-    """Filters for assignments. `own` selects those of the unit itself, not of its descendants.
-
-    `children` selects those of the units directly below. `posts` selects roles that give rights,
-    and `tasks` selects volunteer tasks.
-    """
-
     own: QueryFlag | None = None
+    """Whether the assignment is in the unit itself, and not in a descendant."""
     children: QueryFlag | None = None
+    """Whether the assignment is in a unit directly below."""
     posts: QueryFlag | None = None
+    """Whether the role is a post, which gives rights."""
     tasks: QueryFlag | None = None
+    """Whether the role is a volunteer task."""
     role: Annotated[str | None, Word(*ROLES)] = None
+    """Only assignments with this role."""
     member_id: UUID | None = None
+    """Only this member's assignments."""
     open: QueryFlag | None = None
+    """Whether the assignment has not ended."""
 
 
 def check_role(request: AssignmentRequest) -> None:

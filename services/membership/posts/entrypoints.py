@@ -104,7 +104,7 @@ class PostEntrypoints(EntrypointsBase):
         assignments.void_assignment(session, assignment)
         return assignment
 
-    @route("GET", "/assignments", "membership:read")
+    @route("GET", "/assignments", "membership:read", public=True)
     def list_assignments(
         self,
         session: Session,

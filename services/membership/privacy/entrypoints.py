@@ -164,7 +164,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         erase_prospect(session, prospect)
         return ErasedProspectResponse(id=prospect.id)
 
-    @route("POST", "/members/<uuid:member_id>/erase", "membership:erase")
+    @route("POST", "/members/<uuid:member_id>/erase", "membership:erase", public=True)
     def erase_member(self, session: Session, member: Member, body: EraseRequest) -> MemberResponse:
         """Erase a former member's personal data. Statistics are not affected.
 

@@ -133,7 +133,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
     stands_still = StandstillProvider()
 
-    @route("POST", "/members", "membership:join")
+    @route("POST", "/members", "membership:join", public=True)
     def join(
         self, session: Session, tree: Tree, vault: Vault, body: MemberRequest
     ) -> Created[MemberResponse]:
@@ -155,7 +155,7 @@ class RegisterEntrypoints(EntrypointsBase):
             raise Conflict("The member was registered, and has moved to another unit.")
         return Created(describe_member(MemberResponse, member), new)
 
-    @route("POST", "/members/batch", "membership:write")
+    @route("POST", "/members/batch", "membership:write", public=True)
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
         """Register up to 1,000 people. Each item gets its own result."""
 
@@ -173,7 +173,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
         return store_items(MemberRequest, body.items, store)
 
-    @route("POST", "/members/<uuid:member_id>/leave", "membership:write")
+    @route("POST", "/members/<uuid:member_id>/leave", "membership:write", public=True)
     def leave(self, session: Session, member: Member, body: LeaveRequest) -> MemberResponse:
         """End a membership."""
         check_revision(member, body.revision)
@@ -201,7 +201,7 @@ class RegisterEntrypoints(EntrypointsBase):
         corrections.correct_membership(session, tree, member, body)
         return describe_member(MemberResponse, member)
 
-    @route("POST", "/members/<uuid:member_id>/transfer", "membership:write")
+    @route("POST", "/members/<uuid:member_id>/transfer", "membership:write", public=True)
     def transfer_member(
         self, session: Session, tree: Tree, member: Member, body: TransferRequest
     ) -> MemberResponse:
@@ -210,7 +210,7 @@ class RegisterEntrypoints(EntrypointsBase):
         transfer_member(session, tree, member, body)
         return describe_member(MemberResponse, member)
 
-    @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write")
+    @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write", public=True)
     def rejoin(
         self, session: Session, tree: Tree, member: Member, body: RejoinRequest
     ) -> MemberResponse:
@@ -219,7 +219,13 @@ class RegisterEntrypoints(EntrypointsBase):
         rejoin_member(session, tree, member, body)
         return describe_member(MemberResponse, member)
 
-    @route("PATCH", "/members/<uuid:member_id>", "membership:welcome", checks_itself=("member_id",))
+    @route(
+        "PATCH",
+        "/members/<uuid:member_id>",
+        "membership:welcome",
+        checks_itself=("member_id",),
+        public=True,
+    )
     def change_member(
         self,
         session: Session,

@@ -33,20 +33,26 @@ from services.membership.welcome.calls import publish_welcomes
 @dataclass(frozen=True, kw_only=True)
 class LeaveRequest(Revised):
     left_on: date
+    """The day on which the member left."""
     reason: Annotated[str, Word(*LEAVE_REASONS)]
+    """Why the member left."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class TransferRequest(Revised):
     unit: UnitCode
+    """The code of the member's new unit."""
     on: date
+    """The day of the transfer."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class RejoinRequest(Revised):
     unit: UnitCode
     joined_on: date
+    """The first day of the membership."""
     source: Annotated[str, Word(*SOURCES)]
+    """How the person came to the party."""
 
 
 def end_membership(session: Session, member: Member, request: LeaveRequest) -> tuple[Member, bool]:

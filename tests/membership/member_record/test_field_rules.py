@@ -14,11 +14,10 @@ from services.membership.member_record.member import (
     MemberPatch,
     MemberRequest,
     MemberResponse,
-    PersonalResponse,
     hidden_values,
 )
 from services.membership.member_record.vault import PersonalData
-from services.membership.member_record.views import ContactResponse
+from services.membership.member_record.views import ContactResponse, PersonalResponse
 
 SET_BY_JOIN_ONLY = {"id", "unit", "joined_on", "source", "prospect_id", "left_on", "leave_reason"}
 

@@ -19,54 +19,69 @@ from services.membership.member_record.vocabulary import InterestQuery
 @dataclass(frozen=True, kw_only=True)
 class BirthYearRequest:
     year: Annotated[int, Count(1900, 2100)]
+    """The year of birth."""
     consent_at: Annotated[datetime, CONSENT_PERIOD]
+    """When the person agreed that the party stores this."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectRequest:
-    """A person who agreed to be contacted.
-
-    `consent_at` is the time of consent. Contact details are optional.
-    """
+    """A person who agreed to be contacted. Contact details are optional."""
 
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     consent_at: Annotated[datetime, CONSENT_PERIOD]
+    """When the person agreed that the party stores this."""
     source: Annotated[str, Word(*SOURCES)]
+    """How the person came to the party."""
     interests: VocabularyWords = field(default_factory=list)
+    """Interests from `GET /vocabulary`."""
     conversation_id: UUID | None = None
     activity_id: UUID | None = None
     name: str | None = None
+    """The person's full name."""
     email: Email | None = None
+    """The e-mail address."""
     phone: Phone | None = None
+    """The telephone number. It is Swedish unless it has a country code."""
     union: UnionRequest | None = None
+    """The person's trade union, which needs their consent."""
     birth_year: BirthYearRequest | None = None
+    """The year of birth, which needs its own consent."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectResponse:
-    """A prospect, without personal data.
-
-    `answer` is the prospect's latest reply to being asked to join. `wish` is the strongest interest
-    expressed on the public form: `know_more`, `come` or `join`, in rising order.
-    """
+    """A prospect, without personal data."""
 
     id: UUID
     unit: UnitCode
     status: Annotated[str, Word(*STATUSES)]
+    """How far the prospect has come towards joining."""
     source: Annotated[str, Word(*SOURCES)]
+    """How the person came to the party."""
     consent_at: datetime
+    """When the person agreed that the party stores this."""
     registered_on: date
+    """The day of the first consent."""
     interests: list[str]
+    """Interests from `GET /vocabulary`."""
     conversation_id: UUID | None
     activity_id: UUID | None
     asks: int
+    """How many times the prospect was asked to join."""
     asked_on: date | None
+    """The day on which they were first asked."""
     last_asked_on: date | None
+    """The day on which they were last asked."""
     answer: Annotated[str | None, Word(*ANSWERS)]
+    """Their latest reply."""
     declined_on: date | None
+    """The day on which they declined."""
     joined_on: date | None
+    """The first day of the membership."""
     wish: Annotated[str | None, Word(*WISHES)]
+    """Their strongest choice on the public form: `know_more`, `come` or `join`, in rising order."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -95,30 +110,28 @@ class Wish:
     """A choice that a person made on the public page, and the day it was last submitted."""
 
     wish: Annotated[str, Word(*WISHES)]
+    """What the person asked for."""
     activity_id: UUID | None
     sent_on: date
+    """The day on which they last asked for it."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ListedProspect(ProspectResponse):
-    """A prospect in a list.
-
-    `wishes` lists all choices they made on the public page, with `join` first.
-    """
+    """A prospect in a list."""
 
     wishes: list[Wish]
+    """All their choices on the public form, with `join` first."""
     contact: ContactResponse = UNSET
+    """Contact details. They need `X-Purpose` and the scope `membership:contacts`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectsQuery(UnitPageQuery, InterestQuery, UnionQuery):
-    """Filters for the prospect list.
-
-    Without `status`, the list contains the prospects who have neither joined nor declined.
-    """
-
     status: Annotated[str | None, Word(*STATUSES)] = None
+    """Only prospects with this status. By default, those who have neither joined nor declined."""
     source: Annotated[str | None, Word(*SOURCES)] = None
+    """Only prospects from this source."""
 
 
 @dataclass(frozen=True, kw_only=True)

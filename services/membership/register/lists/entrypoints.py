@@ -108,7 +108,7 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed(rows, headers.purpose, "export")
         return workbook
 
-    @route("POST", "/members/search", CONTACTS_SCOPE, writes=False)
+    @route("POST", "/members/search", CONTACTS_SCOPE, writes=False, public=True)
     def search_members(
         self,
         session: Session,

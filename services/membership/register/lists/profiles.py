@@ -19,11 +19,11 @@ from services.membership.joining.prospects.queries import decrypt_prospect
 from services.membership.joining.prospects.schemas import ProspectResponse
 from services.membership.joining.prospects.use_cases import prospect_revision
 from services.membership.member_record.events import LEAVE_REASONS, Source
-from services.membership.member_record.member import STATUSES, Member, PersonalResponse, revision_of
+from services.membership.member_record.member import STATUSES, Member, revision_of
 from services.membership.member_record.permissions import CONTACTS_SCOPE, Reaches
 from services.membership.member_record.queries import decrypt_member
 from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import MemberView
+from services.membership.member_record.views import MemberView, PersonalResponse
 from services.membership.posts.events import Role
 from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment

@@ -31,9 +31,9 @@ from services.membership.member_record.identities import (
     NameWord,
     ProspectNameWord,
 )
-from services.membership.member_record.member import Member, ShownMemberResponse
+from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import ContactResponse
+from services.membership.member_record.views import ContactResponse, ShownMemberResponse
 
 MAX_FOUND = 50
 
@@ -44,16 +44,16 @@ Person = TypeVar("Person", Member, Prospect)
 
 @dataclass(frozen=True, kw_only=True)
 class PersonSearchRequest:
-    """Search criteria. A person must match all of the given fields.
-
-    `name` accepts whole words or prefixes of at least two letters, in any order. Case and accents
-    are ignored.
-    """
+    """Search criteria. A person must match all of the given fields."""
 
     unit: UnitCode | None = None
+    """The unit to search, with its descendants. The default is the token's unit."""
     name: str | None = None
+    """Words, or prefixes of at least two letters, in any order. Case and accents are ignored."""
     phone: Phone | None = None
+    """The telephone number. It is Swedish unless it has a country code."""
     email: Email | None = None
+    """The e-mail address."""
 
     def __post_init__(self) -> None:
         details = {name: value for name, value in vars(self).items() if name != "unit"}
@@ -65,31 +65,28 @@ class PersonSearchRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SearchRequest(PersonSearchRequest):
-    """Search criteria. A member must match all of the given fields.
-
-    `name` matches the start of any word in the name, ignoring accents.
-    """
+    """Search criteria. A member must match all of the given fields."""
 
     personal_number: PersonalNumber | None = None
+    """The Swedish personal or coordination number."""
     member_number: Annotated[str | None, Text(high=40)] = None
+    """The member's number in another register."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class FoundMember(ShownMemberResponse):
-    """A member with contact details. `personal` needs the scope `membership:personal`."""
+    """A member with contact details."""
 
     contact: ContactResponse
+    """Contact details. They need `X-Purpose` and the scope `membership:contacts`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SearchResponse:
-    """Up to 50 matching members, current members first.
-
-    If `truncated` is true, there are more matches, so narrow the search.
-    """
-
     members: list[FoundMember]
+    """Up to 50 matching members, current members first."""
     truncated: bool
+    """Whether there are more matches. If so, narrow the search."""
 
 
 def search_members(

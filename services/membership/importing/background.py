@@ -1,4 +1,4 @@
-"""Moves imports on in small steps, with their uploaders' rights."""
+"""Reads, previews and applies imports in short transactions, with the uploader's rights."""
 
 from base64 import b64decode
 from collections.abc import Collection, Generator, Iterator
@@ -30,8 +30,8 @@ INTERNAL = "An unexpected error occurred. Upload the file again, and report the 
 
 
 @dataclass(frozen=True)
-class Background:
-    """Every replica may work on the same import. Its row lock and `rows_done` keep that exact."""
+class ImportRunner:
+    """Replicas may work on the same import. Its row lock and `rows_done` prevent repeated rows."""
 
     database: Database
     vaults: Vaults
@@ -39,53 +39,55 @@ class Background:
     revoked_subjects: Collection[str]
 
     def read_steps(self) -> Generator[bool, None, None]:
-        """Read or preview the oldest file that waits for it, and yield True after each step."""
-        if upload := self._oldest(Import.status.in_(("reading", "previewing"))):
-            with self._failing(upload):
+        """Read or preview the oldest waiting file, and yield True after each step."""
+        if upload := self._find_oldest(Import.status.in_(("reading", "previewing"))):
+            with self._fail_on_error(upload):
                 yield from self._read(upload)
             yield True
 
     def apply_step(self) -> bool:
         """Apply a chunk of rows. Returns False if no import is being applied."""
-        if upload := self._oldest(Import.status == "applying"):
-            with self._failing(upload), self._chunk(upload) as chunk:
+        if upload := self._find_oldest(Import.status == "applying"):
+            with self._fail_on_error(upload), self._open_chunk(upload) as chunk:
                 if chunk:
                     chunk.apply()
         return upload is not None
 
     def delete_step(self) -> bool:
-        """Delete a batch of leftovers, or of an expired import. Returns False if there is none."""
-        if upload := self._oldest(Import.has_leftovers | (Import.expires_at <= clock.now())):
+        """Delete a batch of obsolete or expired rows. Returns False if there are none."""
+        if upload := self._find_oldest(Import.has_leftovers | (Import.expires_at <= clock.now())):
             vault = self._open_vault(upload)
             with self.database.transaction() as session:
                 if locked := session.get(Import, upload.id, with_for_update=True):
                     delete_leftovers(session, vault, locked)
         return upload is not None
 
-    def _oldest(self, condition: ColumnElement[bool]) -> Import | None:
+    def _find_oldest(self, condition: ColumnElement[bool]) -> Import | None:
         with self.database.read_only() as session:
             query = select(Import).where(condition).order_by(Import.created_at)
             return session.scalar(query.limit(1))
 
     def _read(self, upload: Import) -> Iterator[bool]:
         vault, position = self._open_vault(upload), 0
-        with closing(run_reader(self._task(vault, upload), self._pieces(vault, upload))) as answers:
-            for answer in answers:
-                rows = answer.get("rows", ()) if answer else ()
+        with closing(
+            run_reader(self._build_task(vault, upload), self._read_pieces(vault, upload))
+        ) as messages:
+            for message in messages:
+                rows = message.get("rows", ()) if message else ()
                 position += len(rows)
                 # After a restart, the reader repeats the rows that are already stored.
                 if not rows or position > upload.rows_done:
-                    with self._chunk(upload) as chunk:
+                    with self._open_chunk(upload) as chunk:
                         if chunk is None:
                             return
-                        if answer:
-                            _store_answer(chunk, answer, position)
+                        if message:
+                            _store_message(chunk, message, position)
                 yield True
-        with self._chunk(upload) as chunk:
+        with self._open_chunk(upload) as chunk:
             if chunk:
                 chunk.upload.status = "previewed"
 
-    def _task(self, vault: Vault, upload: Import) -> Task:
+    def _build_task(self, vault: Vault, upload: Import) -> Task:
         details = upload.read_details(vault)
         task = Task(fields=list(FIELD_TYPES), layout=details.get("layout", {}))
         if choices := details.get("choices"):
@@ -98,7 +100,7 @@ class Background:
             task["unit"] = None if upload.unit == ROOT else upload.unit
         return task
 
-    def _pieces(self, vault: Vault, upload: Import) -> Iterator[bytes]:
+    def _read_pieces(self, vault: Vault, upload: Import) -> Iterator[bytes]:
         pieces = select(ImportPiece).filter_by(import_id=upload.id).order_by(ImportPiece.start)
         start = -1
         while True:
@@ -113,13 +115,13 @@ class Background:
         return self.vaults.open(self.database, f"{upload.who}@{upload.who_unit}")
 
     @contextmanager
-    def _chunk(self, seen: Import) -> Iterator[Chunk | None]:
-        """Open a transaction as the uploader. Yields None if the import must not go on as seen."""
-        vault = self._open_vault(seen)
+    def _open_chunk(self, snapshot: Import) -> Iterator[Chunk | None]:
+        """Open a transaction as the uploader. Yields None if the import or their rights changed."""
+        vault = self._open_vault(snapshot)
         with self.database.transaction() as session:
             tree = self.tree.get(session, lock=True)
             lock_identities(session)
-            upload = _lock_unchanged(session, seen)
+            upload = _lock_unchanged(session, snapshot)
             if upload is None:
                 yield None
             elif not self._has_rights(session, upload):
@@ -141,35 +143,37 @@ class Background:
         return caller.subject not in self.revoked_subjects
 
     @contextmanager
-    def _failing(self, seen: Import) -> Iterator[None]:
-        """Fail the import after an error that a retry would repeat, so that it blocks no other."""
+    def _fail_on_error(self, snapshot: Import) -> Iterator[None]:
+        """Mark the import as failed after a permanent error, so that it blocks no other."""
         try:
             yield
         except (Unavailable, *DATABASE_ERRORS):
             raise
         except Exception:
-            vault = self._open_vault(seen)
+            vault = self._open_vault(snapshot)
             with self.database.transaction() as session:
-                if upload := _lock_unchanged(session, seen):
+                if upload := _lock_unchanged(session, snapshot):
                     fail_import(session, vault, upload, "internal", INTERNAL)
             raise
 
 
-def _lock_unchanged(session: Session, seen: Import) -> Import | None:
-    unchanged = select(Import).filter_by(id=seen.id, attempt=seen.attempt, status=seen.status)
+def _lock_unchanged(session: Session, snapshot: Import) -> Import | None:
+    unchanged = select(Import).filter_by(
+        id=snapshot.id, attempt=snapshot.attempt, status=snapshot.status
+    )
     return session.scalar(unchanged.with_for_update())
 
 
-def _store_answer(chunk: Chunk, answer: dict[str, Any], position: int) -> None:
-    """Store an answer of the reader. `position` is that of its last row."""
+def _store_message(chunk: Chunk, message: dict[str, Any], position: int) -> None:
+    """Store a message from the reader. `position` is the position of its last row."""
     upload = chunk.upload
-    if "rows" in answer:
+    if "rows" in message:
         if position > upload.rows_done:
-            chunk.preview(answer["rows"])
+            chunk.preview(message["rows"])
         return
     if upload.status == "reading":
-        table = answer.get("table", NO_TABLE)
+        table = message.get("table", NO_TABLE)
         upload.update_details(chunk.vault, table=table)
         upload.status, upload.rows = "read", table.get("rows", 0)
-    if problem := answer.get("problem"):
+    if problem := message.get("problem"):
         fail_import(chunk.session, chunk.vault, upload, **problem)

@@ -60,7 +60,7 @@ class Chunk:
     upload: Import
 
     def preview(self, rows: Sequence[dict[str, Any]]) -> None:
-        """Store the reader's next rows, each with what it would do."""
+        """Store the reader's next rows with their previewed results."""
         contents: list[RowContent] = [row["content"] for row in rows]
         with self.session.begin_nested() as savepoint:
             results, matched = self._store(contents, preview=True)
@@ -104,8 +104,8 @@ class Chunk:
             is_same = (content["fields"], content["problem"]) == (result.fields, result.problem)
             encrypted = row.content if is_same else self._encrypt(content, result)
             member_id = result.member_id or row.member_id
-            about = {"status": result.status, "member_id": member_id, "content": encrypted}
-            changes.append({"id": row.id, **about})
+            changed = {"status": result.status, "member_id": member_id, "content": encrypted}
+            changes.append({"id": row.id, **changed})
         update_all(self.session, ImportRow, changes, "status", "member_id", "content")
         counts.update(result.status for result in results)
         upload.count(counts)
@@ -116,17 +116,17 @@ class Chunk:
     ) -> list[Result]:
         """Apply the rows, but reject those that would now do more than their preview said."""
         results: dict[int, Result] = {}
-        seen: set[UUID] = set()
-        while left := [n for n in range(len(rows)) if n not in results]:
+        all_matched: set[UUID] = set()
+        while remaining := [n for n in range(len(rows)) if n not in results]:
             with self.session.begin_nested() as savepoint:
-                stored, matched = self._store([contents[n] for n in left], preview=False)
-                seen |= matched
-                new = dict(zip(left, stored, strict=True))
-                if outdated := [n for n in left if new[n].exceeds(rows[n], contents[n])]:
+                stored, matched = self._store([contents[n] for n in remaining], preview=False)
+                all_matched |= matched
+                new = dict(zip(remaining, stored, strict=True))
+                if outdated := [n for n in remaining if new[n].exceeds(rows[n], contents[n])]:
                     savepoint.rollback()
                     new = {n: new[n].as_outdated() for n in outdated}
             results |= new
-        self._log(seen, "patch")
+        self._log(all_matched, "patch")
         return [results[n] for n in range(len(rows))]
 
     def _next_rows(self) -> list[ImportRow]:
@@ -141,11 +141,11 @@ class Chunk:
     def _store(
         self, contents: Sequence[RowContent], *, preview: bool
     ) -> tuple[list[Result], set[UUID]]:
-        """Return each row's result, and the members about whom the results say something."""
+        """Return each row's result, and the ids of the matched members for the access log."""
         caller = self.upload.uploader
         reaches = partial(caller.reaches, self.tree)
         register = RegisterImport(self.session, self.tree, self.vault, reaches, preview)
-        results = [self._refusal(content) for content in contents]
+        results = [self._find_refusal(content) for content in contents]
         valid = [each for each, result in zip(contents, results, strict=True) if result is None]
         outcomes = register.store([restore_row(content["values"]) for content in valid])
         matched = matched_ids(outcomes)
@@ -155,7 +155,7 @@ class Chunk:
         stored = (_result_of(register, outcome) for outcome in outcomes)
         return [result or next(stored) for result in results], matched
 
-    def _refusal(self, content: RowContent) -> Result | None:
+    def _find_refusal(self, content: RowContent) -> Result | None:
         if content["problem"]:
             return Result("rejected", None, content["fields"], content["problem"])
         # The reader has rejected the rows outside the import's unit, but units can move.
@@ -165,7 +165,7 @@ class Chunk:
         return None
 
     def _reject_repeated(self, numbers: list[int], results: list[Result]) -> list[Result]:
-        """Reject rows for a member whom an earlier row found, perhaps by another number."""
+        """Reject rows that match the same member as an earlier row, even by another number."""
         ids = {result.member_id for result in results if result.member_id}
         # With a filter on the import, SQLite would read all of its rows.
         earlier = self.session.scalars(select(ImportRow).where(ImportRow.member_id.in_(ids)))
@@ -185,8 +185,8 @@ class Chunk:
 
     def _encrypt(self, content: RowContent, result: Result) -> bytes:
         values = content["values"] if result.status in WEIGHTS else {}
-        about = {"values": values, "fields": result.fields, "problem": result.problem}
-        return self.vault.encrypt({**content, **about})
+        changed = {"values": values, "fields": result.fields, "problem": result.problem}
+        return self.vault.encrypt({**content, **changed})
 
     def _log(self, members: set[UUID], what: str) -> None:
         log_access(self.session, who=self.upload.who, members=members, purpose=PURPOSE, what=what)

@@ -15,7 +15,7 @@ from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.importing import queries, sample, schemas, use_cases
-from services.membership.importing.background import Background
+from services.membership.importing.background import ImportRunner
 from services.membership.importing.models import Import
 from services.membership.importing.schemas import PART_BYTES, ImportResponse
 from services.membership.member_record.permissions import PERSONAL_SCOPE, RequiredPurpose
@@ -33,16 +33,16 @@ def check_visible(caller: Caller, tree: Tree, upload: Import) -> None:
 VisibleImport = Annotated[Import, check_visible]
 
 
-class Reading(DependencyProvider):
+class ReaderProvider(DependencyProvider):
     """Keeps the file that is being read, and its reader's process, from one step to the next."""
 
     steps: Generator[bool, None, None] | None = None
 
-    def get_dependency(self, worker_ctx: Any) -> "Reading":
+    def get_dependency(self, worker_ctx: Any) -> "ReaderProvider":
         return self
 
-    def step(self, background: Background) -> bool:
-        steps, self.steps = self.steps or background.read_steps(), None
+    def step(self, runner: ImportRunner) -> bool:
+        steps, self.steps = self.steps or runner.read_steps(), None
         if next(steps, False):
             self.steps = steps
         return self.steps is not None
@@ -55,7 +55,7 @@ class Reading(DependencyProvider):
 
 
 class ImportingEntrypoints(EntrypointsBase):
-    import_reading = Reading()
+    import_reader = ReaderProvider()
 
     @route("POST", "/imports", "membership:write")
     def create_import(
@@ -109,7 +109,7 @@ class ImportingEntrypoints(EntrypointsBase):
         member_import: VisibleImport,
         body: schemas.PreviewRequest,
     ) -> ImportResponse:
-        """Confirm the columns, and start to work out what each row would do. Changes no member."""
+        """Confirm the columns, and start the preview. It changes no member."""
         member_import.continue_as(self.caller)
         use_cases.start_preview(session, self.unit_tree(session), vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
@@ -195,18 +195,18 @@ class ImportingEntrypoints(EntrypointsBase):
     @job(1)
     def read_imports(self) -> bool:
         """Read and preview uploaded files. One is read at a time, which limits the memory."""
-        return bool(self.import_reading.step(self._background()))
+        return bool(self.import_reader.step(self._runner()))
 
     @job(1)
     def apply_imports(self) -> bool:
         """Apply the imports whose preview was accepted."""
-        return self._background().apply_step()
+        return self._runner().apply_step()
 
     @job(10)
     def delete_imports(self) -> bool:
-        """Delete the files and rows that no import needs, and imports after seven days."""
-        return self._background().delete_step()
+        """Delete obsolete files and rows, and imports that are older than seven days."""
+        return self._runner().delete_step()
 
-    def _background(self) -> Background:
+    def _runner(self) -> ImportRunner:
         revoked = self.settings.secrets.revoked_subjects
-        return Background(self.database, self.vaults, self.tree, revoked)
+        return ImportRunner(self.database, self.vaults, self.tree, revoked)

@@ -17,8 +17,8 @@ from services.membership.member_record.vault import Vault
 
 RETENTION = timedelta(days=7)
 
-MANY_ENDED = 10
-"""An import asks first if it ends at least one in this many of the unit's memberships."""
+MANY_ENDED_RATIO = 10
+"""An import needs a confirmation if it ends at least one in this many of the unit's memberships."""
 
 
 REMEDIES = {
@@ -31,9 +31,9 @@ REMEDIES = {
 
 
 class Details(TypedDict):
-    """What is encrypted of an import, since even a file's name can name a person.
+    """An import's encrypted details. Even a file's name can name a person.
 
-    `layout` and `choices` are the uploader's requests, and `table` is what the reader found.
+    `layout` and `choices` are the uploader's requests, and `table` is the reader's result.
     """
 
     name: str
@@ -53,13 +53,13 @@ class RowContent(TypedDict):
 
 
 class Import(Acted, Replayable):
-    """An uploaded file on its way into the register.
+    """An uploaded file of members, and its progress.
 
-    `rights` has the rest of the uploader's latest token. `attempt` increases whenever the file is
-    to be read again, so that a job can tell that its work is obsolete.
+    `rights` holds the scopes and the person of the uploader's latest token. `attempt` increases
+    each time the file is read again, so that a job can detect that its work is obsolete.
 
-    `counts` are those of the attempt's first `rows_listed` rows. Other rows are leftovers, which a
-    job deletes. So is a file that will not be read again.
+    `counts` covers the attempt's first `rows_listed` rows. Other rows are leftovers, as is a file
+    that will not be read again. A job deletes them.
     """
 
     __tablename__ = "member_import"
@@ -83,14 +83,14 @@ class Import(Acted, Replayable):
 
     @classmethod
     def is_visible_to(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
-        """Build a filter. Others above the uploader's unit would see its protected identities."""
+        """Build a filter. It excludes higher units, which would see protected identities."""
         is_reached = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(caller.unit == ROOT)
         return (cls.who_unit == caller.unit) | ((cls.who == caller.subject) & is_reached)
 
     @property
     def ends_many(self) -> bool:
         ended = self.counts.get("ended", 0)
-        return ended > 0 and ended * MANY_ENDED >= self.members
+        return ended > 0 and ended * MANY_ENDED_RATIO >= self.members
 
     @property
     def needs_file(self) -> bool:
@@ -98,7 +98,7 @@ class Import(Acted, Replayable):
 
     @property
     def uploader(self) -> Caller:
-        """The uploader as a caller. They count as confirmed, since applying asks for that."""
+        """The uploader as a caller. They count as confirmed, because applying required it."""
         person = None
         if claim := self.rights["person"]:
             person = Person.from_claim(self.who, claim | {"verified_at": clock.now().isoformat()})
@@ -106,7 +106,7 @@ class Import(Acted, Replayable):
         return Caller(self.who, scopes, self.who_unit or "", expires=0, person=person)
 
     def continue_as(self, caller: Caller) -> None:
-        """Take over the caller's present rights. Raises Forbidden unless they are the uploader."""
+        """Store the caller's current rights. Raises Forbidden unless they are the uploader."""
         if caller.subject != self.who:
             raise Forbidden("Only the uploader can continue an import. Upload the file yourself.")
         if caller.unit == self.who_unit:
@@ -119,7 +119,7 @@ class Import(Acted, Replayable):
             raise Conflict(f"The import's status is {self.status}. {remedy}")
 
     def restart(self, status: str) -> None:
-        """Drop the preview, if there is one, and go on with this status."""
+        """Discard any preview, and start a new attempt with this status."""
         if self.applied_at is not None:
             raise Conflict("The import has begun to change the register. Upload the file again.")
         self.status, self.attempt, self.has_leftovers = status, self.attempt + 1, True
@@ -156,10 +156,10 @@ class ImportPiece(Base):
 
 
 class ImportRow(Base):
-    """A row with what it would do, or has done.
+    """A row of the file, with its previewed or applied result.
 
-    `position` counts the rows from 1, and `number` is the spreadsheet's. `content` is an encrypted
-    RowContent, and is empty once the member is erased.
+    `position` counts the rows from 1, and `number` is the row's number in the spreadsheet.
+    `content` is an encrypted RowContent, and is empty once the member is erased.
     """
 
     __tablename__ = "import_row"

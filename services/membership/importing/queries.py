@@ -69,7 +69,7 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
 
 
 def chosen_columns(details: Details) -> Columns:
-    """Return the field of each column that the uploader confirmed, by its header."""
+    """Map each column's header to the member field that the uploader chose."""
     if not (choices := details.get("choices")):
         return {}
     pairs = zip(details["table"]["columns"], choices["fields"], strict=True)
@@ -120,7 +120,7 @@ def rejected_lines(
 
 
 def _headers(details: Details) -> list[str]:
-    """Return the header of each of the file's columns, also of those whose header is empty."""
+    """Return all column headers, including empty ones."""
     return list(details.get("table", NO_TABLE).get("headers", ()))
 
 
@@ -136,7 +136,7 @@ def _page_of_rows(
 def _read_rows(
     session: Session, vault: Vault, caller: Caller, rows: Sequence[ImportRow], purpose: str
 ) -> list[tuple[ImportRow, UUID | None, RowContent]]:
-    """Log the reading, and return each row with its member and content, unless those are hidden."""
+    """Log the access, and return (row, member id, content). Hidden members' rows are empty."""
     ids = {row.member_id for row in rows if row.member_id}
     hidden = set(session.scalars(select(Member.id).where(Member.id.in_(ids), ~Member.is_visible())))
     log_access(session, who=caller.subject, members=ids - hidden, purpose=purpose, what="list")

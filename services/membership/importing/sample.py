@@ -1,4 +1,4 @@
-"""The sample file. Anybody can sign in to the demo, so it takes no file with real people."""
+"""The sample file. The demo is open to the public, so it accepts no other file."""
 
 from base64 import b64encode
 from pathlib import Path

@@ -61,7 +61,7 @@ class LayoutRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PreviewRequest:
-    """`fields` has the field of each of the table's columns, in order. Null leaves a column out.
+    """`fields` maps each column to a member field, in order. Null leaves a column out.
 
     `date_order` says whether 1/3/2024 is the first of March (dmy) or the third of January (mdy).
     """
@@ -140,8 +140,8 @@ class ImportColumn:
 class ImportTableResponse:
     """The table that was found in the file. `columns` is empty if none was found.
 
-    `sheets` is empty for a CSV file. `fields` are those that a column can have, and at least one
-    column must have one of the `key_fields`. `notes` name what is not imported, in English.
+    `sheets` is empty for a CSV file. `fields` lists the choices for a column, and at least one
+    column must have one of the `key_fields`. `notes` lists what is not imported, in English.
     """
 
     sheets: list[str]
@@ -163,7 +163,7 @@ class ImportRowsQuery(Paging):
 class ImportRowResponse:
     """A row, numbered as in the spreadsheet. `values` are its cells by field, such as `name`.
 
-    `fields` are those that change, or those that are wrong in a rejected row. `problem` says why
+    `fields` lists the changed fields, or a rejected row's invalid ones. `problem` says why
     the row is rejected, in English. `member_id` is null until the member exists.
     """
 

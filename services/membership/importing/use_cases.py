@@ -172,7 +172,7 @@ def stop_import(session: Session, upload: Import, status: str) -> None:
 
 
 def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
-    """Delete a batch of what the import no longer needs. An expired one goes with its last row."""
+    """Delete a batch of obsolete pieces or rows. An expired import is deleted after its rows."""
     is_expired = upload.expires_at <= clock.now()
     if is_expired:
         upload.status, upload.rows_listed, upload.counts = "cancelled", 0, {}
@@ -194,7 +194,7 @@ def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
 
 
 def _delete_examples(vault: Vault, upload: Import) -> None:
-    """They are the file's first rows, which an erasure would not find."""
+    """Delete the columns' example values, because an erasure would not find them."""
     table = upload.read_details(vault).get("table")
     if table and any(column["examples"] for column in table["columns"]):
         columns = [column | {"examples": []} for column in table["columns"]]

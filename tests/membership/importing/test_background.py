@@ -58,7 +58,7 @@ def line(number: str, name: str = "Åsa Ek", paid="", left="", post="", unit="12
 @pytest.fixture(autouse=True)
 def small_chunks_without_process(monkeypatch: pytest.MonkeyPatch) -> None:
     def run_reader(task, pieces):
-        for answer in reader.answer(orjson.loads(orjson.dumps(task)), b"".join(pieces)):
+        for answer in reader.run_task(orjson.loads(orjson.dumps(task)), b"".join(pieces)):
             yield orjson.loads(orjson.dumps(answer))
 
     monkeypatch.setattr(background, "run_reader", run_reader)
@@ -72,7 +72,7 @@ class Upload:
     def __init__(self, database: Database, vault: Vault, *lines, caller=OPERATOR, content=b""):
         self.database, self.vault, self.caller = database, vault, caller
         vaults = Mock(open=lambda *_: vault)
-        self.jobs = background.Background(database, vaults, VersionCache(load_tree), ())
+        self.jobs = background.ImportRunner(database, vaults, VersionCache(load_tree), ())
         content = content or "\n".join([HEADER, *lines]).encode()
         request = schemas.ImportRequest(unit=caller.unit, name="Åsa Ek.csv", size=len(content))
         self.id = request.id
@@ -483,4 +483,4 @@ def test_stored_row_is_restored_with_its_types() -> None:
         "phone": "0701740620",
     }
     row = load(RegisterRow, {**values, "birth_date": "1980-01-02", "protected": True})
-    assert restore_row(orjson.loads(orjson.dumps(row.stated))) == row
+    assert restore_row(orjson.loads(orjson.dumps(row.member_fields))) == row

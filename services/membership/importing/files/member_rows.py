@@ -1,4 +1,4 @@
-"""Validates a file's rows once, and keeps them as JSON that is quick to load again."""
+"""Validates a file's rows once, and converts them to JSON that is quick to load again."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import date

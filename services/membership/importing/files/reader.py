@@ -1,7 +1,7 @@
 """Reads an uploaded file in a process of its own, with limited memory and time.
 
 A spreadsheet library cannot pause, and a small file can make it allocate gigabytes. The process
-gets a Task as a line of JSON, followed by the file. It answers with lines of JSON.
+gets a Task as a line of JSON, followed by the file. It writes messages as lines of JSON.
 """
 
 import resource
@@ -44,7 +44,7 @@ NO_TABLE: dict[str, Any] = {
 
 
 class Task(TypedDict):
-    """Without `columns`, the answer describes the table. With them, it is the validated rows."""
+    """Asks for a description of the table or, with `columns`, for its validated rows."""
 
     fields: list[str]
     layout: dict[str, Any]
@@ -54,7 +54,7 @@ class Task(TypedDict):
     units: NotRequired[list[dict[str, Any]]]
 
 
-def answer(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
+def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
     """Yield `{"table", "problem"}`, or a `{"rows"}` for each chunk of rows."""
     file, layout = MemoryFile("The file", content), Layout(**task["layout"])
     is_header = header_test(task["fields"], {})
@@ -125,7 +125,7 @@ def main() -> None:
         with suppress(ValueError):
             resource.setrlimit(kind, (limit, limit))
     task = orjson.loads(sys.stdin.buffer.readline())
-    for line in answer(task, sys.stdin.buffer.read()):
+    for line in run_task(task, sys.stdin.buffer.read()):
         sys.stdout.buffer.write(orjson.dumps(line) + b"\n")
 
 

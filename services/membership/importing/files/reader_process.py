@@ -1,4 +1,4 @@
-"""Runs `reader.py`, and passes on its answers without blocking other requests."""
+"""Runs `reader.py`, and passes on its messages without blocking other requests."""
 
 import os
 import select
@@ -28,9 +28,9 @@ TOO_COMPLEX = {
 def run_reader(
     task: reader.Task, pieces: Iterable[bytes]
 ) -> Generator[dict[str, Any] | None, None, None]:
-    """Yield the reader's answers, and None while waiting. Closing the generator ends the reader.
+    """Yield the reader's messages, and None while waiting. Closing the generator ends the reader.
 
-    If the reader exceeds its limits, the last answer is a `{"problem"}`.
+    If the reader exceeds its limits, the last message is a `{"problem"}`.
     """
     process = subprocess.Popen(  # noqa: S603
         [sys.executable, "-m", reader.__name__],
@@ -47,7 +47,7 @@ def run_reader(
             sink.write(orjson.dumps(task) + b"\n")
             for piece in pieces:
                 sink.write(piece)
-        yield from _answers(source.fileno())
+        yield from _read_messages(source.fileno())
         status = process.wait()
     finally:
         process.kill()
@@ -59,7 +59,7 @@ def run_reader(
         yield {"problem": TOO_COMPLEX}
 
 
-def _answers(descriptor: int) -> Iterator[dict[str, Any] | None]:
+def _read_messages(descriptor: int) -> Iterator[dict[str, Any] | None]:
     rest = b""
     while True:
         if not select.select([descriptor], [], [], WAIT_SECONDS)[0]:

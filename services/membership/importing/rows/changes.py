@@ -45,7 +45,7 @@ def differences(member: Member, personal: PersonalData, row: RegisterRow) -> lis
     """
     encrypted: dict[str, Any] = dict(personal_part(row))
     fields = []
-    for name, value in row.stated.items():
+    for name, value in row.member_fields.items():
         if name in PERSONAL_FIELDS:
             is_same = _is_same(encrypted[name], personal.get(name))
         else:
@@ -61,7 +61,7 @@ def _is_same(value: Any, stored: Any) -> bool:
     return set(value) == set(stored or ()) if isinstance(value, list) else bool(value == stored)
 
 
-def is_return(member: Member, row: RegisterRow) -> bool:
+def is_rejoin(member: Member, row: RegisterRow) -> bool:
     """Return whether the row describes a new membership that began after the member left."""
     if member.left_on is None or row.joined_on is None:
         return False
@@ -87,7 +87,7 @@ def check_applicable(
         number = row.personal_number or personal.get("personal_number")
         if born := birth_date_of(birth_date, number):
             check_not_before("joined_on", row.joined_on, born, "the member was born")
-    if member.left_on is None or is_return(member, row):
+    if member.left_on is None or is_rejoin(member, row):
         if row.left_on and not row.reason:
             raise invalid("reason", "A leave needs a reason. Add it.")
         if row.reason and not row.left_on:
@@ -120,7 +120,7 @@ def _seems_another_person(member: Member, personal: PersonalData, row: RegisterR
 
 
 def _check_not_outdated(member: Member, row: RegisterRow) -> None:
-    if is_return(member, row):
+    if is_rejoin(member, row):
         if member.leave_reason == "death":
             raise invalid("joined_on", "The member has died. If that is wrong, void the leave.")
     elif member.left_on and not (row.left_on or row.reason):
@@ -147,7 +147,7 @@ def apply_row(
     The caller must hold the lock on the member. Raises a Problem if the row cannot be applied. The
     caller must then roll back the transaction.
     """
-    if row.joined_on and is_return(member, row):
+    if row.joined_on and is_rejoin(member, row):
         unit, source = row.unit or member.unit, row.source or "import"
         request = RejoinRequest(unit=unit, joined_on=row.joined_on, source=source)
         rejoin_member(session, tree, member, request, imported=True)
@@ -186,7 +186,7 @@ def _correct(
         names += ["left_on", "reason"] if member.moved_on else ["left_on", "reason", "unit"]
     wrong = {
         name: value
-        for name, value in row.stated.items()
+        for name, value in row.member_fields.items()
         if name in names and value != getattr(member, name)
     }
     if not wrong:
@@ -239,7 +239,7 @@ def missing_posts(
     return requests
 
 
-def give_posts(
+def start_posts(
     session: Session, tree: Tree, reaches: Reaches, requests: Sequence[AssignmentRequest]
 ) -> None:
     """Start the posts, by the rules of an appointment. Raises Invalid if one is refused."""

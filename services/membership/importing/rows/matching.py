@@ -50,11 +50,11 @@ def find_members(
         if member and reaches(member.unit) and not member.is_hidden:
             members.append(member)
         else:
-            seen = [
+            visible = [
                 (name, m) for name, m in matches.of(indexes) if reaches(m.unit) and not m.is_hidden
             ]
             from_setup = next((m for m in awaiting if is_first_row(vault, m, row)), None)
-            members.append(_choose(tree, row, seen) or from_setup)
+            members.append(_choose(tree, row, visible) or from_setup)
     return members
 
 
@@ -65,17 +65,21 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
     equally trusted records, a match on personal number or member number is preferred to a match on
     name.
     """
-    living = [(name, member) for name, member in matches if member.status != "merged"]
+    unmerged = [(name, member) for name, member in matches if member.status != "merged"]
     # An untrusted record matches only if the join date is the same. A different date means a new
     # membership.
     same_join = [each for each in matches if row.joined_on in (None, each[1].joined_on)]
     trusted = [each for each in matches if _is_trusted(tree, each[1], row.unit)]
     for name, member in trusted + same_join:
-        is_only_holder = all(name != other for other, _ in living)
-        if member.status == "merged" and is_only_holder and (name in NUMBER_INDEXES or not living):
+        is_only_holder = all(name != other for other, _ in unmerged)
+        if (
+            member.status == "merged"
+            and is_only_holder
+            and (name in NUMBER_INDEXES or not unmerged)
+        ):
             return member
-    candidates = [each for each in living if each in trusted]
-    candidates = candidates or [each for each in living if each in same_join]
+    candidates = [each for each in unmerged if each in trusted]
+    candidates = candidates or [each for each in unmerged if each in same_join]
     candidates = [each for each in candidates if each[0] in NUMBER_INDEXES] or candidates
     if len({member.id for _, member in candidates}) > 1:
         return Ambiguous(candidates)

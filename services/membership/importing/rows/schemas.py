@@ -37,7 +37,7 @@ class RegisterRow(MemberPatch):
     post_started_on: date | None = None
 
     @property
-    def stated(self) -> dict[str, Any]:
+    def member_fields(self) -> dict[str, Any]:
         """The member's own fields that the row states."""
         fields = provided_fields(self).items()
         return {
@@ -46,7 +46,7 @@ class RegisterRow(MemberPatch):
 
     def as_join(self) -> MemberRequest:
         """Convert the row to a MemberRequest. Raises Invalid if a field is missing or wrong."""
-        values = {"source": "import", **self.stated}
+        values = {"source": "import", **self.member_fields}
         if missing := [name for name in ("name", "unit", "joined_on") if name not in values]:
             text = "No member matches this row, and a new one needs this field."
             raise Invalid("Some fields are missing.", {name: [text] for name in missing})

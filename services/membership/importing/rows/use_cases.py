@@ -17,8 +17,8 @@ from services.membership.importing.rows.changes import (
     apply_row,
     check_applicable,
     differences,
-    give_posts,
     missing_posts,
+    start_posts,
 )
 from services.membership.importing.rows.first_chair import is_first_row
 from services.membership.importing.rows.matching import Ambiguous, find_members
@@ -74,10 +74,10 @@ def preview_joins(
 
 @dataclass(frozen=True)
 class RegisterImport:
-    """Imports one batch of rows from an external member register.
+    """Creates or updates a member for each row of a batch.
 
     The caller must roll back a `preview`. It treats a protected identity of another unit as an
-    unknown person, and leaves out work that no outcome depends on.
+    unknown person.
     """
 
     session: Session
@@ -116,7 +116,7 @@ class RegisterImport:
             raise invalid("protected", PROTECTED)
         if not (requests := missing_posts(self.session, self.tree, member, row)):
             return outcome
-        give_posts(self.session, self.tree, self.reaches, requests)
+        start_posts(self.session, self.tree, self.reaches, requests)
         if outcome.created:
             return outcome
         self.changed_fields.setdefault(member.id, []).append("posts")
@@ -157,7 +157,7 @@ class RegisterImport:
         return outcomes | dict(zip(requests, joins, strict=True))
 
     def _reconcile(self, member: Member, row: RegisterRow) -> Outcome[Member]:
-        if self._names_branch_of(member, row):
+        if self._is_own_branch(member, row):
             row = replace(row, unit=member.unit)
         try:
             is_changed = bool(self._differences(member, row)) and self._apply(member, row)
@@ -165,7 +165,7 @@ class RegisterImport:
             return Outcome(member.id, member, problem=problem)
         return Outcome(member.id, member, changed=is_changed)
 
-    def _names_branch_of(self, member: Member, row: RegisterRow) -> bool:
+    def _is_own_branch(self, member: Member, row: RegisterRow) -> bool:
         """Return whether the row's unit is the branch that the member already belongs to.
 
         The national register records only branches, not the associations inside them. A row that

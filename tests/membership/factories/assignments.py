@@ -1,6 +1,6 @@
 """Factories for assignments and mentorships."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -11,6 +11,8 @@ from services.membership.posts.assignments import AssignmentRequest, start_assig
 from services.membership.posts.mentorships import Mentorship, MentorshipRequest, start_mentorship
 from services.membership.posts.models import Assignment
 from tests.membership.factories.members import clear_outbox, seed_member
+
+CONSENT = datetime(2024, 6, 1, 12, tzinfo=UTC)
 
 STARTED = date(2024, 6, 1)
 

@@ -1,10 +1,18 @@
 """Does what the mail service does: asks for addresses, and reports bounces and choices."""
 
+from typing import Any
 from uuid import UUID
 
-from infra.correspondence.recipients import RecipientsRequest, RecipientsResponse
+from infra.correspondence.recipients import (
+    AudiencePage,
+    AudienceRequest,
+    RecipientsRequest,
+    RecipientsResponse,
+)
 from infra.database import Database
+from infra.organisation.units import load_tree
 from services.membership.member_record.vault import Vault
+from services.membership.register.correspondence.audience import list_audience
 from services.membership.register.correspondence.recipients import (
     BounceData,
     CallChoiceData,
@@ -43,3 +51,9 @@ def choose_calls(database: Database, person_id: UUID, *versions: int) -> None:
     ]
     with database.transaction() as session:
         apply_call_choices(session, choices)
+
+
+def audience(database: Database, **changes: Any) -> AudiencePage:
+    request = AudienceRequest(**{"units": ["SE"], "sender_unit": "SE", **changes})
+    with database.read_only() as session:
+        return list_audience(session, load_tree(session), request)

@@ -2,11 +2,9 @@
 
 from base64 import urlsafe_b64encode
 from dataclasses import replace
-from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-import requests
 from sqlalchemy import text, update
 from sqlalchemy.exc import DBAPIError
 
@@ -24,34 +22,16 @@ from services.membership.privacy.readers import export_accesses
 from services.membership.register.duplicates import merged_ids_of
 from tests.membership.client import Client, token_of
 from tests.membership.factories.members import create_member
+from tests.membership.factories.personal_data import (
+    SEEING,
+    WHY,
+    get_with_purpose,
+    post_with_personal_data,
+)
 from tests.support import people
 
 ALL = Paging(limit=100, cursor=None)
 READING = "membership:read"
-SEEING = "membership:read membership:personal"
-WHY = "Välkomstsamtal"
-PERSONAL_DATA = {
-    "name": "Åsa Öberg",
-    "birth_date": "1980-01-02",
-    "union": {"organisation": "Kommunal", "official": True, "consent_at": "2024-05-06T10:00:00Z"},
-    "affiliations": ["s-kvinnor"],
-}
-
-
-def get_with_purpose(
-    membership: Client, path: str, why: str | None = WHY, scopes: str = SEEING, unit: str = "SE"
-) -> requests.Response:
-    """Send a GET request with an X-Purpose header. Pass `why=None` to omit the header."""
-    return membership.send("GET", path, token=membership.token(scopes, unit), purpose=why)
-
-
-def post_with_personal_data(membership: Client, unit: str = "1280", **told: Any) -> str:
-    """Create a member and return its id."""
-    person = {**people.somebody(), **PERSONAL_DATA, **told}
-    body = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", **person}
-    answer = membership.send("POST", "/members", body)
-    assert answer.status_code == 201, answer.text
-    return str(answer.json()["id"])
 
 
 def note(database: Database, member_id: UUID, **changes: str) -> None:

@@ -14,12 +14,12 @@ from services.membership.posts.willingness import (
 )
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
+    CONSENT,
     create_mentorship,
     mentorship_request,
     seed_mentor,
 )
 from tests.membership.factories.members import seed_member
-from tests.membership.posts.test_nominations import CONSENT
 
 
 def test_counts_agree_with_pages(any_database: Database, vault: Vault) -> None:

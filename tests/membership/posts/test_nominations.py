@@ -1,7 +1,7 @@
 """Tests the nominating committee's lists of expiring terms, candidates and officers."""
 
 from dataclasses import asdict
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID
 
@@ -32,6 +32,7 @@ from services.membership.register.segments.counting import (
 from services.membership.register.segments.published_numbers import office_holders
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
+    CONSENT,
     assignment_request,
     create_assignment,
     elected_post_request,
@@ -39,7 +40,6 @@ from tests.membership.factories.assignments import (
 from tests.membership.factories.members import Row, seed_member
 
 TODAY = clock.today()
-CONSENT = datetime(2024, 6, 1, 12, tzinfo=UTC)
 UNION = UnionRequest(organisation="Kommunal", official=False, consent_at=CONSENT)
 
 

@@ -38,7 +38,7 @@ from tests.membership.factories.members import (
     register_member,
     stored_member,
 )
-from tests.membership.member_record.test_access_log import get_with_purpose, post_with_personal_data
+from tests.membership.factories.personal_data import get_with_purpose, post_with_personal_data
 from tests.support.concurrency import during
 
 LEFT = LeaveRequest(left_on=date(2024, 9, 1), reason="own_request")

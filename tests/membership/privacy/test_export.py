@@ -19,7 +19,7 @@ from services.membership.privacy.export import EXPORTS, export_member
 from services.membership.register.memberships import TransferRequest, transfer_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import create_member
-from tests.membership.member_record.test_access_log import (
+from tests.membership.factories.personal_data import (
     WHY,
 )
 

@@ -8,14 +8,14 @@ import pytest
 
 from infra import clock
 from tests.membership.client import PURPOSE, Client, token_of
-from tests.membership.factories.members import Row
-from tests.membership.register.test_duplicates_routes import (
+from tests.membership.factories.duplicates import (
     EVERYTHING,
     another_join,
     get_duplicates,
     person_body,
     post_person,
 )
+from tests.membership.factories.members import Row
 
 TODAY = clock.today().isoformat()
 MALMO = token_of("malmo", "1280", f"{EVERYTHING} membership:erase")

@@ -6,35 +6,14 @@ from uuid import uuid4
 import pytest
 
 from tests.membership.client import Client
-from tests.membership.factories.members import Row
-from tests.support import people
+from tests.membership.factories.duplicates import (
+    EVERYTHING,
+    another_join,
+    get_duplicates,
+    person_body,
+    post_person,
+)
 from tests.support.process import TIMEOUT_SECONDS
-
-EVERYTHING = "membership:read membership:write membership:personal"
-
-
-def person_body(**changes: Any) -> Row:
-    """Return a member registration body for a different person on each call."""
-    body = {
-        "id": str(uuid4()),
-        "unit": "1280",
-        "joined_on": "2024-05-06",
-        "source": "digital",
-        **people.somebody(),
-    }
-    return {**body, **changes}
-
-
-def post_person(membership: Client, **changes: Any) -> Row:
-    """Register a new member and return the request body."""
-    body = person_body(**changes)
-    assert membership.post("/members", body)[0] == 201
-    return body
-
-
-def another_join(body: Row, **changes: Any) -> Row:
-    """Return a copy of a registration body with a new member id."""
-    return {**body, "id": str(uuid4()), **changes}
 
 
 def test_duplicate_registration_returns_409_with_existing_member_id(
@@ -104,13 +83,6 @@ def test_batch_rejects_second_occurrence_of_same_person(membership: Client) -> N
     for result in (results[0], results[2]):
         assert set(result["errors"]) == {"personal_number"}
     assert set(results[0]) == {"index", "id", "status", "errors"}
-
-
-def get_duplicates(membership: Client, unit: str) -> list[Row]:
-    """Return the unit's probable duplicates from `GET /duplicates`."""
-    page: Row = membership.send("GET", f"/duplicates?unit={unit}").json()
-    items: list[Row] = page["items"]
-    return items
 
 
 def test_pair_is_listed_until_dismissed(membership: Client) -> None:

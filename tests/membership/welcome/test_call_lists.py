@@ -1,24 +1,18 @@
 """Tests who is on which call list, and in what order."""
 
-from dataclasses import replace
 from datetime import timedelta
-from typing import Any, get_args
+from typing import Any
 from uuid import UUID
 
 import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.organisation.units import load_tree
 from services.membership.joining.prospects.asks import RecruitmentContact, void_ask
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_record.vault import Vault
 from services.membership.welcome.call_lists import (
-    CallListQuery,
-    ListName,
-    count_people,
     list_mentors,
-    list_people,
 )
 from services.membership.welcome.calls import MemberCall
 from tests.membership.factories.assignments import (
@@ -26,6 +20,7 @@ from tests.membership.factories.assignments import (
     mentorship_request,
     seed_mentor,
 )
+from tests.membership.factories.calls import call_member, lists
 from tests.membership.factories.journeys import (
     handle_obligations,
     obligation_met,
@@ -38,27 +33,9 @@ from tests.membership.factories.members import (
     seed_member,
 )
 from tests.membership.factories.prospects import ask_prospect, create_prospect, stored_prospect
-from tests.membership.welcome.test_calls import call_member
 
 TODAY = clock.today()
 DAY = timedelta(days=1)
-
-
-def lists(database: Database, unit: str = "SE") -> dict[str, list[UUID]]:
-    """Return the lists that are not empty, read in pages of two and checked against the counts."""
-    people: dict[str, list[UUID]] = {}
-    with database.read_only() as session:
-        tree = load_tree(session)
-        for name in get_args(ListName):
-            query = CallListQuery(unit=unit, list=name, limit=2)
-            page = list_people(session, tree, query)
-            people[name] = [*page.items]
-            while page.next:
-                page = list_people(session, tree, replace(query, cursor=page.next))
-                people[name] += page.items
-        counts = count_people(session, tree, unit)
-    assert vars(counts) == {name: len(ids) for name, ids in people.items()}
-    return {name: ids for name, ids in people.items() if ids}
 
 
 def prospect(

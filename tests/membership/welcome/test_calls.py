@@ -1,11 +1,9 @@
 """Tests for recording calls to members and scheduling the next call."""
 
 from datetime import timedelta
-from uuid import UUID
 
 import pytest
 
-from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
@@ -14,23 +12,13 @@ from services.membership.member_record.vault import Vault
 from services.membership.register.memberships import LeaveRequest, end_membership
 from services.membership.register.merges import merge_members, void_merge
 from services.membership.welcome.calls import (
-    MemberCall,
-    MemberCallRequest,
     erase_calls,
     export_calls,
     latest_calls,
-    record_call,
 )
 from tests.membership.concurrency import locked
+from tests.membership.factories.calls import TODAY, call_member
 from tests.membership.factories.members import create_members, paid_request
-
-TODAY = clock.today()
-
-
-def call_member(database: Database, member_id: UUID, answer: str, days_ago: int = 0) -> MemberCall:
-    request = MemberCallRequest(called_on=TODAY - timedelta(days=days_ago), answer=answer)
-    with database.transaction() as session:
-        return record_call(session, session.get_one(Member, member_id), request)[0]
 
 
 def test_earlier_call_is_disregarded_once_member_has_paid(database: Database, vault: Vault) -> None:

@@ -27,9 +27,9 @@ from services.membership.welcome.call_lists import describe_people
 from services.membership.welcome.calls import void_call
 from services.membership.welcome.onboarding import WelcomeCall, describe_journey
 from tests.membership.concurrency import locked
+from tests.membership.factories.calls import call_member
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.prospects import ask_prospect, create_prospect
-from tests.membership.welcome.test_calls import call_member
 
 
 def ago(days: int) -> date:

@@ -5,7 +5,7 @@ import pytest
 from infra.database import Database
 from services.membership.importing.rows.first_chair import SETUP, is_same_name
 from services.membership.member_record.vault import Vault
-from tests.membership.importing.rows.test_use_cases import LEAVE, Register
+from tests.membership.factories.imports import LEAVE, Register
 
 CHAIR = {"name": "Kristina Öberg", "email": "oberg@example.org", "unit": "1266"}
 ROW = {**CHAIR, "joined_on": "1998-05-04", "member_number": "7003"}

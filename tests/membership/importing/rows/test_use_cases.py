@@ -1,82 +1,27 @@
 """Tests how the register import creates members, updates them and rejects rows."""
 
-from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.database.idempotent_create import Outcome
-from infra.database.queries import get_row
-from infra.validation.schema import load
 from services.membership.importing.rows.schemas import POST_FIELDS, RegisterRow
-from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.member_record.member import Member, MemberPatch
-from services.membership.member_record.permissions import reaches_all
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree, register_unit
-from services.membership.privacy.erasure import erase_member
-from services.membership.register.merges import merge_members
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked
+from tests.membership.factories.imports import LEAVE, Register
 from tests.membership.factories.members import (
     Row,
-    clear_published,
     personal_number_of,
-    published_events,
     unit_request,
 )
 
 TODAY = clock.today().isoformat()
-LEAVE = {"left_on": "2024-12-01", "reason": "unpaid"}
-
-
-@dataclass
-class Register:
-    database: Database
-    vault: Vault
-
-    def store(self, *rows: Row) -> list[Outcome[Member]]:
-        """Import the rows. Afterwards, `events` holds only the events from this import."""
-        loaded = [load(RegisterRow, row) for row in rows]
-        with self.database.transaction() as session:
-            clear_published(session)
-            register = RegisterImport(session, lock_tree(session), self.vault, reaches_all)
-            return register.store(loaded)
-
-    def status(self, row: Row) -> str:
-        return self.store(row)[0].status
-
-    def errors(self, row: Row) -> dict[str, list[str]]:
-        (outcome,) = self.store(row)
-        assert outcome.problem is not None, outcome.status
-        assert self.events == []
-        return outcome.problem.errors
-
-    def add(self, row: Row) -> UUID:
-        (outcome,) = self.store(row)
-        assert outcome.created, outcome.problem
-        return outcome.id
-
-    def erase(self, member_id: UUID) -> None:
-        with self.database.transaction() as session:
-            erase_member(session, locked(session, Member, member_id), reaches_all)
-
-    def merge(self, member_id: UUID, into_id: UUID) -> None:
-        with self.database.transaction() as session:
-            merge_members(session, self.vault, member_id, into_id, lambda unit: None)
-
-    def read(self, member_id: UUID, *names: str) -> tuple[Any, ...]:
-        with self.database.read_only() as session:
-            member = get_row(session, Member, member_id)
-            return tuple(getattr(member, name) for name in names)
-
-    @property
-    def events(self) -> list[str]:
-        return [name for name, _ in published_events(self.database)]
 
 
 @pytest.fixture

@@ -1,36 +1,23 @@
 """Tests what mail learns about members and prospects."""
 
 from datetime import date
-from typing import Any
 from uuid import uuid4
 
 import pytest
 from sqlalchemy import select
 
 from infra import clock
-from infra.correspondence.recipients import (
-    AudiencePage,
-    AudienceRequest,
-)
 from infra.database import Database
-from infra.organisation.units import load_tree
 from services.membership.joining.prospects.retention import delete_old_prospects, withdraw_prospect
 from services.membership.member_record.access_log import Access
 from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 from services.membership.privacy.erasure import erase_member
-from services.membership.register.correspondence.audience import list_audience
 from services.membership.register.merges import merge_members
 from tests.membership.concurrency import locked
-from tests.membership.factories.mail import recipients
+from tests.membership.factories.mail import audience, recipients
 from tests.membership.factories.members import create_member, leave, seed_member
 from tests.membership.factories.prospects import create_prospect
-
-
-def audience(database: Database, **changes: Any) -> AudiencePage:
-    request = AudienceRequest(**{"units": ["SE"], "sender_unit": "SE", **changes})
-    with database.read_only() as session:
-        return list_audience(session, load_tree(session), request)
 
 
 def test_audience_has_current_members_of_units_and_list(database: Database, vault: Vault) -> None:

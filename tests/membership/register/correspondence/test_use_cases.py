@@ -20,7 +20,9 @@ from services.membership.privacy.export import export_member
 from services.membership.register.merges import merge_members
 from services.membership.welcome.call_lists import describe_people
 from tests.membership.concurrency import locked
+from tests.membership.factories.calls import lists
 from tests.membership.factories.mail import (
+    audience,
     bounce,
     bounce_of,
     choose_calls,
@@ -29,8 +31,6 @@ from tests.membership.factories.mail import (
 )
 from tests.membership.factories.members import create_member, leave, seed_member
 from tests.membership.factories.prospects import create_prospect
-from tests.membership.register.correspondence.test_recipients import audience
-from tests.membership.welcome.test_call_lists import lists
 
 
 def marks(database: Database, person_id: UUID) -> set[str]:

@@ -1,0 +1,43 @@
+"""Records calls, and reads the call lists."""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import get_args
+from uuid import UUID
+
+from infra import clock
+from infra.database import Database
+from infra.organisation.units import load_tree
+from services.membership.member_record.member import Member
+from services.membership.welcome.call_lists import (
+    CallListQuery,
+    ListName,
+    count_people,
+    list_people,
+)
+from services.membership.welcome.calls import MemberCall, MemberCallRequest, record_call
+
+TODAY = clock.today()
+
+
+def lists(database: Database, unit: str = "SE") -> dict[str, list[UUID]]:
+    """Return the lists that are not empty, read in pages of two and checked against the counts."""
+    people: dict[str, list[UUID]] = {}
+    with database.read_only() as session:
+        tree = load_tree(session)
+        for name in get_args(ListName):
+            query = CallListQuery(unit=unit, list=name, limit=2)
+            page = list_people(session, tree, query)
+            people[name] = [*page.items]
+            while page.next:
+                page = list_people(session, tree, replace(query, cursor=page.next))
+                people[name] += page.items
+        counts = count_people(session, tree, unit)
+    assert vars(counts) == {name: len(ids) for name, ids in people.items()}
+    return {name: ids for name, ids in people.items() if ids}
+
+
+def call_member(database: Database, member_id: UUID, answer: str, days_ago: int = 0) -> MemberCall:
+    request = MemberCallRequest(called_on=TODAY - timedelta(days=days_ago), answer=answer)
+    with database.transaction() as session:
+        return record_call(session, session.get_one(Member, member_id), request)[0]

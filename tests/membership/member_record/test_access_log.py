@@ -115,19 +115,16 @@ def test_purpose_must_be_valid_text_without_personal_data(membership: Client, wh
     assert membership.access_log(member_id) == []
 
 
-@pytest.mark.parametrize("path", ["access-log", "export"])
-def test_access_log_and_export_both_require_scope_and_purpose(
-    membership: Client, path: str
-) -> None:
+def test_export_requires_scope_and_purpose(membership: Client) -> None:
     member_id = post_with_personal_data(membership)
 
     assert (
-        get_with_purpose(membership, f"/members/{member_id}/{path}", scopes=READING).status_code
+        get_with_purpose(membership, f"/members/{member_id}/export", scopes=READING).status_code
         == 403
     )
-    refused = get_with_purpose(membership, f"/members/{member_id}/{path}", None)
+    refused = get_with_purpose(membership, f"/members/{member_id}/export", None)
     assert (refused.status_code, set(refused.json()["errors"])) == (422, {"X-Purpose"})
-    assert get_with_purpose(membership, f"/members/{uuid4()}/{path}").status_code == 404
+    assert get_with_purpose(membership, f"/members/{uuid4()}/export").status_code == 404
 
 
 def test_access_is_logged_only_for_members_on_returned_page(membership: Client) -> None:

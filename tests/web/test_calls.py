@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from playwright.sync_api import Locator, Page, Playwright, expect
+from playwright.sync_api import Locator, Page, Playwright, Route, expect
 
 from infra.clock import now, rfc3339, today
 from infra.security.encryption import Cipher
@@ -232,6 +232,33 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
     page.get_by_role("link", name="Vill lämna 1").click()
     expect(row_of(page, "Bo Avgift")).to_be_visible()
     expect(page.get_by_text("Be den som sköter medlemsregistret")).to_be_visible()
+
+
+def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System) -> None:
+    unit, names = "2513", ["Ada Sida", "Bo Sida", "Cia Sida", "Dan Sida"]
+    for day, name in enumerate(names, 1):
+        add_member(embedded, unit, name, joined_on="2020-01-01", paid_until=f"2021-01-0{day}")
+    reads: list[str] = []
+
+    def read_one_row(route: Route) -> None:
+        reads.append(route.request.url)
+        route.continue_(url=route.request.url.replace("limit=50", "limit=1"))
+
+    page.route("**/call-list?*", read_one_row)
+    sign_in(page, embedded, unit=unit)
+    page.goto("/calls?list=fees")
+    rows = page.get_by_role("rowheader").get_by_role("link")
+    for count in (2, 3):
+        press(page, "Visa fler")
+        expect(rows).to_have_text(names[:count])
+    assert len(reads) == 3
+
+    answer(page, "Cia Sida", "Vill lämna")
+    press(page, "Spara")
+    expect(rows).to_have_text(["Ada Sida", "Bo Sida", "Dan Sida"])
+    press(page, "Ångra")
+    expect(rows).to_have_text(names[:3])
+    assert reads[3:] == [reads[2]] * 2
 
 
 def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System) -> None:

@@ -1,19 +1,25 @@
 /** A screen's data. Each part loads and fails by itself, so a service that is down blanks only its own part. */
 
-/** @import { Content } from "../types.js" */
 import { isAboutSession, Unreachable } from "../api/requests.js";
 import { leaveEndedSession } from "../api/session.js";
 import { t } from "../texts/common/index.js";
 import { redraw } from "./drawing.js";
 import { describeError } from "./errors.js";
 import { html, nothing } from "./html.js";
+/** @import { Content } from "../types.js" */
+/** @import { Page } from "./pages.js" */
+import { Pages } from "./pages.js";
 
 const RETRY_MS = 10_000;
 const MAX_WAIT_MS = 3000;
 
 /**
  * @template T
- * @typedef {{value: T | undefined, error: unknown, reload: () => Promise<void>}} Resource
+ * @typedef {object} Resource
+ * @property {T | undefined} value
+ * @property {unknown} error
+ * @property {() => Promise<void>} reload
+ * @property {(rowId?: string) => Promise<void>} reloadChanged
  */
 
 /** @type {Resource<unknown>[]} */
@@ -33,7 +39,7 @@ export function load(read) {
   let latest = 0;
   let retry = 0;
   /** @type {Resource<T>} */
-  const resource = { value: undefined, error: null, reload };
+  const resource = { value: undefined, error: null, reload, reloadChanged: reload };
 
   async function reload() {
     clearTimeout(retry);
@@ -65,25 +71,34 @@ export function loadOnce(read) {
 
 /**
  * As `load`, for a list that can have thousands of items. `more` adds the next page, and is null after the last.
- * @template T
- * @param {(cursor: string | undefined) => Promise<{items: T[], next?: string | null}>} readPage
+ * A change reads one page: that of its outcome's `rowId`, or else the first.
+ * @template {object} T
+ * @param {(cursor: string | undefined) => Promise<Page<T>>} readPage
+ * @param {{movesChangedRowsUp?: boolean}} options Such a list returns to its first page after every change.
  * @returns {Resource<{items: T[], more: (() => Promise<void>) | null}>}
  */
-export function loadPages(readPage) {
-  let pages = 1;
-  const more = () => {
-    pages += 1;
-    return resource.reload();
-  };
+export function loadPages(readPage, { movesChangedRowsUp = false } = {}) {
+  const pages = new Pages(readPage);
   const resource = load(async () => {
-    let page = await readPage(undefined);
-    const items = [...page.items];
-    for (let count = 1; count < pages && page.next; count++) {
-      page = await readPage(page.next);
-      items.push(...page.items);
-    }
-    return { items, more: page.next ? more : null };
+    const { items, pageCount, hasMore } = await pages.read();
+    return { items, more: hasMore ? () => extendTo(pageCount + 1) : null };
   });
+  const readMissing = resource.reload;
+
+  /** @type {(pageCount: number) => Promise<void>} */
+  function extendTo(pageCount) {
+    pages.extendTo(pageCount);
+    return readMissing();
+  }
+
+  resource.reload = () => {
+    pages.invalidateAll();
+    return readMissing();
+  };
+  resource.reloadChanged = (rowId) => {
+    pages.invalidateFrom(movesChangedRowsUp ? undefined : rowId);
+    return readMissing();
+  };
   return resource;
 }
 
@@ -96,6 +111,12 @@ export const whenLoaded = () => waitFor(firstLoads);
 
 /** Loads the screen's data again, and waits briefly for it. */
 export const reloadAll = () => waitFor(resources.map((resource) => resource.reload()));
+
+/**
+ * As `reloadAll`, after a change. A paged list reads only one page.
+ * @param {string} [rowId]
+ */
+export const reloadChanged = (rowId) => waitFor(resources.map((resource) => resource.reloadChanged(rowId)));
 
 /**
  * Shows a resource's value, or that it is loading, or why it failed.

@@ -9,17 +9,18 @@ import { redraw } from "./drawing.js";
 import { describeFailedChange } from "./errors.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
-import { reloadAll } from "./loading.js";
+import { reloadAll, reloadChanged } from "./loading.js";
 
 /**
  * What a change did, and how to take it back. `address` is the page of what it made.
- * @typedef {{done: string, address?: string, undo?: () => Promise<unknown>}} Outcome
+ * `rowId` keeps a paged list at that row. Give it only if the change affects no other row, and does not move it up.
+ * @typedef {{done: string, address?: string, rowId?: string, undo?: () => Promise<unknown>}} Outcome
  */
 
 const CARRIED = "notice";
 const SLOW_MS = 1500;
 
-/** @type {{text: Content, undo?: Outcome["undo"], colour?: "danger" | "info"} | null} */
+/** @type {{text: Content, undo?: Outcome["undo"], rowId?: string, colour?: "danger" | "info"} | null} */
 let current = sessionStorage.getItem(CARRIED) ? { text: sessionStorage.getItem(CARRIED) } : null;
 sessionStorage.removeItem(CARRIED);
 let isBusy = false;
@@ -31,9 +32,9 @@ let isBusy = false;
 export async function report(outcome) {
   // The last change's undo must not stand beside this change's result.
   current = null;
-  await reloadAll();
+  await reloadChanged(outcome?.rowId);
   const link = outcome?.address ? html` <a href=${outcome.address}>${t("action.open")}</a>` : nothing;
-  current = outcome ? { text: html`${outcome.done}${link}`, undo: outcome.undo } : null;
+  current = outcome ? { text: html`${outcome.done}${link}`, undo: outcome.undo, rowId: outcome.rowId } : null;
   redraw();
   keepFocus();
 }
@@ -101,9 +102,10 @@ export function leaveFor(address, done) {
 
 /** @param {() => Promise<unknown>} undo */
 async function takeBack(undo) {
+  const rowId = current?.rowId;
   await act(async () => {
     await undo();
-    return { done: t("action.undone") };
+    return { done: t("action.undone"), rowId };
   });
   // A failed undo can be tried again.
   if (current?.colour === "danger") current.undo = undo;

@@ -85,7 +85,7 @@ export function endButton(assignment, name) {
   const end = async () => {
     const path = { assignment_id: assignment.id };
     await post("/membership/assignments/{assignment_id}/end", { path, body: { ended_on: today() } });
-    return { done: t("tasks.ended", words) };
+    return { done: t("tasks.ended", words), rowId: assignment.id };
   };
   const ask = () =>
     askAndAct({ title: t("posts.end_title"), consequence, action: t("posts.end_submit") }, end, ({ status }) =>
@@ -110,7 +110,7 @@ export function evaluate(assignment) {
     save: async (values) => {
       // The register stores one line.
       await save({ grade: values.number("grade"), experience: values.text("experience").replace(/\s+/g, " ") || null });
-      return { done: t("tasks.evaluated"), ...(grade ? { undo: () => save({ grade, experience }) } : {}) };
+      return { done: t("tasks.evaluated"), rowId: id, ...(grade ? { undo: () => save({ grade, experience }) } : {}) };
     },
   });
 }

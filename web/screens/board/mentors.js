@@ -111,6 +111,6 @@ function askToEnd({ id, mentor_name, mentee_name }) {
   };
   return askAndAct(question, async () => {
     await end(id, today());
-    return { done: t("mentors.ended", words) };
+    return { done: t("mentors.ended", words), rowId: id };
   });
 }

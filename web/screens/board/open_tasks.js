@@ -74,7 +74,7 @@ export function changeTask({ id, title, interests }) {
     const { changes, earlier } = difference({ title, interests }, details);
     if (!Object.keys(changes).length) return undefined;
     await save(changes);
-    return { done: t("tasks.changed"), undo: () => save(earlier) };
+    return { done: t("tasks.changed"), rowId: id, undo: () => save(earlier) };
   });
 }
 
@@ -88,7 +88,7 @@ export const withdrawTask = ({ id, title }) =>
     },
     async () => {
       await withdraw(id);
-      return { done: t("tasks.withdrawn", { title }) };
+      return { done: t("tasks.withdrawn", { title }), rowId: id };
     },
     explain,
   );

@@ -158,6 +158,7 @@ class Sheet {
     const back = { ...idsOf(removed), absent: added.map((row) => row.id), guests: earlier, signatures };
     return {
       done: t("meetings.reported", { count: saved.members + saved.guests }),
+      rowId: id,
       undo: () => (this.isHeld ? send(back) : postVoid(this.meeting)),
     };
   }

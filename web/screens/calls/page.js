@@ -87,11 +87,13 @@ function emptyList(unit, list) {
 export default function calls({ session, unit, query }) {
   if (query.get("list") === "requests") return spamScreen(unit, whoColumns(unit));
   const list = LISTS.find((name) => name === query.get("list")) ?? "prospects";
-  const people = loadPages((cursor) =>
-    get("/membership/call-list", {
-      query: { unit: unit.code, list, limit: PAGE_ROWS, cursor },
-      purpose: PURPOSES[list],
-    }),
+  const people = loadPages(
+    (cursor) =>
+      get("/membership/call-list", {
+        query: { unit: unit.code, list, limit: PAGE_ROWS, cursor },
+        purpose: PURPOSES[list],
+      }),
+    { movesChangedRowsUp: list === "done" },
   );
   const counts = load(() => readCounts(unit));
   const search = new Search(unit);

@@ -38,7 +38,7 @@ export async function takeBack({ id, name, assignment }) {
   };
   await askAndAct(question, async () => {
     await post("/campaign/areas/{area_id}/release", { path: { area_id: id }, body: { assignment_id: assignment.id } });
-    return { done: t("doors.is_free", { name }) };
+    return { done: t("doors.is_free", { name }), rowId: id };
   });
 }
 
@@ -52,7 +52,7 @@ export async function reopen({ id, name, doors_left, mode }) {
   };
   await askAndAct(question, async () => {
     await post("/campaign/areas/{area_id}/reopen", { path: { area_id: id }, body: {} });
-    return { done: t("doors.is_free", { name }) };
+    return { done: t("doors.is_free", { name }), rowId: id };
   });
 }
 

@@ -90,7 +90,7 @@ export class MemberList {
     redraw();
   }
 
-  /** Adds the next page. `loadPages` would read, and log, the earlier ones again. */
+  /** Adds the next page. */
   async more() {
     const shown = this.rows.value;
     if (!shown?.next) return;

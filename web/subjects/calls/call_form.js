@@ -146,7 +146,7 @@ export class CallForm {
     await this.#add(this.#ids.joined, callEntry(this.person, { called_on: today(), answer: "joined" }, this.caller));
     await post("/membership/members", { body: { ...member, ...contact } });
     this.isHalfSaved = false;
-    return { done: t("calls.registered", { name: contact.name }) };
+    return { done: t("calls.registered", { name: contact.name }), rowId: prospect_id };
   }
 
   /**
@@ -178,6 +178,6 @@ export class CallForm {
     if (!entries.size) throw new Invalid({ answer: t("calls.choose_something") });
     for (const [id, entry] of entries) await this.#add(id, entry);
     this.isHalfSaved = false;
-    return { done: t("calls.saved", { name: nameOf(this.person) }), undo: this.undo };
+    return { done: t("calls.saved", { name: nameOf(this.person) }), rowId: this.person.id, undo: this.undo };
   }
 }

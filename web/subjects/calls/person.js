@@ -155,7 +155,8 @@ export async function openPerson(person, { subject: caller, scopes }) {
       ${member?.left || prospect?.declined ? nothing : call.form.view(close)}
       ${prospect?.wishes.length ? html`<div>${button(t("calls.spam_one"), spam, { variant: "tertiary", icon: "trash", isDestructive: true })}</div>` : nothing}`;
   });
-  if (call.isHalfSaved) await report({ done: t("calls.saved_partly", { name: nameOf(person) }), undo: call.undo });
+  if (call.isHalfSaved)
+    await report({ done: t("calls.saved_partly", { name: nameOf(person) }), rowId: person.id, undo: call.undo });
 }
 
 /**
@@ -169,6 +170,6 @@ export async function discard(people) {
     for (const { id } of people) {
       await post("/membership/prospects/{prospect_id}/discard", { path: { prospect_id: id }, body: {} });
     }
-    return { done: t("calls.spam_done", { count }) };
+    return { done: t("calls.spam_done", { count }), rowId: count === 1 ? people[0]?.id : undefined };
   });
 }

@@ -95,7 +95,8 @@ function invite(kind, invited, within) {
       const about = { kind, about_id: values.text("about_id"), text: values.optional("text") };
       await post("/mail/invitations", { body: { id, unit, ...about, ...selection } });
       isSent = true;
-      return { done: t("invite.done") };
+      const rowId = selection.member_ids?.length === 1 ? selection.member_ids[0] : undefined;
+      return { done: t("invite.done"), rowId };
     },
     explain: ({ status, errors }) => {
       if (errors.member_ids) return t("invite.not_members");

@@ -33,7 +33,7 @@ async function decide({ id, applicant, unit_name }, decision) {
   if (!isAgreed) return;
   await act(async () => {
     await post(`/membership/applications/{application_id}/${decision}`, { path: { application_id: id }, body: {} });
-    return { done: t(`applications.${decision}_done`, { name }) };
+    return { done: t(`applications.${decision}_done`, { name }), rowId: id };
   });
 }
 

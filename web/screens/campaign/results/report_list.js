@@ -20,7 +20,7 @@ function buttons(report) {
   const strike = () =>
     askAndAct({ ...question, action: t("reports.void") }, async () => {
       await voidReport(report.id);
-      return { done: t("reports.voided") };
+      return { done: t("reports.voided"), rowId: report.id };
     });
   const look = /** @type {const} */ ({ variant: "tertiary", about });
   // A conversation at a door belongs to a visit, which only the volunteer can describe.

@@ -39,7 +39,7 @@ const passUpwards = (input, above) =>
       ${fields.choices("to_unit", t("inputs.to"), above, { value: above[0]?.value })}`,
     save: async (values) => {
       await pass(input, values.text("to_unit"));
-      return { done: t("inputs.passed"), undo: () => pass(input, input.to_unit) };
+      return { done: t("inputs.passed"), rowId: input.id, undo: () => pass(input, input.to_unit) };
     },
   });
 
@@ -53,7 +53,7 @@ const answer = ({ id, text }) =>
     save: async (values) => {
       const body = { text: values.text("text"), answered_on: today() };
       await post("/campaign/policy-inputs/{input_id}/answer", { path: { input_id: id }, body });
-      return { done: t("inputs.answered") };
+      return { done: t("inputs.answered"), rowId: id };
     },
   });
 
@@ -62,7 +62,7 @@ function takeUp({ id }) {
   const title = t("inputs.take_up");
   return askAndAct({ title, consequence: t("inputs.take_up_about"), action: title, isDestructive: false }, async () => {
     await post("/campaign/policy-inputs/{input_id}/take-up", { path: { input_id: id }, body: {} });
-    return { done: t("inputs.taken_up") };
+    return { done: t("inputs.taken_up"), rowId: id };
   });
 }
 
@@ -70,7 +70,7 @@ function takeUp({ id }) {
 const takeBack = (input, unit) =>
   act(async () => {
     await pass(input, unit.code);
-    return { done: t("inputs.taken_back"), undo: () => pass(input, input.to_unit) };
+    return { done: t("inputs.taken_back"), rowId: input.id, undo: () => pass(input, input.to_unit) };
   });
 
 /** @type {(input: Input, unit: Unit, above: Units) => unknown} */

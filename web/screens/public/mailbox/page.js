@@ -63,7 +63,7 @@ export default function mailbox() {
   const onInput = (/** @type {Event & {target: HTMLInputElement}} */ event) => {
     search = event.target.value.trim();
     clearTimeout(timer);
-    timer = setTimeout(list.reload, TYPING_PAUSE_MS);
+    timer = setTimeout(list.reloadChanged, TYPING_PAUSE_MS);
   };
   /** @type {Table<Message>} */
   const table = new Table({

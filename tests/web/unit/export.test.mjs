@@ -1,0 +1,19 @@
+import "./browser.mjs";
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { readableExport } from "../../../web/subjects/members/export.js";
+
+const exportOf = (member) => readableExport({ member, unit_names: {} });
+
+test("export prefers the member's language to the page's", () => {
+  assert.match(exportOf({ language: "en" }), /<h1>Your personal data</);
+  assert.match(exportOf({ language: null }), /<h1>Registerutdrag</);
+});
+
+test("export escapes markup", () => {
+  assert.match(exportOf({ personal: { name: "<img>" } }), /<td>&#60;img&#62;</);
+});
+
+test("export translates enum values but not free text", () => {
+  assert.match(exportOf({ wish: "know_more", name: "know_more" }), /<td>Veta mer<.*<td>know_more</);
+});

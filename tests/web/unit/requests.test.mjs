@@ -1,0 +1,37 @@
+import "./browser.mjs";
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { readAll, renewToken, send, Unreachable } from "../../../web/api/requests.js";
+
+const respondWith = (context, body, options) =>
+  context.mock.method(globalThis, "fetch", async () => new Response(JSON.stringify(body), options));
+
+test("refusal carries the errors of its fields", async (context) => {
+  const errors = { name: ["Taken."] };
+  respondWith(context, { status: 422, errors, stale: true }, { status: 422, headers: { "X-Request-Id": "7" } });
+  await assert.rejects(send("/a"), { status: 422, errors, more: { stale: true }, requestId: "7" });
+});
+
+test("rate limit says how long to wait", async (context) => {
+  respondWith(context, { status: 429 }, { status: 429, headers: { "Retry-After": "30" } });
+  await assert.rejects(send("/a"), { seconds: 30, isOften: true });
+});
+
+test("refusal without a problem document counts as unreachable", async (context) => {
+  respondWith(context, { message: "Sign in to the Wi-Fi" }, { status: 403 });
+  await assert.rejects(send("/a"), Unreachable);
+});
+
+test("parallel renewals share one request", async (context) => {
+  const { mock } = respondWith(context, { token: "t" });
+  await Promise.all([renewToken(), renewToken()]);
+  assert.equal(mock.callCount(), 1);
+});
+
+test("readAll follows cursors", async () => {
+  const pages = {
+    "/a?unit=SE&limit=500": { items: [1], next: "x&y" },
+    "/a?unit=SE&limit=500&cursor=x%26y": { items: [2], next: null },
+  };
+  assert.deepEqual((await readAll("/a?unit=SE", async (path) => pages[path])).items, [1, 2]);
+});

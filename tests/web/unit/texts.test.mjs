@@ -1,0 +1,35 @@
+import "./browser.mjs";
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { addDays, compareTexts, dayOf, formatPhone } from "../../../web/texts/formats.js";
+import { translator } from "../../../web/texts/language.js";
+
+const t = translator({ hello: "Hej {name}", doors: { one: "En dörr", other: "{count} dörrar" } });
+
+test("translator inserts values literally", () => {
+  assert.equal(t("hello", { name: "$& {name}" }), "Hej $& {name}");
+});
+
+test("translator chooses the plural form and groups digits", () => {
+  const texts = [0, 1, 12_000].map((count) => t("doors", { count }));
+  assert.deepEqual(texts, ["0 dörrar", "En dörr", "12\u00a0000 dörrar"]);
+});
+
+test("dayOf changes at Stockholm's midnight", () => {
+  assert.deepEqual(["2026-12-31T22:59Z", "2026-12-31T23:00Z"].map(dayOf), ["2026-12-31", "2027-01-01"]);
+});
+
+test("addDays crosses leap days and clock changes", () => {
+  assert.equal(addDays("2028-03-01", -1), "2028-02-29");
+  assert.equal(addDays("2026-10-25", 1), "2026-10-26");
+});
+
+test("formatPhone groups only Swedish numbers", () => {
+  const numbers = ["+46701740611", "+46846500401", "+4712345678"];
+  assert.deepEqual(numbers.map(formatPhone), ["070-174 06 11", "08-465 004 01", "+4712345678"]);
+});
+
+test("compareTexts sorts Swedish letters and numbers", () => {
+  const sorted = ["Gata 2", "Gata 10", "Zara", "Åsa", "Ärla", "Örjan"];
+  assert.deepEqual([...sorted].reverse().sort(compareTexts), sorted);
+});

@@ -44,6 +44,7 @@ nav:
       - events.md
   - Contributors:
       - architecture.md
+      - contributing/add-a-screen.md
       - performance.md
       - words.md
 validation:

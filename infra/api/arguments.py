@@ -19,16 +19,6 @@ from infra.security.caller import Caller
 
 REQUEST_PARTS = ("body", "query", "headers", "parameters")
 
-UNCONVERTED = (
-    # -
-    "services.campaign.",
-    # -
-    # -
-    # -
-    # -
-)
-"""The services whose routes still check their ids and units themselves."""
-
 
 def check_reachable(caller: Caller, tree: Tree, row: Any) -> None:
     caller.must_reach(tree, row.unit)
@@ -75,10 +65,8 @@ class Arguments:
         if self.rows and route.writes and "session" not in self.names:
             raise TypeError(f"Give {method.__name__} a `session`, or its changes are not stored.")
         self.checks_unit = route.scope is not None and "unit" not in route.checks_itself
-        if method.__module__.startswith(UNCONVERTED):
-            self.checks_unit = False
         # The scope `ops` needs a party-wide token.
-        elif route.scope not in (None, "ops"):
+        if route.scope not in (None, "ops"):
             self._check_ids(variables)
 
     def _check_ids(self, variables: Collection[str]) -> None:

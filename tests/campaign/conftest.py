@@ -21,12 +21,12 @@ from infra.organisation import units
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from services.campaign.service import CampaignService
+from tests.campaign.client import Client
 from tests.campaign.factories.databases import Sample, sample_database, sqlite_database
 from tests.campaign.factories.organisation import add_sample_units
 from tests.servers import PostgresServer
 from tests.support import fork_server
 from tests.support.databases import copied
-from tests.support.process import Running
 
 
 @pytest.fixture(autouse=True)
@@ -104,12 +104,12 @@ def any_database(request: pytest.FixtureRequest) -> Database:
 
 
 @pytest.fixture(scope="module")
-def campaign(tmp_path_factory: pytest.TempPathFactory, sample: Sample) -> Iterator[Running]:
+def campaign(tmp_path_factory: pytest.TempPathFactory, sample: Sample) -> Iterator[Client]:
     """The campaign service in its own process. Each test file gets a fresh one."""
     home = tmp_path_factory.mktemp("campaign")
     sqlite_database(home, sample).close()
     running = fork_server.start(["campaign"], home)
-    yield running
+    yield Client(running)
     running.close()
 
 

@@ -4,13 +4,14 @@ The batch routes are discovered from the OpenAPI documents.
 """
 
 from collections import Counter
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
 import pytest
 
-from tests.contract.api import Api
+from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import IN_BOTH_MODES, Unchanged
 from tests.contract.given import Given
@@ -27,11 +28,8 @@ OTHER: dict[str, dict[str, Any]] = {
 }
 """For each batch route, field values that cause a conflict when an item is resent."""
 
-WITHOUT_ROUTE_OF_ONE = {"training /completions"}
-"""Batch routes without a matching single-item route.
-
-Course completions are tested separately, in tests/training/completions.
-"""
+TESTED_ELSEWHERE = {"training /completions"}
+"""Course completions are tested separately, in tests/training/completions."""
 
 
 class Batch:
@@ -41,14 +39,22 @@ class Batch:
         self.name = name
         self.service, path = name.split(" ")
         self.given, self.api = given, given.api
-        self.one = self.api.operation(f"{self.service} POST {path}")
         self.many = self.api.operation(f"{self.service} POST {path}/batch")
+        self.one = next(
+            (op for op in self.api.operations if str(op) == f"{self.service} POST {path}"), None
+        )
+
+    def item_operation(self) -> Operation:
+        """Return an operation whose body has the schema of one item."""
+        items = self.many.resolved(self.many.body or {})["properties"]["items"]
+        return self.one or replace(self.many, body=items["items"])
 
     def item(self, **changes: Any) -> dict[str, Any]:
         """Return a valid item with a fresh id."""
         # A thousand welcomes would keep mail busy for minutes.
         long_ago = {"joined_on": str(LONG_AGO)} if self.service == "membership" else {}
-        return {**self.given.body(self.one), **long_ago, **changes}
+        item = self.given.body(self.one) if self.one else self.given.body(self.many)["items"][0]
+        return {**item, **long_ago, **changes}
 
     def other(self, item: dict[str, Any]) -> dict[str, Any]:
         """Return an item with the same id but different content."""
@@ -73,6 +79,12 @@ class Batch:
             assert (result["status"] == "rejected") == bool(result.get("errors")), result
         return results
 
+    def status_alone(self, item: Any) -> str:
+        """Post one item, to the single-item route if there is one, and return its status."""
+        if self.one is None:
+            return self.statuses([item])[0]
+        return {201: "created", 200: "exists"}[self.api.send(self.one, body=item).status_code]
+
     def statuses(self, items: list[Any]) -> list[str]:
         """Post the items and return each item's status."""
         return [result["status"] for result in self.results(items)]
@@ -90,7 +102,7 @@ def test_every_batch_route_is_tested(api: Api) -> None:
         for op in api.operations
         if op.path.endswith("/batch")
     }
-    assert found == {*OTHER, *WITHOUT_ROUTE_OF_ONE}
+    assert found == {*OTHER, *TESTED_ELSEWHERE}
 
 
 def test_oversized_or_malformed_batch_is_rejected_entirely(
@@ -141,7 +153,7 @@ def test_invalid_items_do_not_block_valid_items(
 ) -> None:
     wrong = [
         each
-        for each in spoiled(batch.one, batch.item(), batch.given.closed)
+        for each in spoiled(batch.item_operation(), batch.item(), batch.given.closed)
         if isinstance(each.body, dict)
     ]
     assert len(wrong) > 50
@@ -207,10 +219,10 @@ def test_rejected_item_does_not_reserve_its_id(batch: Batch) -> None:
 
 def test_existing_id_with_different_body_is_rejected(batch: Batch, unchanged: Unchanged) -> None:
     item, new = batch.item(), batch.item()
-    assert batch.api.send(batch.one, body=item).status_code == 201
+    assert batch.status_alone(item) == "created"
     with unchanged():
         (result,) = batch.results([batch.other(item)])
     assert (result["id"], result["status"]) == (item["id"], "rejected")
     assert set(result["errors"]) == {"id"}
     assert batch.statuses([batch.other(item), new, item]) == ["rejected", "created", "exists"]
-    assert batch.api.send(batch.one, body=new).status_code == 200
+    assert batch.status_alone(new) == "exists"

@@ -537,7 +537,7 @@ def drive(given: Given) -> None:
             {"activity_id": given.campaign.conference_id},
         ),
         ("campaign POST /areas/{area_id}/release", {"area_id": given.campaign.assigned_area()}),
-        ("campaign POST /visits", {}),
+        ("campaign POST /visits/batch", {}),
         ("campaign POST /visits/{visit_id}/void", {"visit_id": given.campaign.visit()}),
         ("training POST /offers", {}),
         ("training POST /offers/{offer_id}/withdraw", {"offer_id": offer}),

@@ -40,11 +40,6 @@ REASONS = {
 }
 """Why an operation stays although no call is found. Without a service, it applies to all."""
 
-BEING_REMOVED = {
-    "campaign GET /consultations/{}/results.csv",
-    "campaign POST /visits",
-}
-
 ANY = "*"
 METHODS = {"post": "POST", "put": "PUT", "patch": "PATCH", "remove": "DELETE"}
 METHODS |= dict.fromkeys(("get", "getAll", "getBlob", "download", "get_once", "pages"), "GET")
@@ -89,9 +84,7 @@ def find_uncalled() -> Iterator[str]:
 
 def test_every_operation_is_called_or_has_a_reason() -> None:
     explained = {name for names in REASONS.values() for name in names}
-    uncalled = {
-        name: {name, name.partition(" ")[2]} for name in set(find_uncalled()) - BEING_REMOVED
-    }
+    uncalled = {name: {name, name.partition(" ")[2]} for name in find_uncalled()}
 
     unused = [name for name, spellings in uncalled.items() if not spellings & explained]
     assert not unused, f"Use these in a page, a command or an example: {unused}"

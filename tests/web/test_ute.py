@@ -354,7 +354,8 @@ def test_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
     expect(phone.page.locator("h1")).to_have_text("1 samtal i dag")
     visit = {"area_id": area["id"], "household": "1.1.1", "outcome": "conversation"}
     visited_at = clock.rfc3339(clock.now())
-    assert phone.system.call("POST", "campaign", "/visits", {**visit, "visited_at": visited_at}).ok
+    batch = {"items": [{**visit, "visited_at": visited_at}]}
+    assert phone.system.call("POST", "campaign", "/visits/batch", batch).json()["created"] == 1
     phone.proxy.heal()
     phone.wait_until_sent()
     expect(phone.page.get_by_text("Den räknas en gång")).to_be_visible()
@@ -388,7 +389,8 @@ def test_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
     assert phone.system.call("POST", "campaign", f"/areas/{area['id']}/assignments", assignment).ok
     visit = {"area_id": area["id"], "household": "Portvakten", "outcome": "return_later"}
     visit["visited_at"] = clock.rfc3339(clock.now())
-    assert phone.system.call("POST", "campaign", "/visits", visit).ok
+    batch = {"items": [visit]}
+    assert phone.system.call("POST", "campaign", "/visits/batch", batch).json()["created"] == 1
     phone.page.get_by_role("button", name="Hämta område").click()
     expect(phone.page.locator(".area")).to_contain_text("0 av 210 dörrar")
 

@@ -1,20 +1,25 @@
-from uuid import UUID
+from typing import Annotated
 
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.http import MAX_BODY, Created, route
+from infra.organisation.tree import Tree
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.areas import election_districts, queries, schemas, use_cases
 from services.campaign.areas.assignments import assign_area, expire_assignments, release_area
-from services.campaign.areas.election_districts import read_borders
+from services.campaign.areas.election_districts import (
+    DistrictRequest,
+    DistrictResponse,
+    read_borders,
+)
 from services.campaign.areas.households import (
-    AreaSummary,
-    get_area_summary,
     list_next_doors,
 )
 from services.campaign.areas.models import Area, AreaAssignment
@@ -22,7 +27,6 @@ from services.campaign.areas.progress import rounds_of_area, unit_progress
 from services.campaign.areas.queries import describe_areas
 from services.campaign.conversations.permissions import check_own
 from services.campaign.door_knocking.limits import check_done
-from services.campaign.known_members import lock_merges
 from services.campaign.meetings.use_cases import unlist_area
 
 EXPIRY_BATCH_SIZE = 500
@@ -31,72 +35,72 @@ EXPIRY_BATCH_SIZE = 500
 
 class AreaEntrypoints(Service):
     @route("POST", "/areas", "campaign:write")
-    def create_area(self, body: schemas.AreaRequest) -> Created[schemas.AreaResponse]:
+    def create_area(
+        self, session: Session, tree: Tree, body: schemas.AreaRequest
+    ) -> Created[schemas.AreaResponse]:
         """Create an area of a unit."""
-        with self.transaction_in(body.unit) as (session, tree):
-            area, new = use_cases.create_area(session, tree, body)
-            return Created(_response(session, area), new)
+        area, new = use_cases.create_area(session, tree, body)
+        return Created(_response(session, area), new)
 
     @route("GET", "/areas", "campaign:read")
-    def list_areas(self, query: schemas.AreasQuery) -> Page[schemas.AreaResponse]:
+    def list_areas(
+        self, session: Session, tree: Tree, query: schemas.AreasQuery
+    ) -> Page[schemas.AreaResponse]:
         """List the areas of a unit and all units below it, oldest first."""
-        return self.list_page(queries.list_areas, query)
+        return queries.list_areas(session, tree, query)
 
     @route("GET", "/areas/<uuid:area_id>", "campaign:read")
-    def get_area(self, area_id: UUID) -> schemas.AreaDoneResponse:
+    def get_area(self, session: Session, area: Area) -> schemas.AreaDoneResponse:
         """Show an area with its assignment and its rounds."""
-        with self.database.read_only() as session:
-            area = self.get_reachable(session, Area, area_id)
-            rounds = rounds_of_area(session, area_id, area.households)
-            return from_attributes(
-                schemas.AreaDoneResponse, _response(session, area), rounds=rounds
-            )
+        rounds = rounds_of_area(session, area.id, area.households)
+        return from_attributes(schemas.AreaDoneResponse, _response(session, area), rounds=rounds)
 
     @route("PATCH", "/areas/<uuid:area_id>", "campaign:write")
-    def change_area(self, area_id: UUID, body: schemas.AreaChange) -> schemas.AreaResponse:
+    def change_area(
+        self,
+        session: Session,
+        tree: Tree,
+        area: Annotated[Area, UNLOCKED],
+        body: schemas.AreaChange,
+    ) -> schemas.AreaResponse:
         """Change the name, the polygon, the doors or the campaign of an area."""
-        with self.database.transaction() as session:
-            # Lock the unit before the area. The route that hands out areas uses the same order,
-            # which prevents deadlocks.
-            use_cases.lock_unit(session, self.get_reachable(session, Area, area_id).unit)
-            area = self.get_reachable(session, Area, area_id, lock=True)
-            use_cases.change_area(session, self.units.tree(session), area, body)
-            return _response(session, area)
+        # Lock the unit before the area. The route that hands out areas uses the same order,
+        # which prevents deadlocks.
+        use_cases.lock_unit(session, area.unit)
+        area = get_row(session, Area, area.id, lock=True)
+        use_cases.change_area(session, tree, area, body)
+        return _response(session, area)
 
     @route("DELETE", "/areas/<uuid:area_id>", "campaign:write")
-    def delete_area(self, area_id: UUID) -> schemas.AreaResponse:
+    def delete_area(self, session: Session, area: Area) -> schemas.AreaResponse:
         """Delete an area that was never assigned and is in no planned activity, and return it."""
-        with self.database.transaction() as session:
-            area = self.get_reachable(session, Area, area_id, lock=True)
-            response = _response(session, area)
-            unlist_area(session, area_id)
-            use_cases.delete_area(session, area)
-            return response
+        response = _response(session, area)
+        unlist_area(session, area.id)
+        use_cases.delete_area(session, area)
+        return response
 
     @route("POST", "/areas/<uuid:area_id>/reopen", "campaign:write")
-    def reopen_area(self, area_id: UUID, body: schemas.ReopenRequest) -> schemas.AreaResponse:
+    def reopen_area(
+        self, session: Session, area: Area, body: schemas.ReopenRequest
+    ) -> schemas.AreaResponse:
         """Hand out an area again in the same round, after a volunteer marked it as done."""
-        with self.database.transaction() as session:
-            area = self.get_reachable(session, Area, area_id, lock=True)
-            use_cases.reopen_area(session, area)
-            return _response(session, area)
+        use_cases.reopen_area(session, area)
+        return _response(session, area)
 
     @route("GET", "/areas/<uuid:area_id>/assignments", "campaign:read")
     def list_area_assignments(
-        self, area_id: UUID, query: Paging
+        self, session: Session, area: Area, query: Paging
     ) -> Page[schemas.AreaAssignmentResponse]:
         """List an area's assignments, latest first."""
-        with self.database.read_only() as session:
-            self._get_area_summary(session, area_id)
-            return queries.list_assignments(session, area_id, query)
+        return queries.list_assignments(session, area.id, query)
 
     @route("POST", "/areas/<uuid:area_id>/rounds", "campaign:write")
-    def begin_area_round(self, area_id: UUID, body: schemas.RoundRequest) -> schemas.AreaResponse:
+    def begin_area_round(
+        self, session: Session, area: Area, body: schemas.RoundRequest
+    ) -> schemas.AreaResponse:
         """Begin the next door-knocking round in an area. The area must be unassigned."""
-        with self.database.transaction() as session:
-            area = self.get_reachable(session, Area, area_id, lock=True)
-            use_cases.begin_round(session, area, body.round)
-            return _response(session, area)
+        use_cases.begin_round(session, area, body.round)
+        return _response(session, area)
 
     @route(
         "POST",
@@ -105,14 +109,10 @@ class AreaEntrypoints(Service):
         response=schemas.AreaAssignmentResponse,
     )
     def assign_area(
-        self, area_id: UUID, body: schemas.AreaAssignmentRequest
+        self, session: Session, tree: Tree, area: Area, body: schemas.AreaAssignmentRequest
     ) -> Created[AreaAssignment]:
         """Assign a free area to a volunteer."""
-        with self.database.transaction() as session:
-            lock_merges(session)
-            area = self.get_reachable(session, Area, area_id, lock=True)
-            tree = self.units.tree(session)
-            return Created(*assign_area(session, tree, area, body))
+        return Created(*assign_area(session, tree, area, body))
 
     @route(
         "POST",
@@ -120,26 +120,26 @@ class AreaEntrypoints(Service):
         "campaign:report",
         response=schemas.AreaAssignmentResponse,
     )
-    def release_area(self, area_id: UUID, body: schemas.ReleaseRequest) -> AreaAssignment:
+    def release_area(
+        self, session: Session, area: Area, body: schemas.ReleaseRequest
+    ) -> AreaAssignment:
         """Release an area before its assignment ends."""
-        with self.database.transaction() as session:
-            area = self.get_reachable(session, Area, area_id, lock=True)
-            assignment, was_active = release_area(session, area, body)
-            check_own(self.caller, assignment.assignee)
-            if was_active:
-                check_done(session, self.caller, assignment)
+        assignment, was_active = release_area(session, area, body)
+        check_own(self.caller, assignment.assignee)
+        if was_active:
+            check_done(session, self.caller, assignment)
         return assignment
 
     @route("GET", "/areas/<uuid:area_id>/next", "campaign:read")
-    def get_next_doors(self, area_id: UUID, query: schemas.DoorsQuery) -> schemas.DoorsResponse:
+    def get_next_doors(
+        self, session: Session, area: Area, query: schemas.DoorsQuery
+    ) -> schemas.DoorsResponse:
         """List the next households to visit in an area.
 
         Households not yet visited in this round come first, followed by those marked
         `return_later`.
         """
-        with self.database.read_only() as session:
-            area = self._get_area_summary(session, area_id)
-            households = list_next_doors(session, area, query.limit + 1)
+        households = list_next_doors(session, area, query.limit + 1)
         doors = [
             from_attributes(schemas.DoorResponse, each, household=each.reference)
             for each in households[: query.limit]
@@ -149,36 +149,31 @@ class AreaEntrypoints(Service):
         )
 
     @route("GET", "/areas/progress", "campaign:read")
-    def get_unit_progress(self, query: UnitQuery) -> schemas.UnitProgressResponse:
+    def get_unit_progress(
+        self, session: Session, tree: Tree, query: UnitQuery
+    ) -> schemas.UnitProgressResponse:
         """Show the combined progress of all areas in a unit and the units below it, by round."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return unit_progress(session, tree, query.unit)
+        return unit_progress(session, tree, query.unit)
 
     @route("POST", "/election-districts", "campaign:write", max_body=MAX_BODY)
     def import_election_district(
-        self, body: election_districts.DistrictRequest
-    ) -> Created[election_districts.DistrictResponse]:
+        self, tree: Tree, body: DistrictRequest
+    ) -> Created[DistrictResponse]:
         """Create an area for each part of an election district.
 
         The border is converted to degrees and simplified. The areas are not exclusive.
         """
+        # Simplifying a border is slow, so it precedes the transaction.
         borders = read_borders(body.geometry)
-        with self.transaction_in(body.unit) as (session, tree):
+        with self.database.transaction() as session:
             areas, is_new = election_districts.import_district(session, tree, body, borders)
-            response = election_districts.DistrictResponse(
-                id=body.id, areas=describe_areas(session, areas)
-            )
+            response = DistrictResponse(id=body.id, areas=describe_areas(session, areas))
             return Created(response, is_new)
 
     @job(60)
     def expire_assignments(self) -> bool:
         with self.database.transaction() as session:
             return expire_assignments(session, clock.now(), EXPIRY_BATCH_SIZE) == EXPIRY_BATCH_SIZE
-
-    def _get_area_summary(self, session: Session, area_id: UUID) -> AreaSummary:
-        area = get_area_summary(session, area_id)
-        self.authorise_unit(session, area.unit)
-        return area
 
 
 def _response(session: Session, area: Area) -> schemas.AreaResponse:

@@ -122,7 +122,7 @@ def count_households(session: Session, area_ids: Iterable[UUID]) -> dict[UUID, i
     return {row.id: row.last or 0 for row in session.execute(query)}
 
 
-def list_next_doors(session: Session, area: AreaSummary, limit: int) -> list[Row[Any]]:
+def list_next_doors(session: Session, area: Area | AreaSummary, limit: int) -> list[Row[Any]]:
     """Return the next households to visit, in walking order.
 
     Households not yet visited in this round come first, followed by those marked `return_later`.

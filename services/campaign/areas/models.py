@@ -3,10 +3,11 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import JSON, Double, ForeignKey, LargeBinary, String
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
+from services.campaign.known_members import lock_merges
 
 REQUEST_FIELDS = (
     "unit",
@@ -63,6 +64,10 @@ class Area(Replayable):
     campaign_id: Mapped[UUID | None]
     mode: Mapped[str] = mapped_column(String(10), server_default="tally")
     digest: Mapped[bytes] = mapped_column(LargeBinary)
+
+    @classmethod
+    def before_lock(cls, session: Session) -> None:
+        lock_merges(session)
 
 
 class AreaAssignment(Replayable):

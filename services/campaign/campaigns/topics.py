@@ -51,16 +51,16 @@ class TopicsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class TopicResponse:
-    """A topic.
-
-    If `alias_of` is set, the topic is outdated and `alias_of` is its replacement. Clients should
-    hide outdated and retired topics.
-    """
+    """A topic. Clients should hide outdated and retired topics."""
 
     word: str
+    """The topic, as reports name it."""
     alias_of: str | None
+    """The topic that replaces this one, if it is outdated."""
     added_at: datetime
+    """When it was added to the party's list."""
     retired: bool
+    """Whether it is no longer offered. Reports may still have it."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,3 +1,4 @@
+from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -6,10 +7,10 @@ from infra.correspondence.recipients import Question, QuestionRequest
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Forbidden
-from infra.formats import csv
 from infra.http import Created, Raw, exports, route
-from infra.organisation.tree import ROOT
+from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
+from infra.security.caller import Caller
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.query_strings import UnitQuery
@@ -27,16 +28,25 @@ from services.campaign.consultations.schedule import close_early, open_or_close_
 from services.campaign.known_members import signed_in_member
 
 
+def check_concerned(caller: Caller, tree: Tree, consultation: Consultation) -> None:
+    if not consultation.concerns(tree, caller.unit):
+        raise Forbidden("The consultation does not include the token's unit or any below it.")
+
+
 class ConsultationEntrypoints(Service):
     @route("POST", "/consultations", "campaign:write", response=schemas.ConsultationResponse)
-    def plan_consultation(self, body: schemas.ConsultationRequest) -> Created[Consultation]:
+    def plan_consultation(
+        self, session: Session, tree: Tree, body: schemas.ConsultationRequest
+    ) -> Created[Consultation]:
         """Plan a consultation."""
-        return self.create(use_cases.plan_consultation, body)
+        return Created(*use_cases.plan_consultation(session, tree, body))
 
     @route("GET", "/consultations", "campaign:read", response=schemas.ConsultationResponse)
-    def list_consultations(self, query: schemas.ConsultationsQuery) -> Page[Consultation]:
+    def list_consultations(
+        self, session: Session, tree: Tree, query: schemas.ConsultationsQuery
+    ) -> Page[Consultation]:
         """List the consultations addressed to a unit's members, latest opening time first."""
-        return self.list_page(list_consultations, query)
+        return list_consultations(session, tree, query)
 
     @route(
         "GET",
@@ -44,10 +54,11 @@ class ConsultationEntrypoints(Service):
         "campaign:read",
         response=schemas.ConsultationResponse,
     )
-    def get_consultation(self, consultation_id: UUID) -> Consultation:
+    def get_consultation(
+        self, consultation: Annotated[Consultation, check_concerned]
+    ) -> Consultation:
         """Show a consultation."""
-        with self.database.read_only() as session:
-            return self._get_consultation(session, consultation_id)
+        return consultation
 
     @route(
         "POST",
@@ -56,12 +67,13 @@ class ConsultationEntrypoints(Service):
         response=schemas.ConsultationResponse,
     )
     def withdraw_consultation(
-        self, consultation_id: UUID, body: schemas.WithdrawConsultationRequest
+        self,
+        session: Session,
+        consultation: Consultation,
+        body: schemas.WithdrawConsultationRequest,
     ) -> Consultation:
         """Withdraw a consultation before it closes. Its answers are deleted."""
-        with self.database.transaction() as session:
-            consultation = self.get_reachable(session, Consultation, consultation_id, lock=True)
-            use_cases.withdraw_consultation(session, consultation, body.reason)
+        use_cases.withdraw_consultation(session, consultation, body.reason)
         return consultation
 
     @route(
@@ -71,77 +83,96 @@ class ConsultationEntrypoints(Service):
         response=schemas.ConsultationResponse,
     )
     def close_consultation(
-        self, consultation_id: UUID, body: schemas.CloseConsultationRequest
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Consultation,
+        body: schemas.CloseConsultationRequest,
     ) -> Consultation:
         """Close a consultation before its time, and publish its results."""
-        with self.database.transaction() as session:
-            consultation = self.get_reachable(session, Consultation, consultation_id, lock=True)
-            close_early(session, self.units.tree(session), consultation)
+        close_early(session, tree, consultation)
         return consultation
 
     @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
-    def get_consultation_question(self, consultation_id: UUID) -> schemas.QuestionResponse:
+    def get_consultation_question(
+        self, session: Session, tree: Tree, consultation: Annotated[Consultation, check_concerned]
+    ) -> schemas.QuestionResponse:
         """Show a member the question and any published results.
 
         Requires the token from the member's personal link.
         """
         member_id = self._member_with_link()
-        with self.database.read_only() as session:
-            consultation = self._get_consultation(session, consultation_id)
-            tree = self.units.tree(session)
-            current_id = use_cases.resolve_respondent(session, member_id)
-            return show_question(session, tree, consultation, current_id)
+        current_id = use_cases.resolve_respondent(session, member_id)
+        return show_question(session, tree, consultation, current_id)
 
-    @route("POST", "/consultations/<uuid:consultation_id>/answers", "campaign:answer")
+    @route(
+        "POST",
+        "/consultations/<uuid:consultation_id>/answers",
+        "campaign:answer",
+        checks_itself=("consultation_id",),
+    )
     def answer_consultation(
-        self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest
+        self,
+        session: Session,
+        tree: Tree,
+        consultation_id: UUID,
+        body: schemas.ConsultationAnswerRequest,
     ) -> Created[schemas.ConsultationAnswerResponse]:
         """Answer an open consultation, using the token from the member's personal link.
 
         Each member can answer only once.
         """
-        return self._answer(consultation_id, body, self._member_with_link())
+        return self._answer(session, tree, consultation_id, body, self._member_with_link())
 
     @route("GET", "/me/consultations", "me")
-    def list_own_consultations(self) -> Page[schemas.OwnQuestionResponse]:
+    def list_own_consultations(
+        self, session: Session, tree: Tree
+    ) -> Page[schemas.OwnQuestionResponse]:
         """List the consultations that ask the caller: open, or closed in the last 30 days."""
-        with self.database.read_only() as session:
-            member = signed_in_member(session, self.caller)
-            tree = self.units.tree(session)
-            return Page(list_own_questions(session, tree, member.id, member.unit or ROOT), None)
+        member = signed_in_member(session, self.caller)
+        return Page(list_own_questions(session, tree, member.id, member.unit or ROOT), None)
 
     @route("POST", "/me/consultation-answers", "me")
     def answer_own_consultation(
-        self, body: schemas.OwnAnswerRequest
+        self, session: Session, tree: Tree, body: schemas.OwnAnswerRequest
     ) -> Created[schemas.ConsultationAnswerResponse]:
         """Answer an open consultation. A member answers once, here or through their link."""
-        return self._answer(body.consultation_id, body, self.caller.require_person().member_id)
+        return self._answer(
+            session, tree, body.consultation_id, body, self.caller.require_person().member_id
+        )
 
     @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
     def get_consultation_results(
-        self, consultation_id: UUID, query: UnitQuery
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Annotated[Consultation, check_concerned],
+        query: UnitQuery,
     ) -> schemas.ResultsResponse:
         """Show the results for a unit and its direct children.
 
         Results are hidden for units with too few answers.
         """
-        return self._results(consultation_id, query.unit)
-
-    @route("GET", "/consultations/<uuid:consultation_id>/results.csv", "campaign:read")
-    def export_consultation_results(self, consultation_id: UUID, query: UnitQuery) -> Raw:
-        """Export the results as CSV."""
-        results = self._results(consultation_id, query.unit)
-        return Raw(csv.lines(results_table(results)), csv.CONTENT_TYPE)
+        return show_results(session, tree, consultation, query.unit)
 
     @route("GET", "/consultations/<uuid:consultation_id>/results.xlsx", "campaign:read")
-    def export_consultation_workbook(self, consultation_id: UUID, query: UnitQuery) -> Raw:
+    def export_consultation_workbook(
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Annotated[Consultation, check_concerned],
+        query: UnitQuery,
+    ) -> Raw:
         """Export the results as an Excel file."""
-        return exports.table_as_workbook(results_table(self._results(consultation_id, query.unit)))
+        return exports.table_as_workbook(
+            results_table(show_results(session, tree, consultation, query.unit))
+        )
 
     @internal("campaign:mail")
     def internal_get_question(self, body: QuestionRequest) -> Question:
         """Describe a consultation for its invitation."""
-        with self.read_only_in(ROOT) as (session, _):
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
             row = get_row(session, Consultation, body.id)
         is_over = row.status in ("closed", "withdrawn")
         return from_attributes(Question, row, title=row.question, is_over=is_over)
@@ -152,27 +183,20 @@ class ConsultationEntrypoints(Service):
             return open_or_close_one(session, self.units.tree(session))
 
     def _answer(
-        self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest, member_id: UUID
+        self,
+        session: Session,
+        tree: Tree,
+        consultation_id: UUID,
+        body: schemas.ConsultationAnswerRequest,
+        member_id: UUID,
     ) -> Created[schemas.ConsultationAnswerResponse]:
-        with self.database.transaction() as session:
-            answer, is_new = use_cases.answer_consultation(
-                session, self.units.tree(session), consultation_id, body, member_id
-            )
+        answer, is_new = use_cases.answer_consultation(
+            session, tree, consultation_id, body, member_id
+        )
         reply = from_attributes(schemas.ConsultationAnswerResponse, answer, id=body.id)
         return Created(reply, is_new)
-
-    def _results(self, consultation_id: UUID, unit: str) -> schemas.ResultsResponse:
-        with self.read_only_in(unit) as (session, tree):
-            consultation = self._get_consultation(session, consultation_id)
-            return show_results(session, tree, consultation, unit)
 
     def _member_with_link(self) -> UUID:
         if self.caller.resource is None:
             raise Forbidden("Members answer for themselves. Use the token of the member's link.")
         return UUID(self.caller.subject)
-
-    def _get_consultation(self, session: Session, consultation_id: UUID) -> Consultation:
-        consultation = get_row(session, Consultation, consultation_id)
-        if not consultation.concerns(self.units.tree(session), self.caller.unit):
-            raise Forbidden("The consultation does not include the token's unit or any below it.")
-        return consultation

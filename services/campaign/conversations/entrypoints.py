@@ -1,14 +1,13 @@
 from dataclasses import dataclass, replace
-from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.api.arguments import UNLOCKED, check_related
 from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
-from infra.database.queries import get_row
 from infra.http import Created, Raw, batch, exports, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
 from infra.organisation.tree import Tree
@@ -33,6 +32,11 @@ from services.campaign.conversations.campaign_progress import (
     list_inactive_branches,
 )
 from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.own_conversations import (
+    OwnConversation,
+    OwnConversationRequest,
+    OwnVoidRequest,
+)
 from services.campaign.conversations.permissions import (
     check_day,
     check_own,
@@ -67,37 +71,40 @@ class ConversationsBatch(Batch):
 
 
 class ConversationEntrypoints(Service):
-    @route("POST", "/conversations", "campaign:report")
+    @route("POST", "/conversations", "campaign:report", public=True)
     def log_conversation(
-        self, body: schemas.ConversationRequest
+        self, session: Session, tree: Tree, body: schemas.ConversationRequest
     ) -> Created[schemas.LoggedResponse]:
         """Log a report of conversations.
 
         If the token lacks the `campaign:write` scope, `logged_by` is set to the token's subject.
         """
         self._check_reporter(body)
-        with self.transaction_in(body.unit) as (session, tree):
-            [outcome] = self._log(session, tree, [body])
-            stored, new = outcome.result()
+        [outcome] = self._log(session, tree, [body])
+        stored, new = outcome.result()
         return Created(_response(body, stored), new)
 
-    @route("POST", "/conversations/batch", "campaign:report")
+    @route("POST", "/conversations/batch", "campaign:report", public=True)
     def log_conversations(self, body: ConversationsBatch) -> schemas.ReportsResponse:
         """Log up to 1,000 reports and return a result for each."""
         return self._log_all(body.items)
 
-    @route("GET", "/conversations", "campaign:read", response=schemas.ConversationResponse)
-    def list_conversations(self, query: schemas.ConversationsQuery) -> Page[Conversation]:
+    @route(
+        "GET", "/conversations", "campaign:read", response=schemas.ConversationResponse, public=True
+    )
+    def list_conversations(
+        self, session: Session, tree: Tree, query: schemas.ConversationsQuery
+    ) -> Page[Conversation]:
         """List the reports of a unit and the units below it, newest day first."""
-        return self.list_page(queries.list_conversations, query)
+        return queries.list_conversations(session, tree, query)
 
-    @route("GET", "/conversations.csv", "campaign:read")
+    @route("GET", "/conversations.csv", "campaign:read", public=True)
     def export_conversations(self, query: schemas.ExportQuery) -> Raw:
         """Export the reports of a unit and the units below it as CSV."""
         read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/conversations.xlsx", "campaign:read")
+    @route("GET", "/conversations.xlsx", "campaign:read", public=True)
     def export_conversation_workbook(self, query: schemas.ExportQuery) -> Raw:
         """Export the reports of a unit and the units below it as an Excel file."""
         read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
@@ -108,130 +115,142 @@ class ConversationEntrypoints(Service):
         "/conversations/<uuid:conversation_id>/void",
         "campaign:report",
         response=schemas.ConversationResponse,
+        public=True,
     )
-    def void_conversation(self, conversation_id: UUID, body: schemas.VoidRequest) -> Conversation:
+    def void_conversation(
+        self,
+        session: Session,
+        conversation: Annotated[Conversation, UNLOCKED],
+        body: schemas.VoidRequest,
+    ) -> Conversation:
         """Void a report so that it no longer counts.
 
         If the report came from a visit, the visit is voided too.
         """
-        with self.database.transaction() as session:
-            conversation = self.get_reachable(session, Conversation, conversation_id)
-            check_own(self.caller, conversation.logged_by)
-            check_day(self.caller, "id", conversation.held_on)
-            return void_conversation_at_door(session, conversation_id, body.reason)
+        check_own(self.caller, conversation.logged_by)
+        check_day(self.caller, "id", conversation.held_on)
+        return void_conversation_at_door(session, conversation.id, body.reason)
 
-    @route("POST", "/conversations/<uuid:conversation_id>/correct", "campaign:write")
+    @route("POST", "/conversations/<uuid:conversation_id>/correct", "campaign:write", public=True)
     def correct_conversation(
-        self, conversation_id: UUID, body: schemas.CorrectionRequest
+        self,
+        session: Session,
+        tree: Tree,
+        conversation: Annotated[Conversation, UNLOCKED],
+        body: schemas.CorrectionRequest,
     ) -> Created[schemas.LoggedResponse]:
         """Void a report as a mistake and log its replacement."""
-        with self.database.transaction() as session:
-            self.get_reachable(session, Conversation, conversation_id)
-            tree = self.authorise_unit(session, body.unit)
-            stored, new = use_cases.correct_conversation(session, tree, conversation_id, body)
-            return Created(_response(body, stored), new)
+        stored, new = use_cases.correct_conversation(session, tree, conversation.id, body)
+        return Created(_response(body, stored), new)
 
     @route("GET", "/me/conversations", "me")
-    def list_own_conversations(self, query: Paging) -> Page[own_conversations.OwnConversation]:
+    def list_own_conversations(self, session: Session, query: Paging) -> Page[OwnConversation]:
         """List the caller's reports that count, newest day first."""
-        with self.database.read_only() as session:
-            member = signed_in_member(session, self.caller)
-            return own_conversations.list_conversations(session, member, query)
+        member = signed_in_member(session, self.caller)
+        return own_conversations.list_conversations(session, member, query)
 
     @route("POST", "/me/conversations", "me")
     def log_own_conversation(
-        self, body: own_conversations.OwnConversationRequest
-    ) -> Created[own_conversations.OwnConversation]:
+        self, session: Session, tree: Tree, body: OwnConversationRequest
+    ) -> Created[OwnConversation]:
         """Report the caller's conversations in their own unit, at most 100 for each day."""
-        with self.database.transaction() as session:
-            member, tree = signed_in_member(session, self.caller), self.unit_tree(session)
-            return Created(*own_conversations.log_conversation(session, tree, member, body))
+        member = signed_in_member(session, self.caller)
+        return Created(*own_conversations.log_conversation(session, tree, member, body))
 
-    @route("POST", "/me/conversations/<uuid:conversation_id>/void", "me")
+    @route(
+        "POST",
+        "/me/conversations/<uuid:conversation_id>/void",
+        "me",
+        checks_itself=("conversation_id",),
+    )
     def void_own_conversation(
-        self, conversation_id: UUID, body: own_conversations.OwnVoidRequest
-    ) -> own_conversations.OwnConversation:
+        self, session: Session, conversation_id: UUID, body: OwnVoidRequest
+    ) -> OwnConversation:
         """Void one of the caller's reports as a mistake."""
-        with self.database.transaction() as session:
-            member = signed_in_member(session, self.caller)
-            report = own_conversations.get_voidable_report(session, member, conversation_id)
-            if report.voided_at is None:
-                report = void_conversation_at_door(session, report.id, "mistake")
-            return own_conversations.describe_report(report)
+        member = signed_in_member(session, self.caller)
+        report = own_conversations.get_voidable_report(session, member, conversation_id)
+        if report.voided_at is None:
+            report = void_conversation_at_door(session, report.id, "mistake")
+        return own_conversations.describe_report(report)
 
     @route("GET", "/me/conversation-topics", "me", response=TopicResponse)
-    def list_own_conversation_topics(self, query: Paging) -> Page[Topic]:
+    def list_own_conversation_topics(self, session: Session, query: Paging) -> Page[Topic]:
         """List the topics that the caller's reports can have."""
-        with self.database.read_only() as session:
-            signed_in_member(session, self.caller)
-            return list_topics(session, query)
+        signed_in_member(session, self.caller)
+        return list_topics(session, query)
 
     @route("GET", "/conversations/topics", "campaign:read", response=TopicMonthResponse)
-    def list_topic_months(self, query: TopicMonthsQuery) -> Page[Any]:
+    def list_topic_months(self, session: Session, tree: Tree, query: TopicMonthsQuery) -> Page[Any]:
         """List the number of conversations by topic and month.
 
         Reports that are logged or voided today do not affect the counts until tomorrow.
         """
-        return self.list_page(partial(list_topic_months, is_demo=self.settings.plays_demo), query)
+        return list_topic_months(session, tree, query, is_demo=self.settings.plays_demo)
 
     @route("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
     def get_campaign_progress(
-        self, campaign_id: UUID, query: UnitQuery
+        self,
+        session: Session,
+        tree: Tree,
+        campaign: Annotated[Campaign, check_related],
+        query: UnitQuery,
     ) -> CampaignProgressResponse:
         """Show the campaign progress of a unit and its direct children."""
-        with self.read_only_in(query.unit) as (session, tree):
-            campaign = get_row(session, Campaign, campaign_id)
-            return campaign_progress(session, tree, campaign, query.unit)
+        return campaign_progress(session, tree, campaign, query.unit)
 
     @route("GET", "/campaigns/<uuid:campaign_id>/silent", "campaign:read")
-    def list_silent_branches(self, campaign_id: UUID, query: SilentQuery) -> Page[SilentResponse]:
+    def list_silent_branches(
+        self,
+        session: Session,
+        tree: Tree,
+        campaign: Annotated[Campaign, check_related],
+        query: SilentQuery,
+    ) -> Page[SilentResponse]:
         """List a unit's branches that have no recent conversations in a campaign."""
-        with self.read_only_in(query.unit) as (session, tree):
-            campaign = get_row(session, Campaign, campaign_id)
-            branches = list_inactive_branches(session, tree, campaign, query.unit, query.days)
+        branches = list_inactive_branches(session, tree, campaign, query.unit, query.days)
         return Page(branches, None)
 
     @route("GET", "/workplaces/reached", "campaign:read")
-    def count_reached_workplaces(self, query: ReachedQuery) -> ReachedResponse:
+    def count_reached_workplaces(
+        self, session: Session, tree: Tree, query: ReachedQuery
+    ) -> ReachedResponse:
         """Count the workplaces where a unit and its sub-units had conversations in a year."""
         year = query.year or clock.today().year
-        with self.read_only_in(query.unit) as (session, tree):
-            return workplaces_reached(session, tree, query.unit, year)
+        return workplaces_reached(session, tree, query.unit, year)
 
     @route("POST", "/workplaces", "campaign:write", response=WorkplaceRequest)
-    def add_workplace(self, body: WorkplaceRequest) -> Created[Workplace]:
+    def add_workplace(
+        self, session: Session, tree: Tree, body: WorkplaceRequest
+    ) -> Created[Workplace]:
         """Add a workplace to the party's list."""
-        return self.create(workplaces.add_workplace, body)
+        return Created(*workplaces.add_workplace(session, tree, body))
 
     @route("GET", "/workplaces", "campaign:read", response=WorkplaceRequest)
-    def list_workplaces(self, query: UnitPageQuery) -> Page[Workplace]:
+    def list_workplaces(
+        self, session: Session, tree: Tree, query: UnitPageQuery
+    ) -> Page[Workplace]:
         """List the workplaces of a unit and the units above and below it, by name."""
-        return self.list_page(workplaces.list_workplaces, query)
+        return workplaces.list_workplaces(session, tree, query)
 
     @route("GET", "/workplaces/<uuid:workplace_id>", "campaign:read")
-    def get_workplace(self, workplace_id: UUID) -> WorkplaceResponse:
+    def get_workplace(
+        self, session: Session, tree: Tree, workplace: Annotated[Workplace, check_related]
+    ) -> WorkplaceResponse:
         """Show a workplace, with the activities there that the caller's token covers."""
-        with self.database.read_only() as session:
-            workplace = get_row(session, Workplace, workplace_id)
-            tree = self.units.tree(session)
-            if not tree.within(self.caller.unit, workplace.unit):
-                self.caller.must_reach(tree, workplace.unit)
-            return workplaces.describe_workplace(session, tree, workplace, self.caller.unit)
+        return workplaces.describe_workplace(session, tree, workplace, self.caller.unit)
 
     @route("PATCH", "/workplaces/<uuid:workplace_id>", "campaign:write", response=WorkplaceRequest)
-    def rename_workplace(self, workplace_id: UUID, body: WorkplaceChange) -> Workplace:
+    def rename_workplace(
+        self, session: Session, tree: Tree, workplace: Workplace, body: WorkplaceChange
+    ) -> Workplace:
         """Rename a workplace, also in its reports and activities."""
-        with self.database.transaction() as session:
-            workplace = self.get_reachable(session, Workplace, workplace_id, lock=True)
-            workplaces.rename_workplace(session, self.units.tree(session), workplace, body.name)
+        workplaces.rename_workplace(session, tree, workplace, body.name)
         return workplace
 
     @route("DELETE", "/workplaces/<uuid:workplace_id>", "campaign:write", response=WorkplaceRequest)
-    def delete_workplace(self, workplace_id: UUID) -> Workplace:
+    def delete_workplace(self, session: Session, workplace: Workplace) -> Workplace:
         """Delete a workplace that has no reports of conversations."""
-        with self.database.transaction() as session:
-            workplace = self.get_reachable(session, Workplace, workplace_id, lock=True)
-            workplaces.delete_workplace(session, workplace)
+        workplaces.delete_workplace(session, workplace)
         return workplace
 
     @job(600)

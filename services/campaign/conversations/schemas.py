@@ -26,22 +26,25 @@ class ConversationFields:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     arena: Annotated[str, Word(*ARENAS)]
+    """Where the conversations took place."""
     held_on: Annotated[date, Day(FIRST_DAY)]
+    """The day of the conversations."""
     count: Annotated[int, Count(1, MAX_COUNT)] = 1
+    """The number of conversations."""
     campaign_id: UUID | None = None
+    """The campaign in which they count. It must be open on that day."""
     logged_by: Annotated[str | None, ImpersonalText(high=64)] = None
+    """A reference to the volunteer, such as a member's id. Never contact details."""
     workplace: Annotated[str | None, ImpersonalText()] = None
+    """The name of a workplace on the party's list."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConversationRequest(ConversationFields):
-    """A report of conversations.
-
-    `topics` appear only in aggregate counts, starting the next day. They are never shown on a
-    report.
-    """
+    """A report of conversations."""
 
     topics: Topics = field(default_factory=list)
+    """Words from `GET /topics`. They appear only in counts, from the next day."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -56,34 +59,32 @@ class DoorConversations(ConversationRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ConversationResponse(ConversationFields):
-    """A stored report. `corrects` is the id of the voided report that it replaces."""
+    """A stored report."""
 
     online: bool
+    """Whether the arena is `online`."""
     corrects: UUID | None
+    """The id of the voided report that this one replaces."""
     logged_at: datetime
+    """When the report arrived."""
     voided_at: datetime | None
     void_reason: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class LoggedResponse(ConversationResponse):
-    """The logged report.
-
-    `dropped_topics` lists the topics that were ignored because they are not on the party's or the
-    campaign's topic list.
-    """
+    """The logged report."""
 
     dropped_topics: list[str]
+    """The topics that were ignored, because the party's or the campaign's list lacks them."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ReportResult(Result):
-    """The result for one report in a batch.
-
-    `dropped_topics` lists the report's topics that were not counted.
-    """
+    """The result for one report in a batch."""
 
     dropped_topics: list[str] = UNSET
+    """The report's topics that were not counted."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -96,6 +97,7 @@ class ReportsResponse(BatchResponse):
 @dataclass(frozen=True, kw_only=True)
 class VoidRequest:
     reason: Annotated[str | None, Word(*VOID_REASONS)] = None
+    """Why the report no longer counts."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -108,8 +110,11 @@ class CorrectionRequest(ConversationRequest):
 @dataclass(frozen=True, kw_only=True)
 class ExportQuery(DaysQuery, UnitQuery):
     arena: Annotated[str | None, Word(*ARENAS)] = None
+    """Only reports from this arena."""
     campaign_id: UUID | None = None
+    """Only reports in this campaign."""
     workplace: Annotated[str | None, ImpersonalText()] = None
+    """Only reports from the workplace of this name."""
 
 
 @dataclass(frozen=True, kw_only=True)

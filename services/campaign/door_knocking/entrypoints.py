@@ -26,9 +26,14 @@ from services.campaign.conversations.permissions import (
     is_volunteer,
 )
 from services.campaign.conversations.schemas import ReportsResponse, VoidRequest, name_dropped
-from services.campaign.door_knocking import hand_outs, schemas, visits, void
+from services.campaign.door_knocking import schemas, visits, void
 from services.campaign.door_knocking.dropped_topics import find_dropped_topics
 from services.campaign.door_knocking.hand_outs import (
+    HandOutRequest,
+    HeldAreaResponse,
+    HeldAreasQuery,
+    TakeBackRequest,
+    TakeBackResponse,
     hand_out_area_of_activity,
     hand_out_area_of_unit,
     list_held_areas,
@@ -61,63 +66,44 @@ class VisitsBatch(Batch):
 
 class DoorKnockingEntrypoints(Service):
     @route("GET", "/areas/held", "campaign:report")
-    def list_held_areas(self, query: hand_outs.HeldAreasQuery) -> Page[hand_outs.HeldAreaResponse]:
+    def list_held_areas(
+        self, session: Session, tree: Tree, query: HeldAreasQuery
+    ) -> Page[HeldAreaResponse]:
         """List a volunteer's current areas, with the data that the phone app needs."""
         check_reference(self.caller, "assignee", query.assignee)
+        tree.check_known(self.caller.unit)
         assignee = query.assignee or self.caller.subject
-        with self.read_only_in(self.caller.unit) as (session, tree):
-            return Page(list_held_areas(session, tree, self.caller.unit, assignee), None)
+        return Page(list_held_areas(session, tree, self.caller.unit, assignee), None)
 
     @route("POST", "/areas/hand-out", "campaign:report", response=AreaAssignmentResponse)
-    def hand_out_area(self, body: hand_outs.HandOutRequest) -> Created[AreaAssignment]:
+    def hand_out_area(
+        self, session: Session, tree: Tree, body: HandOutRequest
+    ) -> Created[AreaAssignment]:
         """Assign the next free area of a unit or of a door-knocking activity."""
         check_reference(self.caller, "assignee", body.assignee)
-        with self.database.transaction() as session:
-            check_hand_out(session, self.caller, body)
-            lock_merges(session)
-            if body.unit is not None:
-                tree = self.authorise_unit(session, body.unit)
-                return Created(*hand_out_area_of_unit(session, tree, body.unit, body))
-            activity = session.get(Activity, body.activity_id)
-            if activity is None:
-                raise invalid("activity_id", "There is no such activity.")
-            tree = self.authorise_unit(session, activity.unit)
-            return Created(*hand_out_area_of_activity(session, tree, activity, body))
+        check_hand_out(session, self.caller, body)
+        lock_merges(session)
+        if body.unit is not None:
+            return Created(*hand_out_area_of_unit(session, tree, body.unit, body))
+        activity = session.get(Activity, body.activity_id)
+        if activity is None:
+            raise invalid("activity_id", "There is no such activity.")
+        self.caller.must_reach(tree, activity.unit)
+        return Created(*hand_out_area_of_activity(session, tree, activity, body))
 
     @route("POST", "/areas/take-back", "campaign:write")
-    def take_back_areas(self, body: hand_outs.TakeBackRequest) -> hand_outs.TakeBackResponse:
+    def take_back_areas(
+        self, session: Session, tree: Tree, body: TakeBackRequest
+    ) -> TakeBackResponse:
         """Release all areas assigned to one volunteer."""
-        with self.transaction_in(body.unit) as (session, tree):
-            return take_back_areas(session, tree, body)
-
-    @route("POST", "/visits", "campaign:report")
-    def log_visit(self, body: schemas.VisitRequest) -> Created[schemas.LoggedVisitResponse]:
-        """Log a visit to a household.
-
-        If the outcome is `conversation`, a conversation report is logged too.
-        """
-        with self.database.transaction() as session:
-            tree = self.units.tree(session)
-            limits = DailyLimits(session, self.caller, Visit, [body])
-            areas = area_summaries(session, [body.area_id], lock=True)
-            self._check_visit_area(tree, areas, body)
-            [outcome] = visits.log_visits(
-                session, tree, areas, [body], self._reporter, limits.add_visit
-            )
-            visit, new = outcome.result()
-            dropped = find_dropped_topics(session, [(body, visit)])
-        response = from_attributes(
-            schemas.LoggedVisitResponse,
-            visit,
-            area_id=body.area_id,
-            household=body.household,
-            dropped_topics=dropped.get(visit.id, []),
-        )
-        return Created(response, new)
+        return take_back_areas(session, tree, body)
 
     @route("POST", "/visits/batch", "campaign:report")
     def log_visits(self, body: VisitsBatch) -> ReportsResponse:
-        """Log up to 1,000 visits and return a result for each."""
+        """Log up to 1,000 visits and return a result for each.
+
+        A visit with the outcome `conversation` also logs a conversation report.
+        """
         dropped: dict[UUID, list[str]] = {}
 
         def store(part: LoadedItems[schemas.VisitRequest]) -> list[Outcome[Visit]]:
@@ -136,52 +122,58 @@ class DoorKnockingEntrypoints(Service):
 
         return name_dropped(batch.store_items(schemas.VisitRequest, body.items, store), dropped)
 
-    @route("POST", "/areas/<uuid:area_id>/tallies", "campaign:report")
+    @route("POST", "/areas/<uuid:area_id>/tallies", "campaign:report", checks_itself=("area_id",))
     def log_tally(
-        self, area_id: UUID, body: schemas.TallyRequest
+        self, session: Session, tree: Tree, area_id: UUID, body: schemas.TallyRequest
     ) -> Created[schemas.LoggedTallyResponse]:
         """Log a tally: the number of doors with each outcome, for one area and day."""
-        with self.database.transaction() as session:
-            DailyLimits(session, self.caller, Tally, [body]).add_tally(body)
-            area = get_area_summary(session, area_id, lock=True)
-            tree = self.authorise_unit(session, area.unit)
-            tally, new = log_tally(session, tree, area, body)
-            self._check_own(session, tally)
-            dropped = find_dropped_topics(session, [(body, tally)])
+        # The phone's lock precedes the area's, so the area is not an argument.
+        DailyLimits(session, self.caller, Tally, [body]).add_tally(body)
+        area = get_area_summary(session, area_id, lock=True)
+        self.caller.must_reach(tree, area.unit)
+        tally, new = log_tally(session, tree, area, body)
+        self._check_own(session, tally)
+        dropped = find_dropped_topics(session, [(body, tally)])
         response = from_attributes(
             schemas.LoggedTallyResponse, tally, dropped_topics=dropped.get(tally.id, [])
         )
         return Created(response, new)
 
-    @route("POST", "/visits/<uuid:visit_id>/void", "campaign:report")
-    def void_visit(self, visit_id: UUID, body: VoidRequest) -> schemas.VisitResponse:
+    @route("POST", "/visits/<uuid:visit_id>/void", "campaign:report", checks_itself=("visit_id",))
+    def void_visit(
+        self, session: Session, visit_id: UUID, body: VoidRequest
+    ) -> schemas.VisitResponse:
         """Void a visit and its conversation. The household can then be visited again."""
-        with self.database.transaction() as session:
-            visit, area = void.lock_report(session, Visit, visit_id)
-            self.authorise_unit(session, area.unit)
-            self._check_own(session, visit)
-            check_day(self.caller, "id", clock.day_of(min(visit.visited_at, visit.logged_at)))
-            void.void_visits(session, {area.id: area}, [visit], body.reason)
-            household = session.get_one(Household, visit.household_id).reference
+        visit, area = void.lock_report(session, Visit, visit_id)
+        self.authorise_unit(session, area.unit)
+        self._check_own(session, visit)
+        check_day(self.caller, "id", clock.day_of(min(visit.visited_at, visit.logged_at)))
+        void.void_visits(session, {area.id: area}, [visit], body.reason)
+        household = session.get_one(Household, visit.household_id).reference
         return from_attributes(schemas.VisitResponse, visit, area_id=area.id, household=household)
 
     @route(
-        "POST", "/tallies/<uuid:tally_id>/void", "campaign:report", response=schemas.TallyResponse
+        "POST",
+        "/tallies/<uuid:tally_id>/void",
+        "campaign:report",
+        response=schemas.TallyResponse,
+        checks_itself=("tally_id",),
     )
-    def void_tally(self, tally_id: UUID, body: VoidRequest) -> Tally:
+    def void_tally(self, session: Session, tally_id: UUID, body: VoidRequest) -> Tally:
         """Void a tally and its conversations."""
-        with self.database.transaction() as session:
-            tally, area = void.lock_report(session, Tally, tally_id)
-            self.authorise_unit(session, area.unit)
-            self._check_own(session, tally)
-            check_day(self.caller, "id", tally.on)
-            void.void_tally(session, area, tally, body.reason)
+        tally, area = void.lock_report(session, Tally, tally_id)
+        self.authorise_unit(session, area.unit)
+        self._check_own(session, tally)
+        check_day(self.caller, "id", tally.on)
+        void.void_tally(session, area, tally, body.reason)
         return tally
 
     @route("POST", "/conversations/void", "campaign:write")
-    def void_device_reports(self, body: schemas.DeviceVoidRequest) -> schemas.DeviceVoidResponse:
+    def void_device_reports(
+        self, tree: Tree, body: schemas.DeviceVoidRequest
+    ) -> schemas.DeviceVoidResponse:
         """Void all visits, tallies and conversations that one device reported on one day."""
-        with self.read_only_in(body.unit) as (session, tree):
+        with self.database.read_only() as session:
             area_ids = void.list_areas_of_device(session, tree, body)
         voided = Counter(visits=0, tallies=0, conversations=0)
         for area_id in area_ids:
@@ -195,10 +187,11 @@ class DoorKnockingEntrypoints(Service):
         return schemas.DeviceVoidResponse(**voided)
 
     @route("GET", "/door-results", "campaign:read")
-    def get_door_results(self, query: DoorResultsQuery) -> DoorResultsResponse:
+    def get_door_results(
+        self, session: Session, tree: Tree, query: DoorResultsQuery
+    ) -> DoorResultsResponse:
         """Show one day's doors, conversations and topics, for a unit and the units below it."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return door_results(session, tree, query.unit, query.on)
+        return door_results(session, tree, query.unit, query.on)
 
     @job(3600)
     def delete_outcomes(self) -> bool:

@@ -59,17 +59,6 @@ class VisitResponse(VisitFields):
 
 
 @dataclass(frozen=True, kw_only=True)
-class LoggedVisitResponse(VisitResponse):
-    """The logged visit.
-
-    `dropped_topics` lists the topics that were ignored because they are not on the party's or the
-    campaign's topic list. If the visit had no conversation, all topics are dropped.
-    """
-
-    dropped_topics: list[str]
-
-
-@dataclass(frozen=True, kw_only=True)
 class TallyFields:
     id: NewId = field(default_factory=new_id)
     assignment_id: UUID | None = None

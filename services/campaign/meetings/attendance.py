@@ -39,7 +39,9 @@ class Attendees:
     """The ids of the people who attended. The counts of the activity also include erased people."""
 
     members: list[UUID]
+    """The ids of the members."""
     prospects: list[UUID]
+    """The ids of the prospects."""
 
 
 def record_attendance(session: Session, activity: Activity, request: AttendanceRequest) -> None:

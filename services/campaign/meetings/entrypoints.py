@@ -1,8 +1,10 @@
+from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.api.arguments import UNLOCKED
 from infra.correspondence.occasions import (
     DayRequest,
     OccasionDetails,
@@ -27,6 +29,7 @@ from infra.organisation.own_calendars import (
 )
 from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
+from infra.security.caller import Caller
 from infra.service import Service, subscribe
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes
@@ -42,7 +45,6 @@ from services.campaign.meetings import (
     queries,
     schemas,
     series,
-    signups,
     use_cases,
 )
 from services.campaign.meetings.attendance import (
@@ -53,7 +55,12 @@ from services.campaign.meetings.attendance import (
 )
 from services.campaign.meetings.kinds import ActivityKindRequest, add_kind, list_kinds
 from services.campaign.meetings.models import Activity, ActivityKind, Signup
-from services.campaign.meetings.own_meetings import MemberCalendar
+from services.campaign.meetings.own_meetings import (
+    MemberCalendar,
+    OwnMeeting,
+    OwnSignup,
+    OwnSignupRequest,
+)
 from services.campaign.meetings.queries import StageCounts, count_stages
 from services.campaign.meetings.schemas import (
     ActivityCancelRequest,
@@ -65,6 +72,9 @@ from services.campaign.meetings.signups import (
     SignedUpData,
     SignupCancelRequest,
     SignupCounts,
+    SignupRequest,
+    SignupResponse,
+    SignupsQuery,
     WithdrawnSignupData,
     cancel_signup,
     count_signups,
@@ -79,45 +89,56 @@ from services.campaign.yearly_plan.queries import check_entry
 from services.campaign.yearly_plan.templates import check_template
 
 
-class MeetingEntrypoints(Service):
-    @route("POST", "/activities", "campaign:write", response=schemas.ActivityResponse)
-    def plan_activity(self, body: schemas.ActivityRequest) -> Created[Activity]:
-        """Plan an activity."""
-        with self.transaction_in(body.unit) as (session, tree):
-            activity, is_new = use_cases.plan_activity(session, tree, body)
-            if is_new:
-                check_entry(session, tree, body.entry_id, body.unit)
-                check_template(session, tree, body.template_id, body.unit)
-            return Created(activity, is_new)
+def check_visible(caller: Caller, tree: Tree, activity: Activity) -> None:
+    if not activity.open or activity.status == "held":
+        caller.must_reach(tree, activity.unit)
 
-    @route("GET", "/activities", "campaign:read")
-    def list_activities(self, query: schemas.ActivitiesQuery) -> Page[schemas.ListedActivity]:
+
+def check_open_or_reachable(caller: Caller, tree: Tree, activity: Activity) -> None:
+    if not activity.open:
+        caller.must_reach(tree, activity.unit)
+
+
+class MeetingEntrypoints(Service):
+    @route("POST", "/activities", "campaign:write", response=schemas.ActivityResponse, public=True)
+    def plan_activity(
+        self, session: Session, tree: Tree, body: schemas.ActivityRequest
+    ) -> Created[Activity]:
+        """Plan an activity."""
+        activity, is_new = use_cases.plan_activity(session, tree, body)
+        if is_new:
+            check_entry(session, tree, body.entry_id, body.unit)
+            check_template(session, tree, body.template_id, body.unit)
+        return Created(activity, is_new)
+
+    @route("GET", "/activities", "campaign:read", public=True)
+    def list_activities(
+        self, session: Session, tree: Tree, query: schemas.ActivitiesQuery
+    ) -> Page[schemas.ListedActivity]:
         """List the activities of a unit and all units below it, earliest first.
 
         `own` leaves out the units below. A planned activity is in the `stage` `upcoming` until it
         ends, and then `unreported`. The stages after `upcoming` are listed latest first.
         """
-        with self.read_only_in(query.unit) as (session, tree):
-            page = queries.list_activities(session, tree, query)
-            counts = count_signups(session, [activity.id for activity in page.items])
+        page = queries.list_activities(session, tree, query)
+        counts = count_signups(session, [activity.id for activity in page.items])
         items = [_listed(tree, activity, counts[activity.id]) for activity in page.items]
         return Page(items, page.next)
 
     @route("GET", "/activities/counts", "campaign:read")
-    def list_activity_counts(self, query: schemas.OrganiserQuery) -> Page[StageCounts]:
+    def list_activity_counts(
+        self, session: Session, tree: Tree, query: schemas.OrganiserQuery
+    ) -> Page[StageCounts]:
         """Count the activities of a unit and all units below it, by year and stage."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return Page(count_stages(session, tree, query), None)
+        return Page(count_stages(session, tree, query), None)
 
     @route("GET", "/activities/open", None)
     def list_open_activities(
-        self, query: schemas.OpenActivitiesQuery
+        self, session: Session, tree: Tree, query: schemas.OpenActivitiesQuery
     ) -> Page[schemas.OpenActivity]:
         """List upcoming public activities in a unit, its sub-units, ancestors and siblings."""
-        with self.database.read_only() as session:
-            tree = self.unit_tree(session)
-            tree.check_known(query.unit)
-            page = queries.list_open_activities(session, tree, query)
+        tree.check_known(query.unit)
+        page = queries.list_open_activities(session, tree, query)
         items = []
         for activity in page.items:
             organiser = None
@@ -126,78 +147,77 @@ class MeetingEntrypoints(Service):
             items.append(from_attributes(schemas.OpenActivity, activity, organiser=organiser))
         return Page(items, page.next)
 
-    @route("GET", "/activities.csv", "campaign:read")
+    @route("GET", "/activities.csv", "campaign:read", public=True)
     def export_activities(self, query: schemas.ActivitiesExportQuery) -> Raw:
         """Export the activities of a unit and all units below it as CSV."""
         read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/activities.xlsx", "campaign:read")
+    @route("GET", "/activities.xlsx", "campaign:read", public=True)
     def export_activity_workbook(self, query: schemas.ActivitiesExportQuery) -> Raw:
         """Export the activities of a unit and all units below it as an Excel file."""
         read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
     @route(
-        "GET", "/activities/<uuid:activity_id>", "campaign:read", response=schemas.ActivityResponse
+        "GET",
+        "/activities/<uuid:activity_id>",
+        "campaign:read",
+        response=schemas.ActivityResponse,
+        public=True,
     )
-    def get_activity(self, activity_id: UUID) -> Activity:
+    def get_activity(self, activity: Annotated[Activity, check_visible]) -> Activity:
         """Show an activity.
 
         An activity that is open to the public is visible to all units until it has been held.
         """
-        with self.database.read_only() as session:
-            activity = queries.get_activity(session, activity_id)
-            if not activity.open or activity.status == "held":
-                self.authorise_unit(session, activity.unit)
-            return activity
+        return activity
 
     @route("GET", "/activities/<uuid:activity_id>/summary", "campaign:read")
-    def get_activity_summary(self, activity_id: UUID) -> schemas.ActivitySummary:
+    def get_activity_summary(
+        self, session: Session, tree: Tree, activity: Activity
+    ) -> schemas.ActivitySummary:
         """Show an activity to its organisers, with the numbers of sign-ups."""
-        with self.database.read_only() as session:
-            activity = self.get_reachable(session, Activity, activity_id)
-            tree = self.unit_tree(session)
-            return from_attributes(
-                schemas.ActivitySummary,
-                _listed(tree, activity, count_signups(session, [activity_id])[activity_id]),
-                unit_kind=tree.check_known(activity.unit).kind,
-                waiting=count_waiting(session, activity),
-            )
+        return from_attributes(
+            schemas.ActivitySummary,
+            _listed(tree, activity, count_signups(session, [activity.id])[activity.id]),
+            unit_kind=tree.check_known(activity.unit).kind,
+            waiting=count_waiting(session, activity),
+        )
 
     @route(
         "PATCH",
         "/activities/<uuid:activity_id>",
         "campaign:write",
         response=schemas.ActivityResponse,
+        public=True,
     )
-    def change_activity(self, activity_id: UUID, body: schemas.ActivityChange) -> Activity:
+    def change_activity(
+        self, session: Session, tree: Tree, activity: Activity, body: schemas.ActivityChange
+    ) -> Activity:
         """Change a planned activity."""
-        with self.database.transaction() as session:
-            activity = self._lock_activity(session, activity_id)
-            tree = self.units.tree(session)
-            use_cases.change_activity(session, tree, activity, body)
-            if body.entry_id is not UNSET:
-                check_entry(session, tree, body.entry_id, activity.unit)
+        use_cases.change_activity(session, tree, activity, body)
+        if body.entry_id is not UNSET:
+            check_entry(session, tree, body.entry_id, activity.unit)
         return activity
 
-    @route("GET", "/activities/<uuid:activity_id>/attendance", "campaign:read")
-    def get_attendance(self, activity_id: UUID) -> Attendees:
+    @route("GET", "/activities/<uuid:activity_id>/attendance", "campaign:read", public=True)
+    def get_attendance(self, session: Session, activity: Activity) -> Attendees:
         """Show which members and prospects attended an activity."""
-        with self.database.read_only() as session:
-            return get_attendees(session, self.get_reachable(session, Activity, activity_id))
+        return get_attendees(session, activity)
 
     @route(
         "POST",
         "/activities/<uuid:activity_id>/attendance",
         "campaign:write",
         response=schemas.ActivityResponse,
+        public=True,
     )
-    def record_attendance(self, activity_id: UUID, body: schemas.AttendanceRequest) -> Activity:
+    def record_attendance(
+        self, session: Session, activity: Activity, body: schemas.AttendanceRequest
+    ) -> Activity:
         """Record the attendance of an activity, which marks it as held."""
-        with self.database.transaction() as session:
-            activity = self._lock_activity(session, activity_id)
-            record_attendance(session, activity, body)
+        record_attendance(session, activity, body)
         return activity
 
     @route(
@@ -205,12 +225,13 @@ class MeetingEntrypoints(Service):
         "/activities/<uuid:activity_id>/cancel",
         "campaign:write",
         response=schemas.ActivityResponse,
+        public=True,
     )
-    def cancel_activity(self, activity_id: UUID, body: schemas.ActivityCancelRequest) -> Activity:
+    def cancel_activity(
+        self, session: Session, activity: Activity, body: schemas.ActivityCancelRequest
+    ) -> Activity:
         """Cancel an activity."""
-        with self.database.transaction() as session:
-            activity = self._lock_activity(session, activity_id)
-            use_cases.cancel_activity(session, activity, body.reason)
+        use_cases.cancel_activity(session, activity, body.reason)
         return activity
 
     @route(
@@ -219,11 +240,11 @@ class MeetingEntrypoints(Service):
         "campaign:write",
         response=schemas.ActivityResponse,
     )
-    def void_attendance(self, activity_id: UUID, body: schemas.ActivityUndoRequest) -> Activity:
+    def void_attendance(
+        self, session: Session, activity: Activity, body: schemas.ActivityUndoRequest
+    ) -> Activity:
         """Delete an activity's attendance and evaluation. It no longer counts as held."""
-        with self.database.transaction() as session:
-            activity = self._lock_activity(session, activity_id)
-            void_attendance(session, activity)
+        void_attendance(session, activity)
         return activity
 
     @route(
@@ -232,11 +253,11 @@ class MeetingEntrypoints(Service):
         "campaign:write",
         response=schemas.ActivityResponse,
     )
-    def restore_activity(self, activity_id: UUID, body: schemas.ActivityUndoRequest) -> Activity:
+    def restore_activity(
+        self, session: Session, activity: Activity, body: schemas.ActivityUndoRequest
+    ) -> Activity:
         """Undo the cancellation of an activity. Its sign-ups are kept."""
-        with self.database.transaction() as session:
-            activity = self._lock_activity(session, activity_id)
-            use_cases.restore_activity(session, activity)
+        use_cases.restore_activity(session, activity)
         return activity
 
     @route(
@@ -246,39 +267,36 @@ class MeetingEntrypoints(Service):
         response=schemas.ActivityResponse,
     )
     def evaluate_activity(
-        self, activity_id: UUID, body: schemas.ActivityEvaluationRequest
+        self, session: Session, activity: Activity, body: schemas.ActivityEvaluationRequest
     ) -> Activity:
         """Store or replace the unit's evaluation of an activity that was held."""
-        with self.database.transaction() as session:
-            activity = self._lock_activity(session, activity_id)
-            activity.evaluate(body.grade, body.worked, body.improve)
+        activity.evaluate(body.grade, body.worked, body.improve)
         return activity
 
-    @route("GET", "/activity-kinds", "campaign:read", response=ActivityKindRequest)
-    def list_activity_kinds(self, query: Paging) -> Page[ActivityKind]:
+    @route("GET", "/activity-kinds", "campaign:read", response=ActivityKindRequest, public=True)
+    def list_activity_kinds(self, session: Session, query: Paging) -> Page[ActivityKind]:
         """List the kinds of activity."""
-        with self.database.read_only() as session:
-            return list_kinds(session, query)
+        return list_kinds(session, query)
 
     @route("POST", "/activity-kinds", "campaign:write", response=ActivityKindRequest)
-    def add_activity_kind(self, body: ActivityKindRequest) -> Created[ActivityKind]:
+    def add_activity_kind(
+        self, session: Session, body: ActivityKindRequest
+    ) -> Created[ActivityKind]:
         """Add a kind of activity for the whole party."""
-        with self.database.transaction() as session:
-            self.authorise_unit(session, ROOT)
-            return Created(*add_kind(session, body))
+        self.authorise_unit(session, ROOT)
+        return Created(*add_kind(session, body))
 
     @route("POST", "/activities/series", "campaign:write", response=ActivityResponse)
-    def plan_series(self, body: SeriesRequest) -> Created[Activity]:
+    def plan_series(self, session: Session, tree: Tree, body: SeriesRequest) -> Created[Activity]:
         """Plan a series of activities, and return its first date.
 
         `GET /activities?series_id=` lists all dates.
         """
-        with self.transaction_in(body.unit) as (session, tree):
-            activity, is_new = series.plan_series(session, tree, body)
-            if is_new:
-                check_entry(session, tree, body.entry_id, body.unit)
-                check_template(session, tree, body.template_id, body.unit)
-            return Created(activity, is_new)
+        activity, is_new = series.plan_series(session, tree, body)
+        if is_new:
+            check_entry(session, tree, body.entry_id, body.unit)
+            check_template(session, tree, body.template_id, body.unit)
+        return Created(activity, is_new)
 
     @route(
         "PATCH",
@@ -286,18 +304,21 @@ class MeetingEntrypoints(Service):
         "campaign:write",
         response=ActivityResponse,
     )
-    def change_series(self, activity_id: UUID, body: ActivityChange) -> Activity:
+    def change_series(
+        self,
+        session: Session,
+        tree: Tree,
+        activity: Annotated[Activity, UNLOCKED],
+        body: ActivityChange,
+    ) -> Activity:
         """Change a planned activity and the later dates of its series.
 
         A later date keeps a value in which it differs from most dates. So a date that was moved
         stays where it is, but gets a new title. A monthly series follows the new week of the month.
         """
-        with self.database.transaction() as session:
-            activity = self.get_reachable(session, Activity, activity_id)
-            tree = self.units.tree(session)
-            series.change_series(session, tree, activity, body)
-            if body.entry_id is not UNSET:
-                check_entry(session, tree, body.entry_id, activity.unit)
+        series.change_series(session, tree, activity, body)
+        if body.entry_id is not UNSET:
+            check_entry(session, tree, body.entry_id, activity.unit)
         return activity
 
     @route(
@@ -306,99 +327,103 @@ class MeetingEntrypoints(Service):
         "campaign:write",
         response=ActivityResponse,
     )
-    def cancel_series(self, activity_id: UUID, body: ActivityCancelRequest) -> Activity:
+    def cancel_series(
+        self, session: Session, activity: Annotated[Activity, UNLOCKED], body: ActivityCancelRequest
+    ) -> Activity:
         """Cancel an activity and the later dates of its series."""
-        with self.database.transaction() as session:
-            activity = self.get_reachable(session, Activity, activity_id)
-            series.cancel_series(session, activity, body.reason)
+        series.cancel_series(session, activity, body.reason)
         return activity
 
     @route(
-        "POST",
-        "/activities/<uuid:activity_id>/signups",
-        "campaign:write",
-        response=signups.SignupResponse,
+        "POST", "/activities/<uuid:activity_id>/signups", "campaign:write", response=SignupResponse
     )
-    def sign_up(self, activity_id: UUID, body: signups.SignupRequest) -> Created[Signup]:
+    def sign_up(
+        self,
+        session: Session,
+        tree: Tree,
+        activity: Annotated[Activity, check_open_or_reachable],
+        body: SignupRequest,
+    ) -> Created[Signup]:
         """Sign up a member or a prospect. If the activity is full, they join the waiting list.
 
         If the activity is open to the public, callers from other units can also sign up their own
         members.
         """
-        with self.database.transaction() as session:
-            activity = queries.get_activity(session, activity_id, lock=True)
-            self._authorise_signup(session, activity, body.member_id)
-            return Created(*sign_up(session, activity, body))
+        self._authorise_signup(session, tree, activity, body.member_id)
+        return Created(*sign_up(session, activity, body))
 
     @route(
-        "GET",
-        "/activities/<uuid:activity_id>/signups",
-        "campaign:read",
-        response=signups.SignupResponse,
+        "GET", "/activities/<uuid:activity_id>/signups", "campaign:read", response=SignupResponse
     )
-    def list_signups(self, activity_id: UUID, query: signups.SignupsQuery) -> Page[Signup]:
+    def list_signups(
+        self, session: Session, activity: Activity, query: SignupsQuery
+    ) -> Page[Signup]:
         """List an activity's sign-ups in sign-up order."""
-        with self.database.read_only() as session:
-            activity = self.get_reachable(session, Activity, activity_id)
-            return list_signups(session, activity, query)
+        return list_signups(session, activity, query)
 
     @route(
         "POST",
         "/activities/<uuid:activity_id>/signups/<uuid:signup_id>/cancel",
         "campaign:write",
-        response=signups.SignupResponse,
+        response=SignupResponse,
+        checks_itself=("signup_id",),
     )
     def cancel_signup(
-        self, activity_id: UUID, signup_id: UUID, body: signups.SignupCancelRequest
+        self,
+        session: Session,
+        tree: Tree,
+        activity: Annotated[Activity, check_open_or_reachable],
+        signup_id: UUID,
+        body: SignupCancelRequest,
     ) -> Signup:
         """Cancel a sign-up. The seat goes to the first person on the waiting list."""
-        with self.database.transaction() as session:
-            activity = queries.get_activity(session, activity_id, lock=True)
-            signup = get_signup(session, activity, signup_id)
-            self._authorise_signup(session, activity, signup.member_id)
-            return cancel_signup(session, activity, signup_id)
+        signup = get_signup(session, activity, signup_id)
+        self._authorise_signup(session, tree, activity, signup.member_id)
+        return cancel_signup(session, activity, signup_id)
 
     @route("GET", "/me/meetings", "me")
-    def list_own_meetings(self, query: Paging) -> Page[own_meetings.OwnMeeting]:
+    def list_own_meetings(self, session: Session, tree: Tree, query: Paging) -> Page[OwnMeeting]:
         """List the upcoming activities near the caller, with their sign-ups, soonest first."""
-        with self.database.read_only() as session:
-            member = signed_in_member(session, self.caller)
-            return own_meetings.list_meetings(session, self.unit_tree(session), member, query)
+        member = signed_in_member(session, self.caller)
+        return own_meetings.list_meetings(session, tree, member, query)
 
-    @route("POST", "/me/signups", "me", response=own_meetings.OwnSignup)
-    def create_own_signup(self, body: own_meetings.OwnSignupRequest) -> Signup:
+    @route("POST", "/me/signups", "me", response=OwnSignup)
+    def create_own_signup(self, session: Session, tree: Tree, body: OwnSignupRequest) -> Signup:
         """Sign the caller up. If the activity is full, they join the waiting list."""
-        with self.database.transaction() as session:
-            lock_merges(session)
-            member = signed_in_member(session, self.caller)
-            return own_meetings.sign_up(session, self.unit_tree(session), member, body)
+        lock_merges(session)
+        member = signed_in_member(session, self.caller)
+        return own_meetings.sign_up(session, tree, member, body)
 
-    @route("POST", "/me/signups/<uuid:signup_id>/cancel", "me", response=own_meetings.OwnSignup)
-    def cancel_own_signup(self, signup_id: UUID, body: SignupCancelRequest) -> Signup:
+    @route(
+        "POST",
+        "/me/signups/<uuid:signup_id>/cancel",
+        "me",
+        response=OwnSignup,
+        checks_itself=("signup_id",),
+    )
+    def cancel_own_signup(
+        self, session: Session, signup_id: UUID, body: SignupCancelRequest
+    ) -> Signup:
         """Cancel the caller's sign-up. The seat goes to the first person on the waiting list."""
-        with self.database.transaction() as session:
-            member = signed_in_member(session, self.caller)
-            return own_meetings.cancel_signup(session, member, signup_id)
+        member = signed_in_member(session, self.caller)
+        return own_meetings.cancel_signup(session, member, signup_id)
 
     @route("GET", "/me/calendar", "me")
-    def get_own_calendar(self) -> OwnCalendar:
+    def get_own_calendar(self, session: Session) -> OwnCalendar:
         """Show whether the caller has an address for their meetings."""
-        with self.database.read_only() as session:
-            return MemberCalendar.describe(session, signed_in_member(session, self.caller).id)
+        return MemberCalendar.describe(session, signed_in_member(session, self.caller).id)
 
     @route("POST", "/me/calendar", "me")
-    def create_own_calendar(self, body: OwnCalendarRequest) -> OwnCalendar:
+    def create_own_calendar(self, session: Session, body: OwnCalendarRequest) -> OwnCalendar:
         """Create an address for the caller's meetings. The former address stops working."""
-        with self.database.transaction() as session:
-            lock_merges(session)
-            member = signed_in_member(session, self.caller)
-            return MemberCalendar.replace(session, member.id, self.name)
+        lock_merges(session)
+        member = signed_in_member(session, self.caller)
+        return MemberCalendar.replace(session, member.id, self.name)
 
     @route("DELETE", "/me/calendar", "me")
-    def delete_own_calendar(self) -> OwnCalendar:
+    def delete_own_calendar(self, session: Session) -> OwnCalendar:
         """Delete the address of the caller's meetings."""
-        with self.database.transaction() as session:
-            MemberCalendar.delete_all(session, [signed_in_member(session, self.caller).id])
+        MemberCalendar.delete_all(session, [signed_in_member(session, self.caller).id])
         return OwnCalendar()
 
     @route("GET", "/me/calendar.ics", "me", keyed=True)
@@ -417,32 +442,37 @@ class MeetingEntrypoints(Service):
     @internal("campaign:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
         """Get an activity as it is now."""
-        with self.read_only_in(ROOT) as (session, _):
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
             return mail_lookups.details_of(get_row(session, Activity, body.id))
 
     @internal("campaign:mail")
     def internal_list_participants(self, body: OccasionRequest) -> Participants:
         """List who has a seat in an activity, and who waits for one."""
-        with self.read_only_in(ROOT) as (session, _):
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
             return mail_lookups.participants_of(session, get_row(session, Activity, body.id))
 
     @internal("campaign:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
         """List the planned activities of a day in which somebody has a seat."""
-        with self.read_only_in(ROOT) as (session, _):
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
             return OccasionIds(ids=mail_lookups.ids_with_participants(session, body.day))
 
     @internal("campaign:mail")
     def internal_get_welcome_occasion(self, body: WelcomeRequest) -> WelcomeOccasion:
         """Get the next open activity for a new member of a unit."""
-        with self.read_only_in(ROOT) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, ROOT)
             upcoming = mail_lookups.next_open_activity(session, tree, body.unit)
             return WelcomeOccasion(occasion=mail_lookups.details_of(upcoming) if upcoming else None)
 
     @internal("campaign:mail")
     def internal_get_week(self, body: WeekRequest) -> Calendars:
         """Get the days of the last and the next activity of a unit, and of each unit below."""
-        with self.read_only_in(body.unit) as (session, tree):
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, body.unit)
             return mail_lookups.calendars_of(session, tree, body.unit)
 
     @subscribe("membership.prospect_signed_up.v1")
@@ -466,25 +496,16 @@ class MeetingEntrypoints(Service):
                 session, activity_id=event.data.activity_id, signup_id=event.data.signup_id
             )
 
-    def _lock_activity(self, session: Session, activity_id: UUID) -> Activity:
-        activity = queries.get_activity(session, activity_id, lock=True)
-        self.authorise_unit(session, activity.unit)
-        return activity
-
     def _authorise_signup(
-        self, session: Session, activity: Activity, member_id: UUID | None
+        self, session: Session, tree: Tree, activity: Activity, member_id: UUID | None
     ) -> None:
-        """Raise Forbidden unless the token covers the activity's unit.
-
-        If the activity is open to the public, a token for the member's unit is also accepted.
-        """
-        tree = self.unit_tree(session)
-        if activity.open and not self.caller.reaches(tree, activity.unit) and member_id is not None:
+        """Limit a caller from another unit to the sign-ups of their own members."""
+        if member_id is None:
+            self.caller.must_reach(tree, activity.unit)
+        elif not self.caller.reaches(tree, activity.unit):
             unit = units_of_members(session, [member_id]).get(member_id)
             if unit is None or not self.caller.reaches(tree, unit):
                 raise Forbidden("The token does not reach the member's unit. Use one that does.")
-        else:
-            self.caller.must_reach(tree, activity.unit)
 
 
 def _listed(tree: Tree, activity: Activity, counts: SignupCounts) -> schemas.ListedActivity:

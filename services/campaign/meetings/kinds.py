@@ -18,7 +18,9 @@ from services.campaign.meetings.schemas import KindWord
 @dataclass(frozen=True, kw_only=True)
 class ActivityKindRequest:
     word: KindWord
+    """The value of an activity's `kind`."""
     label: Annotated[str, ImpersonalText(high=100)]
+    """The name that people see."""
 
 
 def add_kind(session: Session, request: ActivityKindRequest) -> tuple[ActivityKind, bool]:

@@ -2,13 +2,14 @@ from datetime import date, datetime
 from uuid import UUID
 
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text, false
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict, invalid
 from infra.validation.date_checks import check_not_future
+from services.campaign.known_members import lock_merges
 from services.campaign.meetings.events import (
     MAX_KIND_LENGTH,
     ActivityCancelled,
@@ -75,6 +76,10 @@ class Activity(Replayable):
     improve: Mapped[str | None] = mapped_column(String(1000))
     version: Mapped[int]
     digest: Mapped[bytes] = mapped_column(LargeBinary)
+
+    @classmethod
+    def before_lock(cls, session: Session) -> None:
+        lock_merges(session)
 
     @property
     def leader(self) -> dict[str, str] | None:

@@ -12,7 +12,6 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within, matches
 from infra.organisation.tree import Tree
-from services.campaign.known_members import lock_merges
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.schemas import ActivitiesQuery, OpenActivitiesQuery, OrganiserQuery
 
@@ -53,7 +52,7 @@ def get_activity(session: Session, activity_id: UUID, *, lock: bool = False) -> 
     blocked for the same time.
     """
     if lock:
-        lock_merges(session)
+        Activity.before_lock(session)
     return get_row(session, Activity, activity_id, lock=lock)
 
 

@@ -54,12 +54,12 @@ Link = Annotated[
 
 
 Description = Annotated[str, ImpersonalText(high=5000)]
-"""The activity's programme, with its speakers and their subjects."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityLeader:
     group: Annotated[str, Word(*LEADER_GROUPS)]
+    """The group of elected representatives that the leader belongs to."""
 
 
 Partners = Annotated[
@@ -77,62 +77,88 @@ Areas = Annotated[list[UUID], Length(max=MAX_AREAS), check_distinct]
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityRequest:
-    """A request to plan an activity.
-
-    Activities are open to the public, except decision meetings and those with a `closed_reason`.
-
-    Sign-ups beyond `limit` go on a waiting list. For a hybrid activity, the limit applies only to
-    in-person participants. An activity of whole days starts and ends at midnight in Stockholm.
-    """
+    """A request to plan an activity. All but decision meetings are open by default."""
 
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     kind: KindWord
+    """A word from `GET /activity-kinds`."""
     title: Annotated[str, ImpersonalText()]
+    """The name that participants see."""
     description: Description | None = None
+    """The programme, with its speakers and their subjects."""
     mode: Annotated[str, Word(*MODES)]
+    """Whether people take part in person, online or in both ways."""
     place: Annotated[str | None, ImpersonalText()] = None
+    """Where it is held. A remote activity has no place."""
     link: Link | None = None
+    """The address of the online meeting. Remote and hybrid activities need one."""
     starts_at: Time
+    """When it starts. Whole days start and end at midnight in Stockholm."""
     ends_at: Time
+    """When it ends, at most 14 days after the start."""
     open: bool | None = None
+    """Whether the public may come. Decision meetings are never open."""
     closed_reason: Annotated[str | None, ImpersonalText()] = None
+    """Why it is not open. Only a decision meeting needs no reason."""
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = None
+    """The number of seats before the waiting list. If hybrid, only those in person count."""
     entry_id: UUID | None = None
+    """The entry of a yearly plan that the activity carries out."""
     template_id: UUID | None = None
     leader: ActivityLeader | None = None
+    """Who leads the activity."""
     partners: Partners = field(default_factory=list)
+    """The organisations of the labour movement that take part."""
     other_partners: OtherPartners = field(default_factory=list)
+    """The names of other organisations that take part."""
     areas: Areas = field(default_factory=list)
+    """The ids of the areas that a `door_knocking` activity hands out."""
     campaign_id: UUID | None = None
+    """The campaign in which the visits of a `door_knocking` activity count."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityResponse(ActivityRequest):
     id: UUID
     activity_id: Annotated[UUID, Id(attribute="id", dump_only=True)]
+    """The same as `id`."""
     series_id: UUID | None
+    """The id of the first date, if the activity repeats."""
     all_day: bool
+    """Whether it starts and ends at midnight in Stockholm."""
     held_on: date
+    """The day it starts in Stockholm, unless the attendance gave another day."""
     open: bool
     status: Annotated[str, Word(*STATUSES)]
+    """An activity is `held` once its attendance is recorded."""
     cancel_reason: str | None
+    """Why it was cancelled."""
     members: int
+    """The number of members who attended."""
     guests: int
+    """The number of guests who attended, including prospects."""
     signatures: int | None
+    """The number of people who signed a petition."""
     grade: Annotated[int | None, Count(1, 5)]
+    """The unit's own grade, from 1 to 5."""
     worked: Annotated[str | None, Text(high=1000)]
+    """What worked well, from the evaluation."""
     improve: Annotated[str | None, Text(high=1000)]
+    """What to do better, from the evaluation."""
     version: Annotated[int, Count(1)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ListedActivity(ActivityResponse):
-    """An activity with its member and prospect sign-up counts, excluding the waiting list."""
+    """An activity with its numbers of sign-ups."""
 
     unit_name: str
+    """The name of the organising unit."""
     signed_up_members: int
+    """The number of members who signed up, without the waiting list."""
     signed_up_prospects: int
+    """The number of prospects who signed up, without the waiting list."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -176,62 +202,83 @@ class OpenActivitiesQuery(Paging):
 @dataclass(frozen=True, kw_only=True)
 class OrganiserQuery(UnitQuery):
     own: QueryFlag = False
+    """Leave out the units below `unit`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivitiesExportQuery(DaysQuery, OrganiserQuery):
     stage: Annotated[str | None, Word(*STAGES)] = None
+    """Only this stage. A planned activity is `upcoming` until it ends, then `unreported`."""
     kind: KindWord | None = None
+    """Only activities of this kind."""
     status: Annotated[str | None, Word(*STATUSES)] = None
+    """Only activities with this status."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivitiesQuery(ActivitiesExportQuery, Paging):
     series_id: UUID | None = None
+    """Only the dates of this series."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityChange:
     title: Annotated[str, ImpersonalText()] = UNSET
+    """The name that participants see."""
     description: Description | None = UNSET
+    """The programme, with its speakers and their subjects."""
     mode: Annotated[str, Word(*MODES)] = UNSET
+    """Whether people take part in person, online or in both ways."""
     place: Annotated[str | None, ImpersonalText()] = UNSET
+    """Where it is held. A remote activity has no place."""
     link: Link | None = UNSET
+    """The address of the online meeting. Remote and hybrid activities need one."""
     starts_at: Time = UNSET
+    """When it starts. Whole days start and end at midnight in Stockholm."""
     ends_at: Time = UNSET
+    """When it ends, at most 14 days after the start."""
     open: bool = UNSET
+    """Whether the public may come. Decision meetings are never open."""
     closed_reason: Annotated[str | None, ImpersonalText()] = UNSET
+    """Why it is not open. Only a decision meeting needs no reason."""
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
+    """The number of seats before the waiting list. If hybrid, only those in person count."""
     entry_id: UUID | None = UNSET
+    """The entry of a yearly plan that the activity carries out."""
     leader: ActivityLeader | None = UNSET
+    """Who leads the activity."""
     partners: Partners = UNSET
+    """The organisations of the labour movement that take part."""
     other_partners: OtherPartners = UNSET
+    """The names of other organisations that take part."""
     areas: Areas = UNSET
+    """The ids of the areas that a `door_knocking` activity hands out."""
     campaign_id: UUID | None = UNSET
+    """The campaign in which the visits of a `door_knocking` activity count."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityCancelRequest:
-    """The reason `mistake` takes the activity back: it is then listed in no stage."""
-
     reason: Annotated[str, Word(*CANCEL_REASONS)]
+    """Why it is cancelled. `mistake` takes it back: it is then listed in no stage."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class AttendanceRequest:
-    """The attendance to record for an activity.
-
-    The people listed in `members` and `prospects` are added to the attendees already recorded.
-    Those in `absent` are removed. `guests` is the total number of guests, including prospects, and
-    replaces the previous number. `signatures` is the number of people who signed a petition.
-    """
+    """The attendance to record for an activity."""
 
     members: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    """The ids of members to add to the attendees."""
     prospects: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    """The ids of prospects to add to the attendees."""
     absent: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    """The ids of members and prospects to remove from the attendees."""
     guests: Annotated[int | None, Count(0, MAX_GUESTS)] = None
+    """The total number of guests, including prospects. It replaces the previous number."""
     signatures: Annotated[int | None, Count(0, MAX_SIGNATURES)] = None
+    """The number of people who signed. Only a petition has it."""
     held_on: Annotated[date | None, Day(FIRST_DAY)] = None
+    """The day it was held, among its planned days. The default is the first."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -14,7 +14,7 @@ from infra import clock
 from infra.database import Instant
 from infra.database.idempotent_create import Replayable, create_one
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, get_row, is_within
+from infra.database.queries import agrees, is_within
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.ids import new_id
@@ -230,17 +230,12 @@ def _check_addressee(tree: Tree, unit: str, to_unit: str) -> None:
         raise invalid("to_unit", "Choose the unit that the input comes from, or one above it.")
 
 
-def take_up_input(session: Session, input_id: UUID) -> PolicyInput:
-    policy_input = get_row(session, PolicyInput, input_id, lock=True)
-    policy_input.take_up()
-    return policy_input
-
-
-def answer_input(session: Session, input_id: UUID, text: str, answered_on: date) -> PolicyInput:
-    policy_input = get_row(session, PolicyInput, input_id, lock=True)
+def answer_input(
+    session: Session, policy_input: PolicyInput, text: str, answered_on: date
+) -> PolicyInput:
     if policy_input.set_answer(text, answered_on):
         event = from_attributes(
-            PolicyInputAnswered, policy_input, input_id=input_id, from_=policy_input.origin
+            PolicyInputAnswered, policy_input, input_id=policy_input.id, from_=policy_input.origin
         )
         outbox.append(session, event)
     return policy_input

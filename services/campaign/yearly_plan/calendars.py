@@ -13,7 +13,7 @@ from infra import clock
 from infra.database import Instant
 from infra.database.idempotent_create import Replayable, create_one
 from infra.database.paging import Page, page
-from infra.database.queries import get_row, is_within
+from infra.database.queries import is_within
 from infra.errors import Unauthorized
 from infra.formats.ical import Occasion, period
 from infra.ids import new_id
@@ -52,6 +52,9 @@ class CalendarKey(Replayable):
     creator: Mapped[UUID | None]
     made_at: Mapped[datetime] = mapped_column(Instant)
     revoked_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    def revoke(self) -> None:
+        self.revoked_at = self.revoked_at or clock.now()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -104,12 +107,6 @@ def create_key(
         is_replay=lambda stored: stored.unit == unit,
     )
     return calendar_key, key if is_new else None
-
-
-def revoke_key(session: Session, key_id: UUID) -> CalendarKey:
-    calendar_key = get_row(session, CalendarKey, key_id, lock=True)
-    calendar_key.revoked_at = calendar_key.revoked_at or clock.now()
-    return calendar_key
 
 
 def replace_creators(session: Session, member_ids: Collection[UUID], creator: UUID | None) -> None:

@@ -15,7 +15,7 @@ from infra import clock
 from infra.database import Base, Instant, insert_ignore, upsert_all
 from infra.database.idempotent_create import ID_IN_USE, Replayable, create_one
 from infra.database.paging import Page, page, page_of_rows
-from infra.database.queries import agrees, get_row, is_related, matches
+from infra.database.queries import agrees, is_related, matches
 from infra.errors import Conflict, Forbidden, NotFound, invalid
 from infra.ids import new_id
 from infra.organisation.tree import ROOT, Tree
@@ -58,6 +58,12 @@ class Template(Replayable):
     version: Mapped[int]
     created_at: Mapped[datetime] = mapped_column(Instant)
     shared_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    def share(self) -> None:
+        self.shared_at = self.shared_at or clock.now()
+
+    def unshare(self) -> None:
+        self.shared_at = None
 
     def is_visible_to(self, tree: Tree, unit: str) -> bool:
         is_shared = self.shared_at is not None
@@ -229,10 +235,10 @@ def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tupl
 
 
 def add_version(
-    session: Session, template_id: UUID, request: VersionRequest
+    session: Session, template: Template, request: VersionRequest
 ) -> tuple[TemplateVersion, bool]:
-    template = get_row(session, Template, template_id, lock=True)
-    version = _new_version(template_id, template.version + 1, request)
+    """The caller must hold the template's row lock."""
+    version = _new_version(template.id, template.version + 1, request)
 
     def check() -> None:
         if template.version >= MAX_VERSIONS:
@@ -262,20 +268,6 @@ def _new_version(template_id: UUID, version: int, request: VersionRequest) -> Te
         has_material=bool((request.material or "").strip() or request.links),
         created_at=clock.now(),
     )
-
-
-def share_template(session: Session, template_id: UUID) -> Template:
-    """Let every unit see and use a template."""
-    template = get_row(session, Template, template_id, lock=True)
-    template.shared_at = template.shared_at or clock.now()
-    return template
-
-
-def unshare_template(session: Session, template_id: UUID) -> Template:
-    """Stop sharing a template. Yearly plans that already use it are not affected."""
-    template = get_row(session, Template, template_id, lock=True)
-    template.shared_at = None
-    return template
 
 
 def get_version(session: Session, template_id: UUID, version: int) -> TemplateVersion:

@@ -1,4 +1,7 @@
-"""Plans, publishes and copies yearly plans (wheels), and adds and changes their entries."""
+"""Plans, publishes and copies yearly plans (wheels), and adds and changes their entries.
+
+The caller must hold the row lock of a stored wheel that it passes.
+"""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -11,7 +14,6 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest, digest_of
-from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
 from infra.ids import new_id
 from infra.organisation.tree import Tree
@@ -95,15 +97,14 @@ def _check_phases(wheel: Wheel) -> None:
         first_free_day = to_on + timedelta(days=1)
 
 
-def publish_wheel(session: Session, wheel_id: UUID) -> Wheel:
+def publish_wheel(session: Session, wheel: Wheel) -> Wheel:
     """Make a yearly plan visible to the units that it covers."""
-    wheel = get_row(session, Wheel, wheel_id, lock=True)
     if wheel.published_at is not None:
         return wheel
-    if not active_entries(session, wheel_id):
+    if not active_entries(session, wheel.id):
         raise Conflict("The wheel has no entries. Add one first.")
     lacks_material = exists().where(
-        WheelEntry.wheel_id == wheel_id,
+        WheelEntry.wheel_id == wheel.id,
         WheelEntry.withdrawn_at.is_(None),
         TemplateVersion.template_id == WheelEntry.template_id,
         TemplateVersion.version == WheelEntry.version,
@@ -116,14 +117,13 @@ def publish_wheel(session: Session, wheel_id: UUID) -> Wheel:
 
 
 def add_entry(
-    session: Session, tree: Tree, wheel_id: UUID, request: EntryRequest
+    session: Session, tree: Tree, wheel: Wheel, request: EntryRequest
 ) -> tuple[WheelEntry, bool]:
     """Add an entry to a yearly plan, which can be a draft or published.
 
     The entry uses the latest template version unless the request specifies one.
     """
-    wheel = get_row(session, Wheel, wheel_id, lock=True)
-    entry = WheelEntry(**vars(request), wheel_id=wheel_id, created_at=clock.now())
+    entry = WheelEntry(**vars(request), wheel_id=wheel.id, created_at=clock.now())
 
     def check() -> None:
         _check_template(session, tree, wheel, entry)
@@ -134,7 +134,7 @@ def add_entry(
         entry,
         check=check,
         is_replay=lambda stored: (
-            stored.wheel_id == wheel_id
+            stored.wheel_id == wheel.id
             and entry_values(stored) == entry_values(request)
             and request.version in (None, stored.version)
         ),
@@ -193,13 +193,12 @@ def change_entry(
 
 
 def copy_wheel(
-    session: Session, tree: Tree, wheel_id: UUID, request: NextWheelRequest
+    session: Session, tree: Tree, wheel: Wheel, request: NextWheelRequest
 ) -> tuple[Wheel, bool]:
     """Copy a yearly plan and its entries, moving all dates forward by `request.years`.
 
     The copied entries use the latest template versions.
     """
-    wheel = get_row(session, Wheel, wheel_id, lock=True)
     # Do not hash the original wheel's fields. They can change between a request and its retry.
     source = {
         "previous_id": wheel.id,
@@ -221,7 +220,7 @@ def copy_wheel(
     )
     stored, is_new = create_wheel(session, tree, copy)
     if is_new:
-        _copy_entries(session, wheel_id, request)
+        _copy_entries(session, wheel.id, request)
     return stored, is_new
 
 

@@ -1,7 +1,6 @@
 """HTTP tests for the area routes."""
 
 import json
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from itertools import count
@@ -10,38 +9,27 @@ from uuid import uuid4
 
 import pytest
 import requests
+from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.http import MAX_BODY
+from infra.organisation import units
+from tests.campaign.client import Client
 from tests.campaign.factories.areas import Row, square
-from tests.support import fork_server
-from tests.support.process import Running
+from tests.campaign.factories.organisation import add_sample_units, unit_registered
 
 COLUMNS = count()
 CROWD = 200
 READ_AND_WRITE = "campaign:read campaign:write"
 
 
-@pytest.fixture(scope="module")
-def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """Runs the campaign service together with membership, which supplies the units."""
-    running = fork_server.start(["membership", "campaign"], tmp_path_factory.mktemp("areas"))
-    yield running
-    running.close()
+def add_more_branches(session: Session) -> None:
+    add_sample_units(session)
+    codes = ("1261", "1262", "1263", "1264", "1270")
+    units.copy(session, [unit_registered(code, "branch", "skane") for code in codes])
 
 
-def post(campaign: Running, path: str, body: Any, **kwargs: Any) -> tuple[int, Row]:
-    """Send the request and return the status code and JSON body."""
-    response = campaign.call("POST", "campaign", path, body, **kwargs)
-    return response.status_code, response.json()
-
-
-def get(campaign: Running, path: str, **kwargs: Any) -> Row:
-    """Send a GET request, assert status 200, and return the JSON body."""
-    response = campaign.call("GET", "campaign", path, **kwargs)
-    assert response.status_code == 200, response.text
-    answer: Row = response.json()
-    return answer
+pytestmark = pytest.mark.sample.with_args(add_more_branches)
 
 
 def area_body(**changes: Any) -> Row:
@@ -56,11 +44,9 @@ def area_body(**changes: Any) -> Row:
     return {**body, **changes}
 
 
-def post_area(campaign: Running, **changes: Any) -> str:
+def post_area(campaign: Client, **changes: Any) -> str:
     """Create an area and return its id."""
-    status, area = post(campaign, "/areas", area_body(**changes))
-    assert status == 201, area
-    return str(area["id"])
+    return campaign.create("/areas", area_body(**changes))
 
 
 def assignment_body(**changes: Any) -> Row:
@@ -70,16 +56,16 @@ def assignment_body(**changes: Any) -> Row:
     return {**body, **changes}
 
 
-def test_area_can_be_created_assigned_released_and_restarted(campaign: Running) -> None:
+def test_area_can_be_created_assigned_released_and_restarted(campaign: Client) -> None:
     body, ask = area_body(unit="1261"), assignment_body(assignee="v-7")
     path = f"/areas/{body['id']}"
-    first, again = (post(campaign, "/areas", body) for _ in range(2))
-    assigned = [post(campaign, f"{path}/assignments", ask) for _ in range(2)]
-    held = get(campaign, path)
-    free = get(campaign, "/areas?unit=1261&status=free")["items"]
-    early = post(campaign, f"{path}/rounds", {"round": 2})
-    released = [post(campaign, f"{path}/release", {"reason": "done"}) for _ in range(2)]
-    begun = [post(campaign, f"{path}/rounds", {"round": 2}) for _ in range(2)]
+    first, again = (campaign.post("/areas", body) for _ in range(2))
+    assigned = [campaign.post(f"{path}/assignments", ask) for _ in range(2)]
+    held = campaign.read(path)
+    free = campaign.read("/areas?unit=1261&status=free")["items"]
+    early = campaign.post(f"{path}/rounds", {"round": 2})
+    released = [campaign.post(f"{path}/release", {"reason": "done"}) for _ in range(2)]
+    begun = [campaign.post(f"{path}/rounds", {"round": 2}) for _ in range(2)]
 
     assert (first[0], again) == (201, (200, first[1]))
     more: Row = {"exclusive": True, "campaign_id": None, "entrances": [], "mode": "tally"}
@@ -96,83 +82,83 @@ def test_area_can_be_created_assigned_released_and_restarted(campaign: Running) 
     assert [status for status, _ in released] == [200, 200]
     assert released[0][1]["end_reason"] == "released"
     assert begun == [(200, {**expected, "round": 2, "assignment": None})] * 2
-    assert get(campaign, "/areas?unit=1261&status=free")["items"] == [begun[0][1]]
+    assert campaign.read("/areas?unit=1261&status=free")["items"] == [begun[0][1]]
 
 
-def test_area_left_with_doors_is_done_until_reopened(campaign: Running) -> None:
+def test_area_left_with_doors_is_done_until_reopened(campaign: Client) -> None:
     area_id = post_area(campaign, unit="1270", households=40)
     path = f"/areas/{area_id}"
 
     def hand_out() -> tuple[int, Row]:
-        return post(campaign, "/areas/hand-out", {"unit": "1270", **assignment_body(mode="tally")})
+        return campaign.post("/areas/hand-out", {"unit": "1270", **assignment_body(mode="tally")})
 
     def count_areas() -> list[int]:
-        totals = get(campaign, "/areas/progress?unit=1270")
+        totals = campaign.read("/areas/progress?unit=1270")
         return [totals[name] for name in ("free", "assigned", "done", "doors_left")]
 
     first = hand_out()[1]
     tally = {"no_answer": 5, "declined": 0, "return_later": 0, "conversation": 3}
-    assert post(campaign, f"{path}/tallies", {"on": str(clock.today()), **tally})[0] == 201
+    assert campaign.post(f"{path}/tallies", {"on": str(clock.today()), **tally})[0] == 201
     assert count_areas() == [0, 1, 0, 32]
-    post(campaign, f"{path}/release", {"reason": "done"})
+    campaign.post(f"{path}/release", {"reason": "done"})
 
-    (area,) = get(campaign, "/areas?unit=1270&status=done")["items"]
+    (area,) = campaign.read("/areas?unit=1270&status=done")["items"]
     assert (area["status"], area["doors_left"], area["conversations"]) == ("done", 32, 3)
     assert (hand_out()[0], count_areas()) == (409, [0, 0, 1, 32])
-    assert post(campaign, f"{path}/reopen", {}) == (200, {**area, "status": "free"})
+    assert campaign.post(f"{path}/reopen", {}) == (200, {**area, "status": "free"})
     second = hand_out()[1]
-    history = get(campaign, f"{path}/assignments")["items"]
+    history = campaign.read(f"{path}/assignments")["items"]
     reasons = [(each["id"], each["release_reason"]) for each in history]
     assert reasons == [(second["id"], None), (first["id"], "unfinished")]
-    post(campaign, f"{path}/tallies", {"on": str(clock.today()), **tally, "no_answer": 35})
+    campaign.post(f"{path}/tallies", {"on": str(clock.today()), **tally, "no_answer": 35})
     assert count_areas() == [0, 1, 0, 0]
 
 
-def test_only_an_unused_area_can_be_deleted(campaign: Running) -> None:
+def test_only_an_unused_area_can_be_deleted(campaign: Client) -> None:
     entrances = [{"label": "12 A", "floors": 2, "doors": 2}]
     unused, assigned, listed = (post_area(campaign, entrances=entrances) for _ in range(3))
-    post(campaign, f"/areas/{assigned}/assignments", assignment_body())
-    post(campaign, f"/areas/{assigned}/release", {})
+    campaign.post(f"/areas/{assigned}/assignments", assignment_body())
+    campaign.post(f"/areas/{assigned}/release", {})
     start = clock.now() + timedelta(days=1)
     times = {
         "starts_at": clock.rfc3339(start),
         "ends_at": clock.rfc3339(start + timedelta(hours=1)),
     }
     activity = {"unit": "1280", "kind": "door_knocking", "title": "Kväll", "areas": [listed]}
-    _, planned = post(campaign, "/activities", {**activity, **times, "mode": "physical"})
+    _, planned = campaign.post("/activities", {**activity, **times, "mode": "physical"})
 
     for area_id, statuses in ((unused, [200, 404]), (assigned, [409, 200]), (listed, [409, 200])):
         path = f"/areas/{area_id}"
-        responses = [campaign.call(method, "campaign", path) for method in ("DELETE", "GET")]
+        responses = [campaign.send(method, path) for method in ("DELETE", "GET")]
         assert [response.status_code for response in responses] == statuses
 
     path = f"/activities/{planned['id']}"
-    post(campaign, f"{path}/cancel", {"reason": "mistake"})
-    assert campaign.call("DELETE", "campaign", f"/areas/{listed}").status_code == 200
-    assert post(campaign, f"{path}/restore", {})[1]["areas"] == []
+    campaign.post(f"{path}/cancel", {"reason": "mistake"})
+    assert campaign.send("DELETE", f"/areas/{listed}").status_code == 200
+    assert campaign.post(f"{path}/restore", {})[1]["areas"] == []
 
 
-def test_added_border_and_entrances_can_be_removed_again(campaign: Running) -> None:
+def test_added_border_and_entrances_can_be_removed_again(campaign: Client) -> None:
     path = f"/areas/{post_area(campaign, polygon=None)}"
-    before = get(campaign, path)
+    before = campaign.read(path)
     entrances = [{"label": "12 A", "floors": 2, "doors": 2}]
     change = {"polygon": square(next(COLUMNS)), "entrances": entrances, "mode": "visits"}
-    assert campaign.call("PATCH", "campaign", path, change).json()["households"] == 4
+    assert campaign.send("PATCH", path, change).json()["households"] == 4
 
-    refused = campaign.call("PATCH", "campaign", path, {"entrances": [], "mode": "tally"})
+    refused = campaign.send("PATCH", path, {"entrances": [], "mode": "tally"})
     undo = {name: before[name] for name in (*change, "households")}
-    assert campaign.call("PATCH", "campaign", path, undo).ok
+    assert campaign.send("PATCH", path, undo).ok
 
     assert set(refused.json()["errors"]) == {"entrances"}
-    assert get(campaign, path) == before
-    assert get(campaign, f"{path}/next")["doors"] == []
+    assert campaign.read(path) == before
+    assert campaign.read(f"{path}/next")["doors"] == []
 
 
-def test_volunteer_can_report_visits_in_assigned_area(campaign: Running) -> None:
+def test_volunteer_can_report_visits_in_assigned_area(campaign: Client) -> None:
     began = clock.today().isoformat()
     text = {"text": "Fråga vad som är viktigt.", "topics": ["skola", "vård"]}
     autumn = {"unit": "1262", "name": "Höst", "method": "door_knocking", "starts_on": began, **text}
-    campaign_id = post(campaign, "/campaigns", autumn)[1]["id"]
+    campaign_id = campaign.post("/campaigns", autumn)[1]["id"]
     entrances = [
         {"label": "12 A", "floors": 2, "doors": 2},
         {"label": "12 B", "floors": 1, "doors": 1},
@@ -180,12 +166,12 @@ def test_volunteer_can_report_visits_in_assigned_area(campaign: Running) -> None
     area = {"unit": "1262", "name": "Kvarnen", "campaign_id": campaign_id, "entrances": entrances}
     volunteer = campaign.token(READ_AND_WRITE, "1262", subject="v-12")
 
-    area_id = post(campaign, "/areas", area)[1]["id"]
+    area_id = campaign.post("/areas", area)[1]["id"]
     ask = {"unit": "1262", **assignment_body(assignee="v-12")}
-    assert post(campaign, "/areas/hand-out", ask, token=volunteer)[0] == 201
-    (held,) = get(campaign, "/areas/held", token=volunteer)["items"]
+    assert campaign.post("/areas/hand-out", ask, token=volunteer)[0] == 201
+    (held,) = campaign.read("/areas/held", token=volunteer)["items"]
     token = campaign.token(READ_AND_WRITE, "1280")
-    elsewhere = get(campaign, "/areas/held?assignee=v-12", token=token)["items"]
+    elsewhere = campaign.read("/areas/held?assignee=v-12", token=token)["items"]
     visits = [
         {
             "area_id": held["area_id"],
@@ -197,8 +183,8 @@ def test_volunteer_can_report_visits_in_assigned_area(campaign: Running) -> None
         }
         for door in held["doors"]
     ]
-    sent = post(campaign, "/visits/batch", {"items": visits}, token=volunteer)[1]
-    released = post(campaign, f"/areas/{area_id}/release", {"reason": "done"}, token=volunteer)
+    sent = campaign.post("/visits/batch", {"items": visits}, token=volunteer)[1]
+    released = campaign.post(f"/areas/{area_id}/release", {"reason": "done"}, token=volunteer)
 
     assert (held["name"], held["entrances"]) == ("Kvarnen", entrances)
     assert held["topics"] == text["topics"]
@@ -206,26 +192,26 @@ def test_volunteer_can_report_visits_in_assigned_area(campaign: Running) -> None
     doors = ["1.1.1", "1.1.2", "1.2.1", "1.2.2", "2.1.1"]
     assert [door["household"] for door in held["doors"]] == doors
     assert (sent["created"], released[0]) == (5, 200)
-    assert get(campaign, f"/campaigns/{campaign_id}/progress?unit=1262")["conversations"] == 5
-    assert get(campaign, "/areas/held?assignee=v-12")["items"] == []
+    assert campaign.read(f"/campaigns/{campaign_id}/progress?unit=1262")["conversations"] == 5
+    assert campaign.read("/areas/held?assignee=v-12")["items"] == []
     assert elsewhere == []
 
 
-def test_patch_updates_area_name_and_households(campaign: Running) -> None:
+def test_patch_updates_area_name_and_households(campaign: Client) -> None:
     body = area_body()
-    _, area = post(campaign, "/areas", body)
+    _, area = campaign.post("/areas", body)
     path = f"/areas/{body['id']}"
-    changed = campaign.call("PATCH", "campaign", path, {"name": "Herrgården", "households": 9})
+    changed = campaign.send("PATCH", path, {"name": "Herrgården", "households": 9})
 
     assert changed.json() == {**area, "name": "Herrgården", "households": 9, "doors_left": 9}
-    assert campaign.call("PATCH", "campaign", path, {}).json() == changed.json()
-    assert post(campaign, "/areas", body) == (200, changed.json())
-    assert campaign.call("PATCH", "campaign", path, {"unit": "1281"}).status_code == 422
+    assert campaign.send("PATCH", path, {}).json() == changed.json()
+    assert campaign.post("/areas", body) == (200, changed.json())
+    assert campaign.send("PATCH", path, {"unit": "1281"}).status_code == 422
 
 
-def test_only_one_concurrent_assignment_request_returns_201(campaign: Running) -> None:
+def test_only_one_concurrent_assignment_request_returns_201(campaign: Client) -> None:
     path, token = f"/areas/{post_area(campaign)}/assignments", campaign.token()
-    url, headers = campaign.url("campaign") + path, {"Authorization": f"Bearer {token}"}
+    url, headers = campaign.url + path, {"Authorization": f"Bearer {token}"}
 
     def ask(number: int) -> requests.Response:
         return requests.post(
@@ -243,10 +229,10 @@ def test_only_one_concurrent_assignment_request_returns_201(campaign: Running) -
     }
 
 
-def test_hand_out_returns_409_once_all_areas_are_assigned(campaign: Running) -> None:
+def test_hand_out_returns_409_once_all_areas_are_assigned(campaign: Client) -> None:
     ids = {post_area(campaign, unit="1262") for _ in range(2)}
     responses = [
-        post(campaign, "/areas/hand-out", assignment_body(unit="1262", assignee=f"v-{number}"))
+        campaign.post("/areas/hand-out", assignment_body(unit="1262", assignee=f"v-{number}"))
         for number in range(3)
     ]
 
@@ -254,7 +240,7 @@ def test_hand_out_returns_409_once_all_areas_are_assigned(campaign: Running) -> 
     assert {answer["area_id"] for _, answer in responses[:2]} == ids
 
 
-def test_activity_can_hand_out_only_its_own_areas(campaign: Running) -> None:
+def test_activity_can_hand_out_only_its_own_areas(campaign: Client) -> None:
     area_id, _ = (post_area(campaign, unit="1264") for _ in range(2))
     evening = {
         "unit": "1264",
@@ -265,19 +251,19 @@ def test_activity_can_hand_out_only_its_own_areas(campaign: Running) -> None:
         "ends_at": clock.rfc3339(clock.now() + timedelta(hours=2)),
         "areas": [area_id],
     }
-    _, activity = post(campaign, "/activities", evening)
+    _, activity = campaign.post("/activities", evening)
     ask = assignment_body(activity_id=activity["id"])
 
-    foreign, _ = post(campaign, "/areas/hand-out", ask, token=campaign.token(unit="1280"))
-    status, assignment = post(campaign, "/areas/hand-out", ask, token=campaign.token(unit="1264"))
-    both = post(
-        campaign, "/areas/hand-out", assignment_body(activity_id=activity["id"], unit="1264")
+    foreign, _ = campaign.post("/areas/hand-out", ask, token=campaign.token(unit="1280"))
+    status, assignment = campaign.post("/areas/hand-out", ask, token=campaign.token(unit="1264"))
+    both = campaign.post(
+        "/areas/hand-out", assignment_body(activity_id=activity["id"], unit="1264")
     )
 
     assert (foreign, status, assignment["area_id"]) == (403, 201, area_id)
     assert (assignment["activity_id"], assignment["unit"]) == (activity["id"], "1264")
     assert (both[0], set(both[1]["errors"])) == (422, {"unit"})
-    assert post(campaign, "/areas/hand-out", assignment_body(activity_id=activity["id"]))[0] == 409
+    assert campaign.post("/areas/hand-out", assignment_body(activity_id=activity["id"]))[0] == 409
 
 
 @pytest.mark.parametrize(
@@ -296,12 +282,12 @@ def test_activity_can_hand_out_only_its_own_areas(campaign: Running) -> None:
     ],
     ids=range(10),
 )
-def test_invalid_polygon_returns_422_with_field_error(campaign: Running, polygon: Any) -> None:
+def test_invalid_polygon_returns_422_with_field_error(campaign: Client, polygon: Any) -> None:
     body = area_body(unit="1263", polygon=polygon)
-    status, answer = post(campaign, "/areas", body)
+    status, answer = campaign.post("/areas", body)
 
     assert (status, set(answer["errors"])) == (422, {"polygon"})
-    assert get(campaign, "/areas?unit=1263")["items"] == []
+    assert campaign.read("/areas?unit=1263")["items"] == []
 
 
 @pytest.mark.parametrize(
@@ -316,21 +302,21 @@ def test_invalid_polygon_returns_422_with_field_error(campaign: Running, polygon
     ],
 )
 def test_malformed_geojson_returns_422_with_field_error(
-    campaign: Running, polygon: Any, field: str
+    campaign: Client, polygon: Any, field: str
 ) -> None:
-    status, answer = post(campaign, "/areas", area_body(polygon=polygon))
+    status, answer = campaign.post("/areas", area_body(polygon=polygon))
     assert (status, set(answer["errors"])) == (422, {field})
 
 
-def test_polygon_exceeding_body_size_limit_returns_413(campaign: Running) -> None:
+def test_polygon_exceeding_body_size_limit_returns_413(campaign: Client) -> None:
     ring = [[13.0, 55.5]] * (MAX_BODY // 10)
     body = json.dumps(area_body(polygon={"type": "Polygon", "coordinates": [ring]}))
     headers = {
         "Authorization": f"Bearer {campaign.token()}",
         "Content-Type": "application/json",
     }
-    url = campaign.url("campaign") + "/areas"
-    answer = campaign.http.post(url, data=body, headers=headers, timeout=90)
+    url = campaign.url + "/areas"
+    answer = campaign.process.http.post(url, data=body, headers=headers, timeout=90)
     assert answer.status_code == 413
 
 
@@ -351,11 +337,11 @@ def test_polygon_exceeding_body_size_limit_returns_413(campaign: Running) -> Non
     ],
 )
 def test_invalid_input_returns_422_with_field_error(
-    campaign: Running, path: str, body: Row, field: str
+    campaign: Client, path: str, body: Row, field: str
 ) -> None:
     if path:
         path = f"/{post_area(campaign)}/{path}"
     whole = {"": area_body(), "assignments": assignment_body()}.get(path.rpartition("/")[2], {})
-    status, answer = post(campaign, f"/areas{path}", {**whole, **body})
+    status, answer = campaign.post(f"/areas{path}", {**whole, **body})
 
     assert (status, set(answer["errors"])) == (422, {field})

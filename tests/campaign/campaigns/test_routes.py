@@ -1,6 +1,5 @@
 """HTTP tests for the campaign and workplace routes."""
 
-from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
 from uuid import uuid4
@@ -8,42 +7,13 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
-from tests.campaign.factories.campaigns import Row, log_todays_report
-from tests.campaign.factories.databases import sqlite_database
-from tests.support import fork_server
-from tests.support.process import Running
+from tests.campaign.client import Client
+from tests.campaign.factories.campaigns import Row
 
 TODAY = clock.today()
 TOMORROW = TODAY + timedelta(days=1)
 START = TODAY - timedelta(days=30)
 NOTHING = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
-
-
-@pytest.fixture(scope="module")
-def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The campaign service, with a few units and one conversation from a past week."""
-    home = tmp_path_factory.mktemp("campaign")
-    database = sqlite_database(home)
-    with database.transaction() as session:
-        log_todays_report(session, unit="0180", held_on=START, logged_by="v-9")
-    database.close()
-    started = fork_server.start(["campaign"], home)
-    yield started
-    started.close()
-
-
-@pytest.fixture
-def call(running: Running) -> Any:
-    """A function that sends a request and returns the status code and JSON body."""
-
-    def send(
-        method: str, path: str, body: Any = None, unit: str = "SE", scopes: str | None = None
-    ) -> tuple[int, Row]:
-        token = running.token(scopes or "campaign:read campaign:write", unit)
-        response = running.call(method, "campaign", path, body, token)
-        return response.status_code, response.json()
-
-    return send
 
 
 def campaign_body(**changes: Any) -> Row:
@@ -71,20 +41,20 @@ def status_and_errors(answer: tuple[int, Row]) -> tuple[int, set[str]]:
     return answer[0], set(answer[1].get("errors", {}))
 
 
-def test_campaign_can_be_created_shown_listed_and_ended(call: Any) -> None:
+def test_campaign_can_be_created_shown_listed_and_ended(campaign: Client) -> None:
     body = campaign_body()
-    first, again = (call("POST", "/campaigns", body) for _ in range(2))
+    first, again = (campaign.post("/campaigns", body) for _ in range(2))
     path = f"/campaigns/{body['id']}"
-    shown, listed = call("GET", path), call("GET", "/campaigns?unit=1280&method=mobilise")
+    shown, listed = campaign.get(path), campaign.get("/campaigns?unit=1280&method=mobilise")
     day = {"ended_on": str(TODAY)}
-    ended = [call("POST", f"{path}/end", day) for _ in range(2)]
+    ended = [campaign.post(f"{path}/end", day) for _ in range(2)]
 
     assert first == (201, {**body, "text": None, "ended_on": None})
     assert again == shown == (200, first[1])
     assert first[1] in listed[1]["items"]
-    assert call("POST", "/campaigns", {**body, "name": "En annan"})[0] == 409
+    assert campaign.post("/campaigns", {**body, "name": "En annan"})[0] == 409
     assert ended == [(200, {**first[1], **day})] * 2
-    assert call("POST", f"{path}/end", {"ended_on": str(START)})[0] == 409
+    assert campaign.post(f"{path}/end", {"ended_on": str(START)})[0] == 409
 
 
 @pytest.mark.parametrize(
@@ -103,25 +73,30 @@ def test_campaign_can_be_created_shown_listed_and_ended(call: Any) -> None:
         ({"goal": 5}, "goal"),
     ],
 )
-def test_invalid_campaign_returns_422_with_field_error(call: Any, changes: Row, field: str) -> None:
-    assert status_and_errors(call("POST", "/campaigns", campaign_body(**changes))) == (422, {field})
+def test_invalid_campaign_returns_422_with_field_error(
+    campaign: Client, changes: Row, field: str
+) -> None:
+    assert status_and_errors(campaign.post("/campaigns", campaign_body(**changes))) == (
+        422,
+        {field},
+    )
 
 
-def test_campaign_progress_reflects_reported_conversations(call: Any) -> None:
+def test_campaign_progress_reflects_reported_conversations(campaign: Client) -> None:
     body = campaign_body()
-    call("POST", "/campaigns", body)
+    campaign.post("/campaigns", body)
     path = f"/campaigns/{body['id']}"
-    call("POST", "/workplaces", {"unit": "1281", "name": "Bruket"})
+    campaign.post("/workplaces", {"unit": "1281", "name": "Bruket"})
     reports = [
         conversation_body(campaign_id=body["id"], count=5, topics=["skola"]),
         conversation_body(campaign_id=body["id"], unit="1280-rosengard", logged_by="v-2"),
         conversation_body(campaign_id=body["id"], arena="workplace", workplace="Bruket"),
     ]
-    assert call("POST", "/conversations/batch", {"items": reports})[1]["created"] == 3
-    goal = call("PUT", f"{path}/goals/1280", {"target": 14})
-    void = call("POST", f"/conversations/{reports[0]['id']}/void", {"reason": "mistake"})
-    status, progress = call("GET", f"{path}/progress?unit=1280", unit="1280")
-    _, silent = call("GET", f"{path}/silent?days=30", unit="SE")
+    assert campaign.post("/conversations/batch", {"items": reports})[1]["created"] == 3
+    goal = campaign.call("PUT", f"{path}/goals/1280", {"target": 14})
+    void = campaign.post(f"/conversations/{reports[0]['id']}/void", {"reason": "mistake"})
+    status, progress = campaign.get(f"{path}/progress?unit=1280", unit="1280")
+    _, silent = campaign.get(f"{path}/silent?days=30", unit="SE")
 
     assert goal == (200, {"campaign_id": body["id"], "unit": "1280", "target": 14})
     assert (status, void[0]) == (200, 200)
@@ -150,9 +125,9 @@ def test_campaign_progress_reflects_reported_conversations(call: Any) -> None:
     }
 
 
-def test_conversation_with_invalid_campaign_or_workplace_is_refused(call: Any) -> None:
+def test_conversation_with_invalid_campaign_or_workplace_is_refused(campaign: Client) -> None:
     body = campaign_body(ends_on=None)
-    call("POST", "/campaigns", body)
+    campaign.post("/campaigns", body)
     key = body["id"]
     before = (START - timedelta(days=1)).isoformat()
 
@@ -162,60 +137,63 @@ def test_conversation_with_invalid_campaign_or_workplace_is_refused(call: Any) -
         ({"campaign_id": key, "held_on": before}, "campaign_id"),
         ({"workplace": "Ingenstans"}, "workplace"),
     ):
-        assert status_and_errors(call("POST", "/conversations", conversation_body(**changes))) == (
+        assert status_and_errors(campaign.post("/conversations", conversation_body(**changes))) == (
             422,
             {field},
         )
-    assert call("GET", f"/campaigns/{key}/progress")[1]["conversations"] == 0
+    assert campaign.get(f"/campaigns/{key}/progress")[1]["conversations"] == 0
 
 
-def test_only_a_campaign_without_conversations_is_deleted(call: Any) -> None:
+def test_only_a_campaign_without_conversations_is_deleted(campaign: Client) -> None:
     unused, used = campaign_body(), campaign_body()
     for body in (unused, used):
-        call("POST", "/campaigns", body)
-        call("PUT", f"/campaigns/{body['id']}/goals/1280", {"target": 5})
-    call("POST", "/conversations", conversation_body(campaign_id=used["id"]))
+        campaign.post("/campaigns", body)
+        campaign.call("PUT", f"/campaigns/{body['id']}/goals/1280", {"target": 5})
+    campaign.post("/conversations", conversation_body(campaign_id=used["id"]))
 
-    assert [call("DELETE", f"/campaigns/{body['id']}")[0] for body in (unused, used)] == [200, 409]
-    assert call("GET", f"/campaigns/{unused['id']}")[0] == 404
+    assert [campaign.call("DELETE", f"/campaigns/{body['id']}")[0] for body in (unused, used)] == [
+        200,
+        409,
+    ]
+    assert campaign.get(f"/campaigns/{unused['id']}")[0] == 404
 
 
-def test_workplace_name_must_be_valid_and_unique(call: Any) -> None:
+def test_workplace_name_must_be_valid_and_unique(campaign: Client) -> None:
     body = {"id": str(uuid4()), "unit": "1280", "name": "Hamnen"}
-    first, again = (call("POST", "/workplaces", body) for _ in range(2))
-    other = call("POST", "/workplaces", {**body, "id": str(uuid4())})
-    call(
-        "POST", "/conversations", conversation_body(workplace="Hamnen", arena="workplace", count=3)
+    first, again = (campaign.post("/workplaces", body) for _ in range(2))
+    other = campaign.post("/workplaces", {**body, "id": str(uuid4())})
+    campaign.post(
+        "/conversations", conversation_body(workplace="Hamnen", arena="workplace", count=3)
     )
-    _, reached = call("GET", f"/workplaces/reached?unit=1280&year={TODAY.year}")
+    _, reached = campaign.get(f"/workplaces/reached?unit=1280&year={TODAY.year}")
 
     assert (first, again, other[0]) == ((201, body), (200, body), 409)
-    assert body in call("GET", "/workplaces?unit=1280-rosengard")[1]["items"]
+    assert body in campaign.get("/workplaces?unit=1280-rosengard")[1]["items"]
     assert reached["workplaces"] >= 1
     assert reached["conversations"] >= 3
     for name in ("", "x" * 201, "ring 0701740605", None):
-        assert status_and_errors(call("POST", "/workplaces", {**body, "name": name})) == (
+        assert status_and_errors(campaign.post("/workplaces", {**body, "name": name})) == (
             422,
             {"name"},
         )
 
 
-def test_branch_token_is_limited_to_its_branch(call: Any) -> None:
+def test_branch_token_is_limited_to_its_branch(campaign: Client) -> None:
     of_district, of_other = campaign_body(), campaign_body(unit="1281")
     for body in (of_district, of_other):
-        assert call("POST", "/campaigns", body)[0] == 201
+        assert campaign.post("/campaigns", body)[0] == 201
     above, beside = (f"/campaigns/{body['id']}" for body in (of_district, of_other))
     ending = {"ended_on": str(TODAY)}
 
     def status(method: str, path: str, body: Any = None) -> int:
-        result: int = call(method, path, body, unit="1280")[0]
+        result: int = campaign.call(method, path, body, unit="1280")[0]
         return result
 
     assert status("GET", above) == 200
     assert status("GET", beside) == 403
     assert status("GET", f"{above}/progress?unit=1280") == 200
     assert status("GET", f"{above}/silent?unit=1280") == 200
-    assert status("GET", f"{beside}/progress?unit=1280") == 422
+    assert status("GET", f"{beside}/progress?unit=1280") == 403
     for path in (f"{above}/progress", f"{above}/silent", "/campaigns", "/workplaces"):
         assert (status("GET", path), status("GET", f"{path}?unit=SE")) == (200, 403)
     assert status("GET", "/workplaces/reached?unit=SE") == 403
@@ -226,7 +204,7 @@ def test_branch_token_is_limited_to_its_branch(call: Any) -> None:
     assert status("POST", "/workplaces", {"unit": "1281", "name": "Skolan"}) == 403
 
 
-def test_unknown_id_is_not_found(call: Any) -> None:
+def test_unknown_id_is_not_found(campaign: Client) -> None:
     for method, path, body in (
         ("GET", "", None),
         ("GET", "/progress", None),
@@ -234,7 +212,7 @@ def test_unknown_id_is_not_found(call: Any) -> None:
         ("POST", "/end", {"ended_on": str(TODAY)}),
         ("PUT", "/goals/1280", {"target": 5}),
     ):
-        assert call(method, f"/campaigns/{NOTHING}{path}", body)[0] == 404
+        assert campaign.call(method, f"/campaigns/{NOTHING}{path}", body)[0] == 404
 
 
 @pytest.mark.parametrize(
@@ -245,5 +223,5 @@ def test_unknown_id_is_not_found(call: Any) -> None:
         "/workplaces/reached?unit=nowhere",
     ],
 )
-def test_unknown_unit_in_query_is_rejected(call: Any, path: str) -> None:
-    assert call("GET", path)[0] == 422
+def test_unknown_unit_in_query_is_rejected(campaign: Client, path: str) -> None:
+    assert campaign.get(path)[0] == 422

@@ -11,25 +11,15 @@ from uuid import UUID, uuid4
 import pytest
 
 from infra import clock
+from tests.campaign.client import Client
 from tests.campaign.factories.consultations import Row, add_two_districts, next_member
-from tests.support.process import Running, answer_token, eventually
+from tests.support.process import answer_token, eventually
+from tests.support.workbooks import cells
 
 DAY = timedelta(days=1)
 TODAY = clock.today()
 
 pytestmark = pytest.mark.sample.with_args(add_two_districts)
-
-
-def post(campaign: Running, path: str, body: Any, **kwargs: Any) -> tuple[int, Row]:
-    """Send the request and return the status code and JSON body."""
-    response = campaign.call("POST", "campaign", path, body, **kwargs)
-    return response.status_code, response.json()
-
-
-def get(campaign: Running, path: str, **kwargs: Any) -> tuple[int, Row]:
-    """Send the request and return the status code and JSON body."""
-    response = campaign.call("GET", "campaign", path, **kwargs)
-    return response.status_code, response.json()
 
 
 def consultation_body(**changes: Any) -> Row:
@@ -39,37 +29,35 @@ def consultation_body(**changes: Any) -> Row:
     return {"unit": "norr", "question": "Vilket?", "options": ["=A", "B"], **times, **changes}
 
 
-def ask(campaign: Running, **changes: Any) -> str:
+def ask(campaign: Client, **changes: Any) -> str:
     """Create a consultation and return its URL path."""
-    status, result = post(campaign, "/consultations", consultation_body(**changes))
-    assert status == 201, result
-    return f"/consultations/{result['id']}"
+    return "/consultations/" + campaign.create("/consultations", consultation_body(**changes))
 
 
 def answer(
-    campaign: Running, path: str, member_id: UUID | None = None, **changes: Any
+    campaign: Client, path: str, member_id: UUID | None = None, **changes: Any
 ) -> tuple[int, Row]:
     """Answer the consultation as `member_id`, or as a new sample member if it is None."""
     token = answer_token(member_id or next_member(), path[-36:])
-    return post(campaign, f"{path}/answers", {"option": 0, **changes}, token=token)
+    return campaign.post(f"{path}/answers", {"option": 0, **changes}, token=token)
 
 
-def events(campaign: Running, path: str) -> list[str]:
+def events(campaign: Client, path: str) -> list[str]:
     """Return the names of the events published for the consultation, in order."""
-    items = get(campaign, "/events?after=0&limit=5000")[1]["items"]
+    items = campaign.events()
     return [e["type"].split(".")[1] for e in items if f"/{e['subject']}".endswith(path[-36:])]
 
 
-def test_consultation_can_be_created_answered_and_counted(campaign: Running) -> None:
+def test_consultation_can_be_created_answered_and_counted(campaign: Client) -> None:
     path = ask(campaign)
     member_id, answer_id = next_member(), str(uuid4())
     replies = [answer(campaign, path, member_id, id=answer_id) for _ in range(2)]
     other = answer(campaign, path, member_id, id=answer_id, option=1)
     for option in (0, 0, 0, 0, 1, 1, 1, 1, 1):
         answer(campaign, path, option=option)
-    _, result = get(campaign, f"{path}/results?unit=norr")
-    table = campaign.call("GET", "campaign", f"{path}/results.csv?unit=norr")
-    _, listed = get(campaign, "/consultations?unit=0001-by&status=open")
+    _, result = campaign.get(f"{path}/results?unit=norr")
+    table = campaign.send("GET", f"{path}/results.xlsx?unit=norr")
+    _, listed = campaign.get("/consultations?unit=0001-by&status=open")
 
     assert ([status for status, _ in replies], other[0]) == ([201, 200], 409)
     assert replies[0][1] == replies[1][1]
@@ -79,35 +67,34 @@ def test_consultation_can_be_created_answered_and_counted(campaign: Running) -> 
         ("0001", [None, None]),
         ("0002", [None, None]),
     ]
-    assert table.headers["Content-Type"] == "text/csv; charset=utf-8"
-    assert table.text.splitlines() == [
-        "unit,name,answers,'=A,B",
-        "norr,Norr,10,,",
-        "0001,0001,10,,",
-        "0002,0002,0,,",
+    assert cells(table.content) == [
+        ["unit", "name", "answers", "=A", "B"],
+        ["norr", "Norr", 10, "", ""],
+        ["0001", "0001", 10, "", ""],
+        ["0002", "0002", 0, "", ""],
     ]
     assert path.endswith(listed["items"][0]["id"])
 
 
-def test_consultation_is_visible_only_to_involved_units(campaign: Running) -> None:
+def test_consultation_is_visible_only_to_involved_units(campaign: Client) -> None:
     path = ask(campaign)
 
     statuses = {
-        unit: get(campaign, path, token=campaign.token(unit=unit))[0]
+        unit: campaign.get(path, token=campaign.token(unit=unit))[0]
         for unit in ("SE", "norr", "0001", "syd")
     }
 
     assert statuses == {"SE": 200, "norr": 200, "0001": 200, "syd": 403}
-    assert get(campaign, path)[1]["question"] == "Vilket?"
+    assert campaign.get(path)[1]["question"] == "Vilket?"
     south = campaign.token(unit="syd")
-    for results in ("results", "results.csv"):
-        foreign = campaign.call("GET", "campaign", f"{path}/{results}?unit=syd", token=south)
+    for results in ("results", "results.xlsx"):
+        foreign = campaign.send("GET", f"{path}/{results}?unit=syd", token=south)
         assert (foreign.status_code, "Vilket" in foreign.text) == (403, False)
-    assert get(campaign, f"/consultations/{uuid4()}")[0] == 404
+    assert campaign.get(f"/consultations/{uuid4()}")[0] == 404
 
 
 @pytest.mark.long
-def test_answer_is_refused_after_consultation_is_closed_automatically(campaign: Running) -> None:
+def test_answer_is_refused_after_consultation_is_closed_automatically(campaign: Client) -> None:
     soon = clock.rfc3339(clock.now() + timedelta(seconds=1))
     path = ask(campaign, closes_at=soon)
     assert answer(campaign, path)[0] == 201
@@ -116,20 +103,22 @@ def test_answer_is_refused_after_consultation_is_closed_automatically(campaign: 
 
     status, refused = answer(campaign, path)
     assert (status, "is closed" in refused["detail"]) == (409, True)
-    results = get(campaign, f"{path}/results?unit=0001")[1]
+    results = campaign.get(f"{path}/results?unit=0001")[1]
     assert (results["answers"], results["counts"]) == (1, [None, None])
 
 
-def test_respondent_id_never_appears_in_events_or_logs(campaign: Running) -> None:
+def test_respondent_id_never_appears_in_events_or_logs(campaign: Client) -> None:
     member_id = str(next_member())
     assert answer(campaign, ask(campaign), UUID(member_id))[0] == 201
-    feed = get(campaign, "/events?after=0&limit=5000")[1]["items"]
-    log = Path(campaign.log).read_text(encoding="utf-8")
+    feed = campaign.events()
+    log = Path(campaign.process.log).read_text(encoding="utf-8")
 
     assert "consultation_answered" in json.dumps(feed)
     assert member_id not in json.dumps(feed) + log
     # As a control, check that the member id was stored in the answers table.
-    with closing(sqlite3.connect(Path(campaign.env["SAMTAL_HOME"]) / "campaign.db")) as database:
+    with closing(
+        sqlite3.connect(Path(campaign.process.env["SAMTAL_HOME"]) / "campaign.db")
+    ) as database:
         result = database.execute("SELECT lower(member_id) FROM consultation_answer").fetchall()
     assert (member_id.replace("-", ""),) in result
 
@@ -150,25 +139,25 @@ def test_respondent_id_never_appears_in_events_or_logs(campaign: Running) -> Non
     ],
 )
 def test_invalid_consultation_returns_422_with_field_error(
-    campaign: Running, changes: Row, field: str
+    campaign: Client, changes: Row, field: str
 ) -> None:
-    status, refused = post(campaign, "/consultations", consultation_body(**changes))
+    status, refused = campaign.post("/consultations", consultation_body(**changes))
     assert (status, list(refused["errors"])) == (422, [field])
 
 
-def test_branch_can_list_only_its_own_policy_inputs(campaign: Running) -> None:
+def test_branch_can_list_only_its_own_policy_inputs(campaign: Client) -> None:
     body = {"topic": "skola", "text": "Mindre klasser.", "from": "meeting"}
     inputs = [
-        post(campaign, "/policy-inputs", {**body, "unit": unit})[1]["id"]
+        campaign.post("/policy-inputs", {**body, "unit": unit})[1]["id"]
         for unit in ("0001", "0002")
     ]
-    statuses = [post(campaign, f"/policy-inputs/{each}/take-up", {})[0] for each in inputs]
+    statuses = [campaign.post(f"/policy-inputs/{each}/take-up", {})[0] for each in inputs]
     reply = {"text": "Det står i manifestet.", "answered_on": str(TODAY)}
-    answered = post(campaign, f"/policy-inputs/{inputs[0]}/answer", reply)
-    another = post(campaign, f"/policy-inputs/{inputs[0]}/answer", {**reply, "text": "Nej."})
+    answered = campaign.post(f"/policy-inputs/{inputs[0]}/answer", reply)
+    another = campaign.post(f"/policy-inputs/{inputs[0]}/answer", {**reply, "text": "Nej."})
     branch = campaign.token(unit="0001")
-    _, listed = get(campaign, "/policy-inputs?unit=0001", token=branch)
-    foreign, _ = get(campaign, "/policy-inputs?unit=0002", token=branch)
+    _, listed = campaign.get("/policy-inputs?unit=0001", token=branch)
+    foreign, _ = campaign.get("/policy-inputs?unit=0002", token=branch)
 
     assert (*statuses, answered[0], another[0], foreign) == (200, 200, 200, 409, 403)
     assert listed["items"] == [answered[1]]
@@ -176,7 +165,7 @@ def test_branch_can_list_only_its_own_policy_inputs(campaign: Running) -> None:
     assert (answered[1]["status"], answered[1]["from"]) == ("answered", "meeting")
 
 
-def test_conference_attendance_is_recorded_and_shown_by_year(campaign: Running) -> None:
+def test_conference_attendance_is_recorded_and_shown_by_year(campaign: Client) -> None:
     midnight = datetime.combine(TODAY, time(), clock.STOCKHOLM)
     times = {
         "starts_at": clock.rfc3339(midnight),
@@ -184,17 +173,17 @@ def test_conference_attendance_is_recorded_and_shown_by_year(campaign: Running) 
     }
     fields = {"kind": "conference", "title": "Konferens", "mode": "physical"}
     planned = {"unit": "SE", **fields, **times}
-    status, conference = post(campaign, "/activities", planned)
-    second = post(campaign, "/activities", {**planned, "title": "En till"})
+    status, conference = campaign.post("/activities", planned)
+    second = campaign.post("/activities", {**planned, "title": "En till"})
     path = f"/conferences/{conference['id']}/attendance"
     north = campaign.token(unit="norr")
-    attendance = post(campaign, path, {"units": ["0001", "norr"]}, token=north)
-    foreign = post(campaign, path, {"units": ["0001", "syd"]}, token=north)
-    local = post(campaign, path, {"units": ["0001-by"]})
-    _, shown = get(campaign, f"/conferences/{TODAY.year}")
+    attendance = campaign.post(path, {"units": ["0001", "norr"]}, token=north)
+    foreign = campaign.post(path, {"units": ["0001", "syd"]}, token=north)
+    local = campaign.post(path, {"units": ["0001-by"]})
+    _, shown = campaign.get(f"/conferences/{TODAY.year}")
 
     assert (status, second[0], attendance[0], foreign[0], local[0]) == (201, 409, 200, 403, 422)
     assert (shown["present"], shown["absent"]) == (["0001", "norr"], ["0002", "0003", "syd"])
     assert list(local[1]["errors"]) == ["units.0"]
     for year in ("2015", "0", "9" * 40):
-        assert get(campaign, f"/conferences/{year}")[0] == 404
+        assert campaign.get(f"/conferences/{year}")[0] == 404

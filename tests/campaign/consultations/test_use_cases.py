@@ -1,6 +1,6 @@
 """Tests for planning, answering and withdrawing consultations."""
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -8,7 +8,6 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.context import Context, working_on
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.organisation import units
@@ -24,6 +23,7 @@ from services.campaign.consultations.use_cases import (
 )
 from services.campaign.known_members import store_erased, store_merge, void_merge
 from services.campaign.members.changes import erase_members, merge_members
+from tests.campaign.factories.areas import freeze_clock
 from tests.campaign.factories.consultations import (
     HOUR,
     NOW,
@@ -38,11 +38,6 @@ from tests.campaign.factories.outbox import published_events
 LATER = timedelta(days=367)
 
 pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
-
-
-def at(monkeypatch: pytest.MonkeyPatch, instant: datetime) -> None:
-    """Freeze the clock at `instant`."""
-    monkeypatch.setattr(clock, "now", lambda: instant)
 
 
 def answers(session: Session) -> list[tuple[UUID | None, int]]:
@@ -121,7 +116,7 @@ def test_another_caller_cannot_discover_an_answer_by_replaying_guesses(
         answer_consultation(session, tree, consultation.id, *request)
 
     for instant, reason in ((NOW, "already answered"), (NOW + HOUR, "closed")):
-        at(monkeypatch, instant)
+        freeze_clock(monkeypatch, instant)
         with working_on(Context(caller="anna")):
             assert not answer_consultation(session, tree, consultation.id, *request)[1]
         for option in range(3):
@@ -163,9 +158,9 @@ def test_answers_are_refused_before_opening_and_after_closing(
     tree = units.load_tree(session)
     with pytest.raises(Conflict, match="planned"):
         make_answer(session, consultation.id)
-    at(monkeypatch, NOW + HOUR)
+    freeze_clock(monkeypatch, NOW + HOUR)
     first, _ = answer_consultation(session, tree, consultation.id, *request)
-    at(monkeypatch, NOW + 2 * HOUR)
+    freeze_clock(monkeypatch, NOW + 2 * HOUR)
     with pytest.raises(Conflict, match="closed"):
         make_answer(session, consultation.id)
 
@@ -180,7 +175,7 @@ def test_first_answer_opens_consultation_if_scheduled_job_is_late(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
-    at(monkeypatch, NOW + HOUR)
+    freeze_clock(monkeypatch, NOW + HOUR)
     make_answer(session, consultation.id)
     make_answer(session, consultation.id)
 
@@ -242,7 +237,7 @@ def test_merge_deletes_duplicate_answer_unless_consultation_is_closed(
     for consultation in (open_, closing):
         make_answer(session, consultation.id, member_id=member_id, option=0)
         make_answer(session, consultation.id, member_id=into_id, option=1)
-    at(monkeypatch, NOW + HOUR)
+    freeze_clock(monkeypatch, NOW + HOUR)
     merge_members(session, member_id, into_id)
 
     assert answers(session) == [(None, 0), (into_id, 1), (into_id, 1)]
@@ -265,7 +260,7 @@ def test_withdrawn_consultation_has_no_answers_or_results(
     results = show_results(session, tree, consultation, "SE")
     assert (results.status, results.withdrawal_reason) == ("withdrawn", "Felstavad.")
     assert (results.answers, set(results.counts)) == (0, {None})
-    at(monkeypatch, consultation.closes_at)
+    freeze_clock(monkeypatch, consultation.closes_at)
     assert not open_or_close_one(session, tree)
     names = [name for name, _ in published_events(session)]
     assert names == ["consultation_opened", "consultation_answered", "consultation_withdrawn"]
@@ -277,7 +272,7 @@ def test_closed_consultation_cannot_be_withdrawn(
     planned = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
     closed = make_consultation(session)
     withdraw_consultation(session, planned, "Felstavad.")
-    at(monkeypatch, NOW + HOUR)
+    freeze_clock(monkeypatch, NOW + HOUR)
 
     with pytest.raises(Conflict, match="closed"):
         withdraw_consultation(session, closed, "Felstavad.")

@@ -20,14 +20,14 @@ from services.campaign.conversations.topic_counts import TopicMonthsQuery, list_
 from services.campaign.conversations.use_cases import correct_conversation
 from services.campaign.door_knocking import void
 from services.campaign.door_knocking.schemas import DeviceVoidRequest, VisitRequest
-from tests.campaign.door_knocking.test_tallies import log as log_tally
-from tests.campaign.door_knocking.test_tallies import tally
 from tests.campaign.factories.visits import (
     DAY,
     HOUR,
     START,
     log_batch,
     make_assigned_area,
+    submit_tally,
+    tally_request,
     visit_request,
 )
 
@@ -64,10 +64,10 @@ def test_topic_counts_appear_at_midnight_in_stockholm(any_database: Database, at
     area_id = make_assigned_area(any_database)
     talk(any_database, area_id, "a", "skola", "vård")
     talk(any_database, area_id, "b", "skola")
-    log_tally(
+    submit_tally(
         any_database,
         make_assigned_area(any_database, mode="tally"),
-        tally(conversation=3, topics=["vård"]),
+        tally_request(conversation=3, topics=["vård"]),
     )
 
     at(MIDNIGHT - SECOND)
@@ -93,7 +93,11 @@ def test_stored_topics_cannot_be_traced_to_a_household(any_database: Database) -
     talk(any_database, area_id, "a", "skola")
     talk(any_database, area_id, "b", "klimat")
     talk(any_database, area_id, "c")
-    log_tally(any_database, make_assigned_area(any_database, mode="tally"), tally(topics=["skola"]))
+    submit_tally(
+        any_database,
+        make_assigned_area(any_database, mode="tally"),
+        tally_request(topics=["skola"]),
+    )
 
     with any_database.read_only() as session:
         dumps = {
@@ -109,12 +113,15 @@ def test_stored_topics_cannot_be_traced_to_a_household(any_database: Database) -
 
 def test_replayed_visit_does_not_count_topics_again(any_database: Database, at: SetClock) -> None:
     sent = talk(any_database, make_assigned_area(any_database), "a", "skola")
-    counted, numbers = make_assigned_area(any_database, mode="tally"), tally(topics=["skola"])
-    log_tally(any_database, counted, numbers)
+    counted, numbers = (
+        make_assigned_area(any_database, mode="tally"),
+        tally_request(topics=["skola"]),
+    )
+    submit_tally(any_database, counted, numbers)
 
     for guess in (["skola"], ["vård"], []):
         assert log_batch(any_database, replace(sent, topics=guess)) == [False]
-        assert not log_tally(any_database, counted, replace(numbers, topics=guess))[1]
+        assert not submit_tally(any_database, counted, replace(numbers, topics=guess))[1]
 
     at(MIDNIGHT)
     assert counts(any_database) == {"skola": 2}

@@ -3,21 +3,23 @@
 import csv
 import io
 import re
-from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
 import pytest
+from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.organisation import units
 from services.campaign.conversations.use_cases import log_conversations
+from tests.campaign.client import Client
 from tests.campaign.factories.conversations import Row, conversation_request
-from tests.campaign.factories.databases import sqlite_database
+from tests.campaign.factories.databases import Sample
+from tests.campaign.factories.organisation import add_sample_units
 from tests.support import fork_server
-from tests.support.process import Running, eventually
+from tests.support.process import eventually
 
 TODAY = clock.today()
 NOBODY = "00000000-0000-4000-8000-000000000000"
@@ -25,20 +27,18 @@ MANY = 2500
 
 
 @pytest.fixture(scope="module")
-def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """Start the campaign service, with `MANY` reports in branch 0180."""
-    home = tmp_path_factory.mktemp("campaign")
-    database = sqlite_database(home)
-    with database.transaction() as session:
+def sample() -> Sample:
+    """The sample units, with `MANY` reports in branch 0180."""
+
+    def fill(session: Session) -> None:
+        add_sample_units(session)
         tree = units.load_tree(session)
         many = [
             conversation_request(unit="0180", arena="phone", logged_by="=1+1") for _ in range(MANY)
         ]
         log_conversations(session, tree, many)
-    database.close()
-    running = fork_server.start(["campaign"], home)
-    yield running
-    running.close()
+
+    return fill
 
 
 def body(**changes: Any) -> Row:
@@ -47,20 +47,15 @@ def body(**changes: Any) -> Row:
     return {**sent, **changes}
 
 
-def post(campaign: Running, path: str, sent: Any, token: str | None = None) -> tuple[int, Any]:
-    response = campaign.call("POST", "campaign", path, sent, token)
-    return response.status_code, response.json()
-
-
-def list_items(campaign: Running, query: str) -> list[Row]:
-    response = campaign.call("GET", "campaign", f"/conversations?{query}")
+def list_items(campaign: Client, query: str) -> list[Row]:
+    response = campaign.send("GET", f"/conversations?{query}")
     assert response.status_code == 200, response.text
     items: list[Row] = response.json()["items"]
     return items
 
 
-def export_rows(campaign: Running, query: str) -> list[dict[str, str]]:
-    response = campaign.call("GET", "campaign", f"/conversations.csv?{query}")
+def export_rows(campaign: Client, query: str) -> list[dict[str, str]]:
+    response = campaign.send("GET", f"/conversations.csv?{query}")
     assert response.status_code == 200, response.text
     assert response.headers["Content-Type"] == "text/csv; charset=utf-8"
     return list(csv.DictReader(io.StringIO(response.content.decode(), newline="")))
@@ -84,31 +79,31 @@ BAD: list[tuple[Row, str]] = [
 
 
 @pytest.mark.parametrize("way", ["one", "batch", "correction"])
-def test_invalid_report_returns_field_error_and_is_not_stored(campaign: Running, way: str) -> None:
+def test_invalid_report_returns_field_error_and_is_not_stored(campaign: Client, way: str) -> None:
     unit = {"one": "1280", "batch": "1281", "correction": "skane"}[way]
-    _, stored = post(campaign, "/conversations", body(unit=unit))
+    _, stored = campaign.post("/conversations", body(unit=unit))
     assert stored.pop("dropped_topics") == []
     for changes, field in BAD:
         sent = body(unit=unit, **changes)
         if way == "batch":
-            _, response = post(campaign, "/conversations/batch", {"items": [sent]})
+            _, response = campaign.post("/conversations/batch", {"items": [sent]})
             (refusal,) = response["results"]
         else:
             path = f"/conversations/{stored['id']}/correct" if way == "correction" else ""
-            status, refusal = post(campaign, path or "/conversations", sent)
+            status, refusal = campaign.post(path or "/conversations", sent)
             assert (changes, status) == (changes, 422)
         assert set(refusal["errors"]) == {field}, changes
     assert [row for row in list_items(campaign, f"unit={unit}") if row["unit"] == unit] == [stored]
 
 
-def test_reports_can_be_filtered_by_unit_arena_and_date(campaign: Running) -> None:
+def test_reports_can_be_filtered_by_unit_arena_and_date(campaign: Client) -> None:
     for changes in (
         {"held_on": "2023-03-01", "arena": "online"},
         {"held_on": "2023-03-02", "arena": "online"},
         {"held_on": "2023-03-02"},
         {"held_on": "2023-03-03", "unit": "1281"},
     ):
-        post(campaign, "/conversations", body(**changes))
+        campaign.post("/conversations", body(**changes))
 
     def found(query: str) -> int:
         query = f"from=2023-03-01&to=2023-03-03&{query}"
@@ -125,7 +120,7 @@ def test_reports_can_be_filtered_by_unit_arena_and_date(campaign: Running) -> No
     assert len(list_items(campaign, "from=2023-03-02&to=2023-03-02")) == 2
 
 
-def test_every_report_is_exported_with_csv_formulas_escaped(campaign: Running) -> None:
+def test_every_report_is_exported_with_csv_formulas_escaped(campaign: Client) -> None:
     rows = export_rows(campaign, "unit=0180")
 
     assert len({row["id"] for row in rows}) == len(rows) == MANY
@@ -133,24 +128,24 @@ def test_every_report_is_exported_with_csv_formulas_escaped(campaign: Running) -
     assert (rows[0]["count"], rows[0]["voided_at"]) == ("3", "")
 
 
-def test_csv_export_is_streamed(campaign: Running) -> None:
-    url = f"{campaign.url('campaign')}/conversations.csv?unit=0180"
+def test_csv_export_is_streamed(campaign: Client) -> None:
+    url = f"{campaign.url}/conversations.csv?unit=0180"
     token = {"Authorization": f"Bearer {campaign.token()}"}
-    with campaign.http.get(url, headers=token, stream=True, timeout=90) as response:
+    with campaign.process.http.get(url, headers=token, stream=True, timeout=90) as response:
         assert response.headers["Transfer-Encoding"] == "chunked"
         assert "Content-Length" not in response.headers
         pieces = list(response.raw.read_chunked())
     assert len(pieces) == 5
 
 
-def test_correction_replaces_original_report(campaign: Running) -> None:
-    _, wrong = post(campaign, "/conversations", body(held_on="2022-02-02", count=50))
+def test_correction_replaces_original_report(campaign: Client) -> None:
+    _, wrong = campaign.post("/conversations", body(held_on="2022-02-02", count=50))
     right = body(held_on="2022-02-02", count=5, topics=["skola"])
     path = f"/conversations/{wrong['id']}/correct"
-    status, made = post(campaign, path, right)
-    again = post(campaign, path, right)
-    other = post(campaign, path, {**right, "count": 6})
-    second = post(campaign, path, body())
+    status, made = campaign.post(path, right)
+    again = campaign.post(path, right)
+    other = campaign.post(path, {**right, "count": 6})
+    second = campaign.post(path, body())
 
     assert (status, made["id"], made["corrects"]) == (201, right["id"], wrong["id"])
     assert again == (200, made)
@@ -160,15 +155,15 @@ def test_correction_replaces_original_report(campaign: Running) -> None:
         wrong["id"]: "mistake",
         right["id"]: None,
     }
-    assert post(campaign, f"/conversations/{NOBODY}/correct", right)[0] == 404
-    assert set(post(campaign, path, {**right, "id": None})[1]["errors"]) == {"id"}
+    assert campaign.post(f"/conversations/{NOBODY}/correct", right)[0] == 404
+    assert set(campaign.post(path, {**right, "id": None})[1]["errors"]) == {"id"}
 
 
 @pytest.mark.parametrize(
     "query", ["unit=nowhere", "arena=bar", "from=igår", "campaign_id=7", "limit=5", "cursor=x"]
 )
-def test_export_rejects_invalid_query(campaign: Running, query: str) -> None:
-    response = campaign.call("GET", "campaign", f"/conversations.csv?{query}")
+def test_export_rejects_invalid_query(campaign: Client, query: str) -> None:
+    response = campaign.send("GET", f"/conversations.csv?{query}")
 
     assert (response.status_code, set(response.json()["errors"])) == (
         422,
@@ -179,27 +174,27 @@ def test_export_rejects_invalid_query(campaign: Running, query: str) -> None:
 @pytest.mark.parametrize(
     "path", ["/conversations", "/conversations.csv", "/conversations/topics", "/activities"]
 )
-def test_reversed_date_range_is_rejected(campaign: Running, path: str) -> None:
-    response = campaign.call("GET", "campaign", f"{path}?from=2026-03-02&to=2026-03-01")
+def test_reversed_date_range_is_rejected(campaign: Client, path: str) -> None:
+    response = campaign.send("GET", f"{path}?from=2026-03-02&to=2026-03-01")
 
     assert (response.status_code, set(response.json()["errors"])) == (422, {"to"})
 
 
-def test_unknown_topic_is_reported_as_dropped(campaign: Running) -> None:
+def test_unknown_topic_is_reported_as_dropped(campaign: Client) -> None:
     early, sent = body(topics=["skola", "badhus"]), body(topics=["badhus"])
-    status, response = post(campaign, "/conversations", early)
-    _, batch = post(campaign, "/conversations/batch", {"items": [early, body(), {}]})
+    status, response = campaign.post("/conversations", early)
+    _, batch = campaign.post("/conversations/batch", {"items": [early, body(), {}]})
 
     assert (status, response["dropped_topics"]) == (201, ["badhus"])
     results = [(each["status"], each.get("dropped_topics")) for each in batch["results"]]
     assert results == [("exists", ["badhus"]), ("created", None), ("rejected", None)]
-    added = post(campaign, "/topics", {"words": ["badhus", "skola"]})
-    again = post(campaign, "/topics", {"words": ["skola", "badhus"]})
+    added = campaign.post("/topics", {"words": ["badhus", "skola"]})
+    again = campaign.post("/topics", {"words": ["skola", "badhus"]})
 
     assert added[0] == 200
     assert again == added
-    assert post(campaign, "/conversations", sent)[0] == 201
-    shown = campaign.call("GET", "campaign", "/topics?limit=500").json()
+    assert campaign.post("/conversations", sent)[0] == 201
+    shown = campaign.send("GET", "/topics?limit=500").json()
     words = [item["word"] for item in shown["items"]]
     assert {"badhus", "skola"} <= set(words)
     assert shown["next"] is None
@@ -208,8 +203,8 @@ def test_unknown_topic_is_reported_as_dropped(campaign: Running) -> None:
 @pytest.mark.parametrize(
     "words", [[], ["Skola"], ["070 174"], ["a@b"], [""], ["x" * 51], ["ord"] * 101, "skola", None]
 )
-def test_invalid_topic_is_rejected(campaign: Running, words: Any) -> None:
-    status, problem = post(campaign, "/topics", {"words": words})
+def test_invalid_topic_is_rejected(campaign: Client, words: Any) -> None:
+    status, problem = campaign.post("/topics", {"words": words})
 
     assert status == 422
     assert {name.partition(".")[0] for name in problem["errors"]} == {"words"}
@@ -217,7 +212,7 @@ def test_invalid_topic_is_rejected(campaign: Running, words: Any) -> None:
 
 @pytest.mark.long
 def test_importing_same_file_twice_does_not_duplicate_reports(
-    campaign: Running, tmp_path: Path
+    campaign: Client, tmp_path: Path
 ) -> None:
     good = f"{uuid4()};1281;door;2021-03-01;2;vård|skola;v-1"
     bad = {
@@ -232,7 +227,7 @@ def test_importing_same_file_twice_does_not_duplicate_reports(
     file.write_text("\n".join([header, good, *bad]), encoding="utf-8")
     for summary in ("1 created, 0 exists, 5 rejected", "0 created, 1 exists, 5 rejected"):
         command = ["import", "conversations", str(file), "--rejects", str(rejects)]
-        result = fork_server.samtal(command, tmp_path, campaign.env, ok=False)
+        result = fork_server.samtal(command, tmp_path, campaign.process.env, ok=False)
         assert summary in result.stdout
         with rejects.open(encoding="utf-8", newline="") as kept:
             values = [row["problem"].partition(":")[0] for row in csv.DictReader(kept)]
@@ -242,17 +237,19 @@ def test_importing_same_file_twice_does_not_duplicate_reports(
 
 
 @pytest.mark.long
-def test_killed_import_can_be_resumed(campaign: Running, tmp_path: Path) -> None:
+def test_killed_import_can_be_resumed(campaign: Client, tmp_path: Path) -> None:
     file, all_of_them = tmp_path / "many.csv", 4000
     rows = [f"{uuid4()},1281,door,2020-03-01,1" for _ in range(all_of_them)]
     file.write_text("\n".join(["id,unit,arena,held_on,count", *rows]), encoding="utf-8")
-    first = fork_server.fork(["import", "conversations", str(file)], campaign.env)
+    first = fork_server.fork(["import", "conversations", str(file)], campaign.process.env)
     try:
         eventually(lambda: list_items(campaign, "from=2020-03-01&to=2020-03-01"), "some are there")
     finally:
         first.kill()
         first.wait()
-    result = fork_server.samtal(["import", "conversations", str(file)], tmp_path, campaign.env)
+    result = fork_server.samtal(
+        ["import", "conversations", str(file)], tmp_path, campaign.process.env
+    )
     counts = [int(number) for number in re.findall(r"(\d+) (?:created|exists)", result.stdout)]
 
     assert sum(counts) == all_of_them

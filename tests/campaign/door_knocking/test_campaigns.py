@@ -15,15 +15,16 @@ from services.campaign.conversations.campaign_progress import (
 )
 from services.campaign.conversations.models import TopicCount
 from services.campaign.door_knocking.dropped_topics import find_dropped_topics
-from tests.campaign.door_knocking.test_tallies import invalid_fields, tally
-from tests.campaign.door_knocking.test_tallies import log as log_tally
 from tests.campaign.factories.campaigns import make_campaign
 from tests.campaign.factories.visits import (
     DAY,
     START,
+    invalid_tally_fields,
     log_batch,
     make_assigned_area,
     published_conversations,
+    submit_tally,
+    tally_request,
     visit_request,
 )
 
@@ -58,7 +59,7 @@ def test_visits_and_tallies_count_towards_campaign(database: Database, campaign_
         visit_request(visited, "a", "conversation"),
         visit_request(visited, "b", "no_answer"),
     )
-    log_tally(database, counted, tally(conversation=3))
+    submit_tally(database, counted, tally_request(conversation=3))
 
     assert progress(database, campaign_id) == (4, ["1281"])
 
@@ -74,8 +75,8 @@ def test_only_campaign_topics_are_counted(database: Database, campaign_id: UUID)
         True,
     ]
     assert log_batch(database, sent) == [False]
-    tallied = tally(topics=topics)
-    stored, _ = log_tally(database, counted, tallied)
+    tallied = tally_request(topics=topics)
+    stored, _ = submit_tally(database, counted, tallied)
 
     with database.read_only() as session:
         counts = session.execute(select(TopicCount.topic, TopicCount.conversations))
@@ -96,5 +97,5 @@ def test_reports_dated_after_campaign_end_are_rejected(
     )
 
     assert late == [{"visited_at"}, True]
-    assert invalid_fields(database, counted, on=date(2026, 3, 3)) == {"on"}
+    assert invalid_tally_fields(database, counted, on=date(2026, 3, 3)) == {"on"}
     assert published_conversations(database) == []

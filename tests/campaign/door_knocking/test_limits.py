@@ -71,6 +71,11 @@ class Phone:
         body = {"on": str(clock.today()), **NO_DOORS, **changes}
         return self.post(f"/areas/{area_id}/tallies", body)
 
+    def visit_errors(self, body: Body) -> list[str]:
+        """Log one visit, and return the fields for which it was refused."""
+        (result,) = self.post("/visits/batch", {"items": [body]}).json()["results"]
+        return list(result.get("errors", {}))
+
     def conversations(self) -> int:
         """Return the conversation count that the metrics service has for the phone's unit."""
         self.system.settle()
@@ -103,7 +108,7 @@ def test_conversations_visits_and_tallies_share_one_daily_limit(system: System) 
     tallied, visited = phone.take_area(), phone.take_area("visits")
     assert phone.post("/conversations", phone.report(200)).ok
     assert phone.tally(tallied, conversation=97).ok
-    assert phone.post("/visits", visit(visited, 1)).ok
+    assert phone.visit_errors(visit(visited, 1)) == []
     batch = {"items": [phone.report(count) for count in (500, 1, 2)]}
     assert statuses(phone.post("/conversations/batch", batch)) == [
         "rejected",
@@ -113,7 +118,7 @@ def test_conversations_visits_and_tallies_share_one_daily_limit(system: System) 
     batch = {"items": [visit(visited, 2), visit(visited, 3), visit(visited, 4, "no_answer")]}
     assert statuses(phone.post("/visits/batch", batch)) == ["created", "rejected", "created"]
     assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
-    assert refusal(phone.post("/visits", visit(visited, 5))) == (422, ["outcome"])
+    assert phone.visit_errors(visit(visited, 5)) == ["outcome"]
     assert refusal(phone.tally(tallied, conversation=1)) == (422, ["conversation"])
     assert phone.conversations() == 300
 
@@ -160,10 +165,10 @@ def test_voided_tally_still_counts_towards_daily_report_limit(phone: Phone) -> N
     tally = phone.tally(tallied, no_answer=400, declined=400, return_later=197).json()
     assert phone.post(f"/tallies/{tally['id']}/void", {"reason": "mistake"}).ok
     assert phone.tally(tallied).ok
-    assert phone.post("/visits", visit(visited, 1, "no_answer")).ok
+    assert phone.visit_errors(visit(visited, 1, "no_answer")) == []
     assert phone.post("/conversations", phone.report(1)).ok
     assert refusal(phone.tally(tallied, declined=1)) == (422, ["declined"])
-    assert refusal(phone.post("/visits", visit(visited, 2, "no_answer"))) == (422, ["outcome"])
+    assert phone.visit_errors(visit(visited, 2, "no_answer")) == ["outcome"]
     assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
 
 
@@ -187,12 +192,12 @@ def test_visit_or_tally_must_be_dated_while_link_was_valid(phone: Phone) -> None
         phone.as_officer(f"/areas/{area_id}/release", {})
     day = str(clock.day_of(earlier))
     assert refusal(phone.tally(tallied, on=day, declined=1)) == (422, ["on"])
-    assert refusal(phone.post("/visits", visit(visited, 1, at=earlier))) == (422, ["visited_at"])
+    assert phone.visit_errors(visit(visited, 1, at=earlier)) == ["visited_at"]
     phone.open_link(earlier, earlier + timedelta(hours=1))
     assert phone.tally(tallied, on=day, declined=1).ok
-    assert phone.post("/visits", visit(visited, 1, at=earlier)).ok
+    assert phone.visit_errors(visit(visited, 1, at=earlier)) == []
     late = visit(visited, 2, at=earlier + timedelta(hours=2))
-    assert refusal(phone.post("/visits", late)) == (422, ["visited_at"])
+    assert phone.visit_errors(late) == ["visited_at"]
 
 
 def test_phone_cannot_void_reports_older_than_its_link(phone: Phone) -> None:

@@ -1,15 +1,17 @@
 """Tests for the household, visit and tally routes."""
 
-from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
+from sqlalchemy.orm import Session
 
 from infra import clock
 from services.campaign.areas.households import add_households, get_area_summary
-from tests.campaign.factories.databases import sqlite_database
+from tests.campaign.client import Client
+from tests.campaign.factories.databases import Sample
+from tests.campaign.factories.organisation import add_sample_units
 from tests.campaign.factories.visits import (
     DAY,
     START,
@@ -18,8 +20,7 @@ from tests.campaign.factories.visits import (
     submit_visits,
     visit_request,
 )
-from tests.support import fork_server
-from tests.support.process import Running, eventually
+from tests.support.process import eventually
 
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 AT = "2026-03-02T17:00:00+01:00"
@@ -39,11 +40,11 @@ def areas() -> dict[str, str]:
 
 
 @pytest.fixture(scope="module")
-def campaign(tmp_path_factory: pytest.TempPathFactory, areas: dict[str, str]) -> Iterator[Running]:
-    """Start the campaign service, with areas that were assigned in the past."""
-    home = tmp_path_factory.mktemp("campaign")
-    database = sqlite_database(home)
-    with database.transaction() as session:
+def sample(areas: dict[str, str]) -> Sample:
+    """The sample units, with areas that were assigned in the past."""
+
+    def fill(session: Session) -> None:
+        add_sample_units(session)
         kinds = dict.fromkeys(("visits", "batch", "bad", "undone"), "visits") | {"tally": "tally"}
         for name, mode in kinds.items():
             area_id = make_area_with_households(session, 10)
@@ -65,19 +66,8 @@ def campaign(tmp_path_factory: pytest.TempPathFactory, areas: dict[str, str]) ->
                 session,
                 [visit_request(in_stockholm, "earlier", "conversation", topics=["skola"])],
             )
-    database.close()
-    running = fork_server.start(["campaign"], home)
-    yield running
-    running.close()
 
-
-def call(
-    campaign: Running, method: str, path: str, body: Any = None, unit: str = "SE", scopes: str = ""
-) -> tuple[int, Row]:
-    """Send the request and return the status code and JSON body."""
-    token = campaign.token(scopes or "campaign:read campaign:write", unit)
-    response = campaign.call(method, "campaign", path, body, token)
-    return response.status_code, response.json()
+    return fill
 
 
 def visit(area_id: str, /, **changes: Any) -> Row:
@@ -86,33 +76,25 @@ def visit(area_id: str, /, **changes: Any) -> Row:
     return {"id": str(uuid4()), **body, "outcome": "return_later", **changes}
 
 
-def test_logging_visits_updates_area_progress(campaign: Running, areas: dict[str, str]) -> None:
+def test_logging_visits_updates_area_progress(campaign: Client, areas: dict[str, str]) -> None:
     path = f"/areas/{areas['visits']}"
     body = visit(areas["visits"])
-    first, again = (call(campaign, "POST", "/visits", body) for _ in range(2))
-    other = call(campaign, "POST", "/visits", {**body, "outcome": "declined"})
+    first, again = (campaign.log_visit(body) for _ in range(2))
+    other = campaign.log_visit({**body, "outcome": "declined"})
     at = "2026-03-02T18:00:00Z"
     more = visit(areas["visits"], household="hus 9", outcome="conversation", visited_at=at)
-    status, spoken = call(campaign, "POST", "/visits", more)
-    twice = call(campaign, "POST", "/visits", {**more, "id": str(uuid4())})
-    _, doors = call(campaign, "GET", f"{path}/next?limit=2")
-    _, read = call(campaign, "GET", path)
-    _, conversations = call(campaign, "GET", "/conversations?unit=1280")
+    spoken = campaign.log_visit(more)
+    twice = campaign.log_visit({**more, "id": str(uuid4())})
+    _, doors = campaign.get(f"{path}/next?limit=2")
+    _, read = campaign.get(path)
+    _, conversations = campaign.get("/conversations?unit=1280")
 
-    first_door = call(campaign, "GET", f"{path}/next?limit=1")[1]
+    first_door = campaign.get(f"{path}/next?limit=1")[1]
     assert (doors["truncated"], first_door["truncated"]) == (False, True)
-    assert (first[0], again[0], other[0], status) == (201, 200, 409, 201)
-    assert str(UUID(first[1]["assignment_id"])) == first[1]["assignment_id"]
-    assert again[1] == first[1]
-    assert first[1] == {
-        **body,
-        "visited_at": first[1]["visited_at"],
-        "assignment_id": spoken["assignment_id"],
-        "round": 1,
-        **REPORTED,
-    }
-    assert datetime.fromisoformat(first[1]["visited_at"]) == START
-    assert (twice[0], set(twice[1]["errors"])) == (409, {"household"})
+    statuses = [each["status"] for each in (first, again, other, spoken, twice)]
+    assert statuses == ["created", "exists", "rejected", "created", "rejected"]
+    assert (set(other["errors"]), set(twice["errors"])) == ({"id"}, {"household"})
+    assert datetime.fromisoformat(doors["doors"][1]["visited_at"]) == START
     assert (doors["area_id"], doors["round"]) == (areas["visits"], 1)
     shown = [(door["household"], door["round"], door["outcome"]) for door in doors["doors"]]
     assert shown == [("hus 3 lgh 1202", 0, None), ("hus 3 lgh 1201", 1, "return_later")]
@@ -122,7 +104,7 @@ def test_logging_visits_updates_area_progress(campaign: Running, areas: dict[str
     assert reports == [("door", ON, 1)]
 
 
-def test_batch_returns_result_for_each_visit(campaign: Running, areas: dict[str, str]) -> None:
+def test_batch_returns_result_for_each_visit(campaign: Client, areas: dict[str, str]) -> None:
     good = [
         visit(areas["batch"], household=f"hus {number}", outcome="conversation")
         for number in range(2)
@@ -132,7 +114,7 @@ def test_batch_returns_result_for_each_visit(campaign: Running, areas: dict[str,
     again = {**good[0], "id": str(uuid4())}
     body = {"items": [good[0], late, good[0], again, north, {"outcome": 7}, good[1]]}
 
-    status, answer = call(campaign, "POST", "/visits/batch", body, unit="1280")
+    status, answer = campaign.post("/visits/batch", body, unit="1280")
 
     results = answer["results"]
     assert (status, answer["created"], answer["exists"], answer["rejected"]) == (200, 2, 1, 4)
@@ -153,19 +135,19 @@ def test_batch_returns_result_for_each_visit(campaign: Running, areas: dict[str,
 
 
 def test_visits_can_be_voided_individually_or_by_device(
-    campaign: Running, areas: dict[str, str]
+    campaign: Client, areas: dict[str, str]
 ) -> None:
     undo = {"reason": "mistake"}
     one, other = (
         visit(areas["undone"], household=name, outcome="conversation") for name in ("a", "b")
     )
     for body in (one, other):
-        assert call(campaign, "POST", "/visits", body)[0] == 201
-    voided = [call(campaign, "POST", f"/visits/{one['id']}/void", undo) for _ in range(2)]
-    _, doors = call(campaign, "GET", f"/areas/{areas['undone']}/next")
+        assert campaign.log_visit(body)["status"] == "created"
+    voided = [campaign.post(f"/visits/{one['id']}/void", undo) for _ in range(2)]
+    _, doors = campaign.get(f"/areas/{areas['undone']}/next")
     device = {"unit": "1280", "logged_by": "undone", "reported_on": clock.today().isoformat()}
-    rest = [call(campaign, "POST", "/conversations/void", device) for _ in range(2)]
-    _, progress = call(campaign, "GET", f"/areas/{areas['undone']}")
+    rest = [campaign.post("/conversations/void", device) for _ in range(2)]
+    _, progress = campaign.get(f"/areas/{areas['undone']}")
 
     assert [status for status, _ in voided] == [200, 200]
     assert voided[0][1] == voided[1][1]
@@ -174,19 +156,19 @@ def test_visits_can_be_voided_individually_or_by_device(
     counts = {"tallies": 0, "conversations": 0}
     assert rest == [(200, {"visits": 1, **counts}), (200, {"visits": 0, **counts})]
     assert [each["doors"] for each in progress["rounds"]] == [0]
-    assert call(campaign, "POST", f"/visits/{NOBODY}/void", undo)[0] == 404
-    assert call(campaign, "POST", f"/tallies/{NOBODY}/void", undo)[0] == 404
+    assert campaign.post(f"/visits/{NOBODY}/void", undo)[0] == 404
+    assert campaign.post(f"/tallies/{NOBODY}/void", undo)[0] == 404
     for path, body in ((f"/visits/{one['id']}/void", undo), ("/conversations/void", device)):
-        assert call(campaign, "POST", path, body, unit="0180")[0] == 403
+        assert campaign.post(path, body, unit="0180")[0] == 403
 
 
-def test_posting_tally_is_idempotent(campaign: Running, areas: dict[str, str]) -> None:
+def test_posting_tally_is_idempotent(campaign: Client, areas: dict[str, str]) -> None:
     path = f"/areas/{areas['tally']}/tallies"
     body = {"id": str(uuid4()), "on": ON, **NUMBERS}
 
-    first, again = (call(campaign, "POST", path, body) for _ in range(2))
-    other = call(campaign, "POST", path, {**body, "declined": 2})
-    status, sums = call(campaign, "GET", "/areas/progress?unit=1280", unit="1280")
+    first, again = (campaign.post(path, body) for _ in range(2))
+    other = campaign.post(path, {**body, "declined": 2})
+    status, sums = campaign.get("/areas/progress?unit=1280", unit="1280")
 
     assert (first[0], again[0], other[0], status) == (201, 200, 409, 200)
     known = {"area_id": areas["tally"], "round": 1, **REPORTED}
@@ -231,23 +213,23 @@ BAD_TALLIES: list[tuple[Row, set[str]]] = [
 
 
 def test_invalid_request_returns_field_errors_and_stores_nothing(
-    campaign: Running, areas: dict[str, str]
+    campaign: Client, areas: dict[str, str]
 ) -> None:
     bad = f"/areas/{areas['bad']}"
     for changes, fields in BAD_VISITS:
-        status, problem = call(campaign, "POST", "/visits", visit(areas["bad"], **changes))
-        assert (changes, status, set(problem["errors"])) == (changes, 422, fields)
+        result = campaign.log_visit(visit(areas["bad"], **changes))
+        assert (changes, set(result["errors"])) == (changes, fields)
     for changes, fields in BAD_TALLIES:
         body = {"on": ON, **NUMBERS, **changes}
-        status, problem = call(campaign, "POST", f"/areas/{areas['tally']}/tallies", body)
+        status, problem = campaign.post(f"/areas/{areas['tally']}/tallies", body)
         assert (changes, status, set(problem["errors"])) == (changes, 422, fields)
-    status, problem = call(campaign, "POST", f"{bad}/tallies", {"on": ON, **NUMBERS})
+    status, problem = campaign.post(f"{bad}/tallies", {"on": ON, **NUMBERS})
     assert (status, set(problem["errors"])) == (422, {"on"})
     for limit in ("0", "1001", "x"):
-        status, problem = call(campaign, "GET", f"{bad}/next?limit={limit}")
+        status, problem = campaign.get(f"{bad}/next?limit={limit}")
         assert (status, set(problem["errors"])) == (422, {"limit"})
-    assert call(campaign, "GET", f"{bad}/next")[1]["doors"] == []
-    assert call(campaign, "GET", bad)[1]["rounds"] == []
+    assert campaign.get(f"{bad}/next")[1]["doors"] == []
+    assert campaign.get(bad)[1]["rounds"] == []
 
 
 ROUTES = [
@@ -257,40 +239,40 @@ ROUTES = [
 
 
 def test_area_is_refused_if_unknown_or_in_another_unit(
-    campaign: Running, areas: dict[str, str]
+    campaign: Client, areas: dict[str, str]
 ) -> None:
     for method, path, body in ROUTES:
-        assert call(campaign, method, path.format(NOBODY), body)[0] == 404
-        assert call(campaign, method, path.format(areas["north"]), body, unit="skane")[0] == 403
-    assert call(campaign, "POST", "/visits", visit(areas["north"]), unit="skane")[0] == 403
-    assert call(campaign, "GET", "/areas/progress?unit=SE", unit="skane")[0] == 403
-    assert call(campaign, "GET", "/areas/progress?unit=nowhere")[0] == 422
+        assert campaign.call(method, path.format(NOBODY), body)[0] == 404
+        assert campaign.call(method, path.format(areas["north"]), body, unit="skane")[0] == 403
+    assert campaign.log_visit(visit(areas["north"]), unit="skane")["errors"].keys() == {"unit"}
+    assert campaign.get("/areas/progress?unit=SE", unit="skane")[0] == 403
+    assert campaign.get("/areas/progress?unit=nowhere")[0] == 422
 
 
 def test_visit_topics_are_never_shown_in_responses_or_events(
-    campaign: Running, areas: dict[str, str]
+    campaign: Client, areas: dict[str, str]
 ) -> None:
     door = {"area_id": areas["topics"], "household": "a", "visited_at": AT}
     sent = {**door, "id": str(uuid4()), "outcome": "conversation", "topics": ["klimat", "okänt"]}
-    logged, again = (call(campaign, "POST", "/visits", sent) for _ in range(2))
+    logged, again = (campaign.log_visit(sent) for _ in range(2))
     declined = {**sent, "id": str(uuid4()), "household": "b", "outcome": "declined"}
-    _, batch = call(campaign, "POST", "/visits/batch", {"items": [sent, declined]})
-    voided = call(campaign, "POST", f"/visits/{sent['id']}/void", {})
+    _, batch = campaign.post("/visits/batch", {"items": [sent, declined]})
+    voided = campaign.post(f"/visits/{sent['id']}/void", {})
 
     def read(path: str) -> str:
-        response = campaign.call("GET", "campaign", path)
+        response = campaign.send("GET", path)
         assert response.status_code == 200
         return response.text
 
     def feed() -> str:
-        return read("/events?limit=5000")
+        return str(campaign.events())
 
     eventually(lambda: feed().count(areas["topics"]) >= 6, "the visits and the void are published")
     shown = [read(f"/conversations{ending}") for ending in ("", ".csv")]
-    _, months = call(campaign, "GET", f"/conversations/topics?unit=0180&from={ON}")
+    _, months = campaign.get(f"/conversations/topics?unit=0180&from={ON}")
     shown += [feed(), str([logged, again, voided])]
     assert months["items"] == [{"month": "2026-03-01", "topic": "skola", "conversations": 1}]
-    assert (logged[0], again[0], voided[0]) == (201, 200, 200)
+    assert (logged["status"], again["status"], voided[0]) == ("created", "exists", 200)
     assert [text for text in shown if "klimat" in text] == []
-    assert logged[1]["dropped_topics"] == ["okänt"]
+    assert logged["dropped_topics"] == ["okänt"]
     assert [each["dropped_topics"] for each in batch["results"]] == [["okänt"], sent["topics"]]

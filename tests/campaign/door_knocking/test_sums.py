@@ -16,12 +16,12 @@ from hypothesis import strategies as st
 from infra.database import Database
 from services.campaign.areas.models import OUTCOMES, Area
 from services.campaign.door_knocking.schemas import VisitRequest
-from tests.campaign.door_knocking.test_void import conversations, void
 from tests.campaign.factories.campaigns import make_campaign
 from tests.campaign.factories.databases import sqlite_database
 from tests.campaign.factories.visits import (
     DAY,
     START,
+    conversation_totals,
     household_states,
     log_batch,
     make_assigned_area,
@@ -29,6 +29,7 @@ from tests.campaign.factories.visits import (
     next_doors,
     round_totals,
     visit_request,
+    void_visit,
 )
 from tests.support.example_counts import examples
 
@@ -80,7 +81,7 @@ class Evening:
 
     def void(self, number: int) -> None:
         request = self.sent[number % len(self.sent)]
-        void(self.database, request.id)
+        void_visit(self.database, request.id)
         self.valid.pop(request.id, None)
 
     def hand_out(self) -> None:
@@ -113,7 +114,7 @@ def test_conversation_totals_stay_consistent_after_replays_and_voids(
     shared_database: Database, actions: list[tuple[str, int, str | None]]
 ) -> None:
     evening = Evening(shared_database)
-    _, goal_before = conversations(shared_database, evening.campaign_id)
+    _, goal_before = conversation_totals(shared_database, evening.campaign_id)
     for action, number, outcome in actions:
         if outcome is not None:
             evening.visit(number, outcome)
@@ -124,7 +125,7 @@ def test_conversation_totals_stay_consistent_after_replays_and_voids(
 
     expected = evening.expected()
     spoken = sum(each[-1] for each in expected)
-    in_campaign, goal = conversations(shared_database, evening.campaign_id)
+    in_campaign, goal = conversation_totals(shared_database, evening.campaign_id)
     assert [each for each in round_totals(shared_database, evening.area_id) if each[1]] == expected
     assert (in_campaign, goal - goal_before) == (spoken, spoken)
     visited = {door for number, door, _ in evening.valid.values() if number == evening.round}

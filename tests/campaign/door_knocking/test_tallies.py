@@ -2,22 +2,17 @@
 
 from dataclasses import replace
 from datetime import date, timedelta
-from typing import Any
-from uuid import UUID, uuid4
 
 import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict, Invalid
-from infra.organisation import units
-from services.campaign.areas.households import get_area_summary
-from services.campaign.door_knocking.schemas import TallyRequest
-from services.campaign.door_knocking.tallies import Tally, log_tally
+from infra.errors import Conflict
 from tests.campaign.factories.visits import (
     DAY,
     HOUR,
     START,
+    invalid_tally_fields,
     log_batch,
     make_area_with_households,
     make_assigned_area,
@@ -25,47 +20,18 @@ from tests.campaign.factories.visits import (
     published_conversations,
     published_visit_counts,
     round_totals,
+    submit_tally,
+    tally_request,
     visit_request,
 )
-
-ON = date(2026, 3, 2)
-
-
-def tally(**changes: Any) -> TallyRequest:
-    """Build a tally request."""
-    request = TallyRequest(
-        id=uuid4(),
-        assignment_id=None,
-        on=ON,
-        no_answer=4,
-        declined=3,
-        return_later=2,
-        conversation=1,
-        topics=[],
-    )
-    return replace(request, **changes)
-
-
-def log(database: Database, area_id: UUID, request: TallyRequest) -> tuple[Tally, bool]:
-    """Lock the area and log the tally, as the route does."""
-    with database.transaction() as session:
-        summary = get_area_summary(session, area_id, lock=True)
-        return log_tally(session, units.load_tree(session), summary, request)
-
-
-def invalid_fields(database: Database, area_id: UUID, **changes: Any) -> set[str]:
-    """Assert that the request raises Invalid, and return the invalid fields."""
-    with pytest.raises(Invalid) as problem:
-        log(database, area_id, tally(**changes))
-    return set(problem.value.errors)
 
 
 def test_replayed_tally_is_counted_and_published_once(database: Database) -> None:
     area_id = make_assigned_area(database, 10, mode="tally", round=2)
-    request = tally()
+    request = tally_request()
 
-    stored, new = log(database, area_id, request)
-    again, second = log(database, area_id, request)
+    stored, new = submit_tally(database, area_id, request)
+    again, second = submit_tally(database, area_id, request)
 
     assert (new, second, stored.id, again.round) == (True, False, request.id, 2)
     assert published_visit_counts(database, area_id) == [("2026-03-02", 4, 3, 2, 1)]
@@ -73,13 +39,13 @@ def test_replayed_tally_is_counted_and_published_once(database: Database) -> Non
     (report,) = published_conversations(database)
     assert (report["count"], report["arena"], report["held_on"]) == (1, "door", "2026-03-02")
     with pytest.raises(Conflict):
-        log(database, area_id, replace(request, declined=5))
+        submit_tally(database, area_id, replace(request, declined=5))
 
 
 def test_tallies_in_same_round_are_summed(database: Database) -> None:
     area_id = make_assigned_area(database, 10, mode="tally")
-    log(database, area_id, tally())
-    log(database, area_id, tally(on=date(2026, 3, 3), conversation=0))
+    submit_tally(database, area_id, tally_request())
+    submit_tally(database, area_id, tally_request(on=date(2026, 3, 3), conversation=0))
 
     assert round_totals(database, area_id) == [(1, 19, 11, 1)]
     assert len(published_conversations(database)) == 1
@@ -88,7 +54,7 @@ def test_tallies_in_same_round_are_summed(database: Database) -> None:
 def test_large_tally_is_split_into_several_conversation_reports(database: Database) -> None:
     area_id = make_assigned_area(database, 2000, mode="tally")
 
-    log(database, area_id, tally(conversation=1001))
+    submit_tally(database, area_id, tally_request(conversation=1001))
 
     assert [report["count"] for report in published_conversations(database)] == [500, 500, 1]
     assert round_totals(database, area_id) == [(1, 1010, 1006, 1001)]
@@ -97,7 +63,7 @@ def test_large_tally_is_split_into_several_conversation_reports(database: Databa
 def test_tally_and_visit_are_each_rejected_in_wrong_mode(database: Database) -> None:
     visited, counted = make_assigned_area(database), make_assigned_area(database, mode="tally")
 
-    assert invalid_fields(database, visited) == {"on"}
+    assert invalid_tally_fields(database, visited) == {"on"}
     assert log_batch(database, visit_request(counted, "a", "declined")) == [{"visited_at"}]
     assert (
         published_visit_counts(database, visited) == published_visit_counts(database, counted) == []
@@ -116,9 +82,9 @@ def test_tally_cannot_be_dated_outside_its_assignment(
             session, area_id, START + 2 * HOUR, mode="tally", ended_at=ended
         )
 
-    assert log(database, area_id, tally())[0].assignment_id == evening
-    assert invalid_fields(database, area_id, on=date(2026, 3, 1)) == {"on"}
-    assert invalid_fields(database, area_id, on=date(2026, 3, 3)) == {"on"}
+    assert submit_tally(database, area_id, tally_request())[0].assignment_id == evening
+    assert invalid_tally_fields(database, area_id, on=date(2026, 3, 1)) == {"on"}
+    assert invalid_tally_fields(database, area_id, on=date(2026, 3, 3)) == {"on"}
 
 
 def test_tally_with_invalid_date_unit_or_count_is_rejected(
@@ -132,9 +98,9 @@ def test_tally_with_invalid_date_unit_or_count_is_rejected(
     )
     tomorrow = clock.today() + timedelta(days=1)
 
-    assert invalid_fields(database, area_id, on=tomorrow) == {"on"}
-    assert invalid_fields(database, closed) == {"on"}
-    assert invalid_fields(database, area_id, declined=6, conversation=7) == {
+    assert invalid_tally_fields(database, area_id, on=tomorrow) == {"on"}
+    assert invalid_tally_fields(database, closed) == {"on"}
+    assert invalid_tally_fields(database, area_id, declined=6, conversation=7) == {
         "declined",
         "conversation",
     }

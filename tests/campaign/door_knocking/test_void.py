@@ -11,9 +11,6 @@ from sqlalchemy import select
 from infra import clock
 from infra.database import Database
 from infra.organisation import units
-from services.campaign.areas.models import Visit
-from services.campaign.campaigns.campaigns import Campaign
-from services.campaign.conversations.campaign_progress import campaign_progress
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest
 from services.campaign.conversations.use_cases import correct_conversation, log_conversation
@@ -26,21 +23,22 @@ from services.campaign.door_knocking.void import (
     void_conversations,
     void_in_area,
     void_tally,
-    void_visits,
 )
-from tests.campaign.door_knocking.test_tallies import log as log_tally
-from tests.campaign.door_knocking.test_tallies import tally
 from tests.campaign.factories.campaigns import make_campaign, todays_report
 from tests.campaign.factories.outbox import published_events
 from tests.campaign.factories.visits import (
     DAY,
     START,
+    conversation_totals,
     household_states,
     log_batch,
     make_assigned_area,
     next_doors,
     round_totals,
+    submit_tally,
+    tally_request,
     visit_request,
+    void_visit,
 )
 
 pytestmark = pytest.mark.frozen(now=START + DAY / 6)
@@ -51,24 +49,6 @@ def campaign_id(database: Database) -> UUID:
     """Create a party-wide campaign."""
     with database.transaction() as session:
         return make_campaign(session, starts_on=date(2026, 1, 1))
-
-
-def void(database: Database, visit_id: UUID) -> None:
-    """Lock and void a visit, as the route does."""
-    with database.transaction() as session:
-        stored, area = lock_report(session, Visit, visit_id)
-        void_visits(session, {area.id: area}, [stored], "mistake")
-
-
-def conversations(database: Database, campaign_id: UUID) -> tuple[int, int]:
-    """Return the number of conversations as (campaign total, total from published events)."""
-    with database.read_only() as session:
-        tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
-        progress = campaign_progress(session, tree, campaign, "SE")
-    sums: Counter[str] = Counter()
-    for name, data in published_events(database):
-        sums[name] += data.get("count", 0)
-    return progress.conversations, sums["conversation_logged"] - sums["conversation_voided"]
 
 
 def test_voiding_visit_reverts_totals_and_household_state(
@@ -83,17 +63,17 @@ def test_voiding_visit_reverts_totals_and_household_state(
     assert (round_totals(database, area_id), next_doors(database, area_id)) == ([(1, 1, 1, 1)], [])
 
     for _ in range(2):
-        void(database, last.id)
+        void_visit(database, last.id)
 
     assert round_totals(database, area_id) == [(1, 1, 1, 0)]
     assert household_states(database, area_id) == {"a": (1, 1, "return_later")}
-    assert conversations(database, campaign_id) == (0, 0)
+    assert conversation_totals(database, campaign_id) == (0, 0)
     assert log_batch(database, last) == [False]
-    void(database, first.id)
+    void_visit(database, first.id)
     assert round_totals(database, area_id) == [(1, 0, 0, 0)]
     assert household_states(database, area_id) == {"a": (1, 0, None)}
     assert log_batch(database, visit_request(area_id, "a", "conversation", 3)) == [True]
-    assert conversations(database, campaign_id) == (1, 1)
+    assert conversation_totals(database, campaign_id) == (1, 1)
     voided = [data for name, data in published_events(database) if name == "visits_voided"]
     assert [(each["conversation"], each["return_later"]) for each in voided] == [(1, 0), (0, 1)]
 
@@ -110,7 +90,7 @@ def test_visit_is_voided_together_with_its_conversation(
 
     assert round_totals(database, area_id) == [(1, 0, 0, 0)]
     assert next_doors(database, area_id) == ["a"]
-    assert conversations(database, campaign_id) == (0, 0)
+    assert conversation_totals(database, campaign_id) == (0, 0)
 
 
 def test_corrected_conversation_is_voided_together_with_its_visit(
@@ -127,18 +107,18 @@ def test_corrected_conversation_is_voided_together_with_its_visit(
         correct_conversation(session, units.load_tree(session), mistake.id, correction)
 
     assert round_totals(database, area_id) == [(1, 1, 1, 1)]
-    assert conversations(database, campaign_id) == (1, 1)
-    void(database, sent.id)
+    assert conversation_totals(database, campaign_id) == (1, 1)
+    void_visit(database, sent.id)
     assert round_totals(database, area_id) == [(1, 0, 0, 0)]
-    assert conversations(database, campaign_id) == (0, 0)
+    assert conversation_totals(database, campaign_id) == (0, 0)
 
 
 def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> None:
     area_id = make_assigned_area(database, 1000, mode="tally", campaign_id=campaign_id)
-    valid, mistake = tally(conversation=2), tally(conversation=700)
+    valid, mistake = tally_request(conversation=2), tally_request(conversation=700)
     for request in (valid, mistake):
-        log_tally(database, area_id, request)
-    assert conversations(database, campaign_id) == (702, 702)
+        submit_tally(database, area_id, request)
+    assert conversation_totals(database, campaign_id) == (702, 702)
 
     for _ in range(2):
         with database.transaction() as session:
@@ -146,8 +126,8 @@ def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> 
             void_tally(session, area, stored, None)
 
     assert round_totals(database, area_id) == [(1, 11, 7, 2)]
-    assert conversations(database, campaign_id) == (2, 2)
-    assert log_tally(database, area_id, mistake)[1] is False
+    assert conversation_totals(database, campaign_id) == (2, 2)
+    assert submit_tally(database, area_id, mistake)[1] is False
 
 
 def test_bulk_voiding_is_limited_to_given_device_and_day(
@@ -162,7 +142,7 @@ def test_bulk_voiding_is_limited_to_given_device_and_day(
     log_batch(
         database, *(visit_request(area_id, "a", "conversation") for area_id in (visited, other))
     )
-    log_tally(database, counted, tally())
+    submit_tally(database, counted, tally_request())
     with database.transaction() as session:
         for unit, logger in (("1280", "lost"), ("0180", "lost"), ("1280", "kept")):
             report = todays_report(
@@ -173,7 +153,7 @@ def test_bulk_voiding_is_limited_to_given_device_and_day(
                 logged_by=logger,
             )
             log_conversation(session, units.load_tree(session), report)
-    assert conversations(database, campaign_id) == (6, 6)
+    assert conversation_totals(database, campaign_id) == (6, 6)
 
     def void_all(reported_on: date) -> tuple[Counter[str], int]:
         request = DeviceVoidRequest(
@@ -188,7 +168,7 @@ def test_bulk_voiding_is_limited_to_given_device_and_day(
     assert void_all(date(2026, 3, 1)) == (Counter(), 0)
     assert void_all(date(2026, 3, 2)) == (Counter(visits=1, tallies=1), 1)
     assert void_all(date(2026, 3, 2)) == (Counter(), 0)
-    assert conversations(database, campaign_id) == (3, 3)
+    assert conversation_totals(database, campaign_id) == (3, 3)
     assert [round_totals(database, each) for each in (visited, counted, other)] == [
         [(1, 0, 0, 0)],
         [(1, 0, 0, 0)],

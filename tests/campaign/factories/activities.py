@@ -11,9 +11,9 @@ from infra.organisation import units
 from services.campaign.meetings import signups as activities_signups
 from services.campaign.meetings.attendance import record_attendance
 from services.campaign.meetings.models import Activity, Signup
-from services.campaign.meetings.schemas import ActivityRequest, AttendanceRequest
+from services.campaign.meetings.schemas import ActivityChange, ActivityRequest, AttendanceRequest
 from services.campaign.meetings.signups import SignupRequest
-from services.campaign.meetings.use_cases import plan_activity
+from services.campaign.meetings.use_cases import change_activity, plan_activity
 from tests.campaign.factories.organisation import add_members
 
 Row = dict[str, Any]
@@ -82,3 +82,8 @@ def attend(session: Session, activity: Activity, *members: UUID, **changes: Any)
         members=list(members), prospects=[], guests=None, signatures=None, held_on=None
     )
     record_attendance(session, activity, replace(request, **changes))
+
+
+def apply_change(session: Session, activity: Activity, **changes: Any) -> None:
+    """Apply the changes as the route does."""
+    change_activity(session, units.load_tree(session), activity, ActivityChange(**changes))

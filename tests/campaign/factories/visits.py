@@ -1,24 +1,31 @@
 """Sample data and helpers for the visit tests."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
+import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.database.idempotent_create import Outcome
+from infra.errors import Invalid
 from infra.organisation import units
 from services.campaign.areas.households import area_summaries, get_area_summary, list_next_doors
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Household, Visit
 from services.campaign.areas.progress import rounds_of_area
 from services.campaign.areas.schemas import AreaRequest, GeoPolygon
 from services.campaign.areas.use_cases import create_area
-from services.campaign.door_knocking.schemas import VisitRequest
+from services.campaign.campaigns.campaigns import Campaign
+from services.campaign.conversations.campaign_progress import campaign_progress
+from services.campaign.door_knocking.schemas import TallyRequest, VisitRequest
+from services.campaign.door_knocking.tallies import Tally, log_tally
 from services.campaign.door_knocking.visits import log_visits
+from services.campaign.door_knocking.void import lock_report, void_visits
 from tests.campaign.factories.outbox import published_events
 
 Row = dict[str, Any]
@@ -32,6 +39,7 @@ SQUARE = GeoPolygon(
     type="Polygon",
     coordinates=[[[13.0, 55.59], [13.02, 55.59], [13.02, 55.6], [13.0, 55.6], [13.0, 55.59]]],
 )
+ON = date(2026, 3, 2)
 
 
 def make_area_with_households(
@@ -169,3 +177,50 @@ def published_visit_counts(
 def published_conversations(database: Database) -> list[Row]:
     """Return the data of all `conversation_logged` events."""
     return [data for name, data in published_events(database) if name == "conversation_logged"]
+
+
+def tally_request(**changes: Any) -> TallyRequest:
+    """Build a tally request."""
+    request = TallyRequest(
+        id=uuid4(),
+        assignment_id=None,
+        on=ON,
+        no_answer=4,
+        declined=3,
+        return_later=2,
+        conversation=1,
+        topics=[],
+    )
+    return replace(request, **changes)
+
+
+def submit_tally(database: Database, area_id: UUID, request: TallyRequest) -> tuple[Tally, bool]:
+    """Lock the area and log the tally, as the route does."""
+    with database.transaction() as session:
+        summary = get_area_summary(session, area_id, lock=True)
+        return log_tally(session, units.load_tree(session), summary, request)
+
+
+def invalid_tally_fields(database: Database, area_id: UUID, **changes: Any) -> set[str]:
+    """Assert that the request raises Invalid, and return the invalid fields."""
+    with pytest.raises(Invalid) as problem:
+        submit_tally(database, area_id, tally_request(**changes))
+    return set(problem.value.errors)
+
+
+def void_visit(database: Database, visit_id: UUID) -> None:
+    """Lock and void a visit, as the route does."""
+    with database.transaction() as session:
+        stored, area = lock_report(session, Visit, visit_id)
+        void_visits(session, {area.id: area}, [stored], "mistake")
+
+
+def conversation_totals(database: Database, campaign_id: UUID) -> tuple[int, int]:
+    """Return the number of conversations as (campaign total, total from published events)."""
+    with database.read_only() as session:
+        tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
+        progress = campaign_progress(session, tree, campaign, "SE")
+    sums: Counter[str] = Counter()
+    for name, data in published_events(database):
+        sums[name] += data.get("count", 0)
+    return progress.conversations, sums["conversation_logged"] - sums["conversation_voided"]

@@ -7,6 +7,7 @@ from uuid import UUID, uuid4
 
 from sqlalchemy.orm import Session
 
+from infra.database.queries import get_row
 from infra.organisation import units
 from infra.organisation.tree import Tree
 from services.campaign.meetings.models import Activity
@@ -111,7 +112,9 @@ def make_entry(session: Session, wheel_id: UUID, **changes: Any) -> WheelEntry:
     """Add an entry to a yearly wheel. Creates a template unless `template_id` is given."""
     template_id = changes.pop("template_id", None) or make_template(session).id
     request = entry_request(template_id, **changes)
-    created, _ = add_entry(session, unit_tree_of(session), wheel_id, request)
+    created, _ = add_entry(
+        session, unit_tree_of(session), get_row(session, Wheel, wheel_id, lock=True), request
+    )
     return session.get_one(WheelEntry, created.id)
 
 
@@ -122,7 +125,7 @@ def withdraw_entry(session: Session, wheel_id: UUID, entry_id: UUID) -> WheelEnt
 
 def publish(session: Session, wheel_id: UUID) -> Wheel:
     """Publish the yearly wheel and return it."""
-    result = publish_wheel(session, wheel_id)
+    result = publish_wheel(session, get_row(session, Wheel, wheel_id, lock=True))
     session.flush()
     return result
 

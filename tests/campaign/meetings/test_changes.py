@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 import pytest
@@ -11,10 +10,17 @@ from sqlalchemy.orm import Session
 from infra.errors import Conflict, Invalid
 from infra.organisation import units
 from services.campaign.areas.use_cases import create_area
-from services.campaign.meetings.models import Activity, Signup
-from services.campaign.meetings.schemas import ActivityChange, ActivityLeader
-from services.campaign.meetings.use_cases import cancel_activity, change_activity, plan_activity
-from tests.campaign.factories.activities import NOW, Row, activity_request, make_activity, sign_up
+from services.campaign.meetings.models import Signup
+from services.campaign.meetings.schemas import ActivityLeader
+from services.campaign.meetings.use_cases import cancel_activity, plan_activity
+from tests.campaign.factories.activities import (
+    NOW,
+    Row,
+    activity_request,
+    apply_change,
+    make_activity,
+    sign_up,
+)
 from tests.campaign.factories.areas import area_request
 from tests.campaign.factories.organisation import ANNA
 from tests.campaign.factories.outbox import published_events
@@ -29,11 +35,6 @@ def at(text: str) -> datetime:
     return datetime.fromisoformat(text)
 
 
-def change(session: Session, activity: Activity, **changes: Any) -> None:
-    """Apply the changes as the route does."""
-    change_activity(session, units.load_tree(session), activity, ActivityChange(**changes))
-
-
 def test_activity_can_be_rescheduled_only_while_planned(session: Session) -> None:
     activity = make_activity(session)
     later = {
@@ -41,15 +42,15 @@ def test_activity_can_be_rescheduled_only_while_planned(session: Session) -> Non
         "ends_at": at("2026-06-09T20:00:00+02:00"),
     }
 
-    change(session, activity, **later)
-    change(session, activity, **later)
+    apply_change(session, activity, **later)
+    apply_change(session, activity, **later)
 
     (_, first), (name, moved), (last, _) = published_events(session)
     assert (name, last) == ("activity_planned", "activity_moved")
     assert moved == {**first, "held_on": "2026-06-09", "version": 2}
     cancel_activity(session, activity, "weather")
     with pytest.raises(Conflict):
-        change(session, activity, ends_at=at("2026-06-09T21:00:00Z"))
+        apply_change(session, activity, ends_at=at("2026-06-09T21:00:00Z"))
 
 
 def test_start_cannot_be_moved_past_end(session: Session) -> None:
@@ -57,7 +58,7 @@ def test_start_cannot_be_moved_past_end(session: Session) -> None:
     later = {"starts_at": at("2026-06-02T18:00:00Z")}
 
     with pytest.raises(Invalid) as caught:
-        change(session, activity, **later)
+        apply_change(session, activity, **later)
 
     assert set(caught.value.errors) == {"ends_at"}
 
@@ -74,8 +75,8 @@ def test_changing_descriptive_fields_does_not_plan_again(session: Session) -> No
         "ends_at": at("2026-06-02T19:00:00+00:00"),
     }
 
-    change(session, activity, **changes)
-    change(session, activity, **changes)
+    apply_change(session, activity, **changes)
+    apply_change(session, activity, **changes)
 
     stored = {name: getattr(activity, name) for name in changes}
     assert stored == {**changes, "leader": {"group": "church"}}
@@ -90,8 +91,8 @@ def test_changing_descriptive_fields_does_not_plan_again(session: Session) -> No
 def test_event_is_published_when_mode_or_openness_is_changed(session: Session) -> None:
     activity = make_activity(session, place="Folkets hus")
 
-    change(session, activity, mode="remote", place=None, link=LINK)
-    change(session, activity, open=False, closed_reason="Få platser.")
+    apply_change(session, activity, mode="remote", place=None, link=LINK)
+    apply_change(session, activity, open=False, closed_reason="Få platser.")
 
     events = [
         (data["mode"], data["open"], data["version"])
@@ -118,7 +119,7 @@ def test_invalid_change_is_refused_with_field_error(
     activity = make_activity(session, place="Folkets hus")
 
     with pytest.raises(Invalid) as caught:
-        change(session, activity, **changes)
+        apply_change(session, activity, **changes)
 
     assert set(caught.value.errors) == {field}
     assert activity.version == 1
@@ -128,7 +129,7 @@ def test_areas_can_be_changed_for_door_knocking_activity(session: Session) -> No
     activity = make_activity(session, kind="door_knocking")
     area, _ = create_area(session, units.load_tree(session), area_request())
 
-    change(session, activity, areas=[area.id])
+    apply_change(session, activity, areas=[area.id])
 
     assert list(map(UUID, activity.areas)) == [area.id]
 
@@ -142,11 +143,11 @@ def test_raising_signup_limit_admits_people_from_waiting_list(
     def now() -> list[str]:
         return [session.get_one(Signup, each.id).status for each in signups]
 
-    change(session, activity, limit=2)
+    apply_change(session, activity, limit=2)
     assert now() == ["signed_up", "signed_up", "waiting", "waiting"]
-    change(session, activity, limit=1)
+    apply_change(session, activity, limit=1)
     assert now() == ["signed_up", "signed_up", "waiting", "waiting"]
-    change(session, activity, limit=None)
+    apply_change(session, activity, limit=None)
     assert now() == ["signed_up"] * 4
 
 
@@ -154,7 +155,7 @@ def test_switching_to_remote_mode_makes_existing_signups_remote(session: Session
     activity = make_activity(session, mode="hybrid", link=LINK)
     signup = sign_up(session, activity)
 
-    change(session, activity, mode="remote")
+    apply_change(session, activity, mode="remote")
 
     session.refresh(signup)
     assert signup.remote

@@ -8,25 +8,17 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.organisation import units
 from services.campaign.meetings import signups, use_cases
 from services.campaign.meetings.models import Activity, Signup
-from services.campaign.meetings.schemas import ActivityChange
 from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.members.signups import release_signups, restore_signups
-from tests.campaign.factories.activities import NOW, make_activity, sign_up
+from tests.campaign.factories.activities import NOW, apply_change, make_activity, sign_up
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 from tests.campaign.factories.outbox import published_data
 
 pytestmark = pytest.mark.frozen(now=NOW)
 
 LINK = "https://example.se/mote"
-
-
-def change(session: Session, activity: Activity, **changes: Any) -> None:
-    use_cases.change_activity(
-        session, units.load_tree(session), activity, ActivityChange(**changes)
-    )
 
 
 def recorded(session: Session) -> list[tuple[str, bool]]:
@@ -46,8 +38,8 @@ def test_new_signups_are_published_but_replays_are_not(session: Session) -> None
 
 WAYS_TO_FREE_A_SEAT: dict[str, Callable[[Session, Activity, Signup], object]] = {
     "cancel": lambda session, activity, seat: signups.cancel_signup(session, activity, seat.id),
-    "limit": lambda session, activity, _: change(session, activity, limit=3),
-    "mode": lambda session, activity, _: change(
+    "limit": lambda session, activity, _: apply_change(session, activity, limit=3),
+    "mode": lambda session, activity, _: apply_change(
         session, activity, mode="hybrid", limit=None, link=LINK
     ),
     "leave": lambda session, *_: release_signups(session, [ANNA]),
@@ -89,7 +81,7 @@ def test_only_time_place_link_and_mode_move_an_activity(
     session: Session, changes: dict[str, Any], is_moved: bool
 ) -> None:
     activity = make_activity(session, mode="hybrid", link=LINK)
-    change(session, activity, **changes)
+    apply_change(session, activity, **changes)
     moved = [{"activity_id": str(activity.id), "version": 2}]
     assert published_data(session, "activity_moved") == (moved if is_moved else [])
 

@@ -7,25 +7,13 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
+from tests.campaign.client import Client
 from tests.campaign.factories.activities import Row
 from tests.campaign.factories.organisation import ANNA, BO
-from tests.support.process import Running
 
 YESTERDAY = clock.today() - timedelta(days=1)
 TOMORROW = clock.today() + timedelta(days=1)
 NOBODYS = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
-
-
-def post(campaign: Running, path: str, body: Any, **kwargs: Any) -> tuple[int, Row]:
-    """Send the request and return the status code and JSON body."""
-    response = campaign.call("POST", "campaign", path, body, **kwargs)
-    return response.status_code, response.json()
-
-
-def get(campaign: Running, path: str, **kwargs: Any) -> tuple[int, Row]:
-    """Send the request and return the status code and JSON body."""
-    response = campaign.call("GET", "campaign", path, **kwargs)
-    return response.status_code, response.json()
 
 
 def body(**changes: Any) -> Row:
@@ -42,22 +30,20 @@ def body(**changes: Any) -> Row:
     return {**payload, **changes}
 
 
-def create_planned_activity(campaign: Running, **changes: Any) -> str:
+def create_planned_activity(campaign: Client, **changes: Any) -> str:
     """Create an activity and return its URL path."""
-    status, activity = post(campaign, "/activities", body(**changes))
-    assert status == 201, activity
-    return f"/activities/{activity['id']}"
+    return "/activities/" + campaign.create("/activities", body(**changes))
 
 
-def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Running) -> None:
+def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Client) -> None:
     payload = body(leader={"group": "municipal"}, partners=["abf"], other_partners=["Orkestern"])
-    (first, activity), (again, _) = (post(campaign, "/activities", payload) for _ in range(2))
+    (first, activity), (again, _) = (campaign.post("/activities", payload) for _ in range(2))
     path = f"/activities/{payload['id']}"
     later = {"ends_at": f"{TOMORROW}T19:00:00Z"}
-    moved = campaign.call("PATCH", "campaign", path, later)
-    _, held = post(campaign, f"{path}/attendance", {"members": [str(ANNA), str(BO)], "guests": 4})
+    moved = campaign.send("PATCH", path, later)
+    _, held = campaign.post(f"{path}/attendance", {"members": [str(ANNA), str(BO)], "guests": 4})
     evaluation = {"grade": 5, "worked": "Fikat."}
-    evaluated = [post(campaign, f"{path}/evaluation", evaluation) for _ in range(2)]
+    evaluated = [campaign.post(f"{path}/evaluation", evaluation) for _ in range(2)]
 
     assert (first, again, moved.status_code) == (201, 200, 200)
     assert {name: activity[name] for name in payload} == payload
@@ -67,51 +53,51 @@ def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Runnin
     assert held == {**moved.json(), **held_fields}
     assert evaluated[0] == (200, {**held, **evaluation})
     assert evaluated[1] == evaluated[0]
-    assert post(campaign, f"{path}/cancel", {"reason": "other"})[0] == 409
-    assert get(campaign, path) == evaluated[0]
-    assert post(campaign, "/activities", payload) == evaluated[0]
-    assert post(campaign, f"{path}/evaluation", {"grade": 1}) == (200, {**held, "grade": 1})
-    assert post(campaign, f"{path}/evaluation", {"grade": None}) == (200, held)
+    assert campaign.post(f"{path}/cancel", {"reason": "other"})[0] == 409
+    assert campaign.get(path) == evaluated[0]
+    assert campaign.post("/activities", payload) == evaluated[0]
+    assert campaign.post(f"{path}/evaluation", {"grade": 1}) == (200, {**held, "grade": 1})
+    assert campaign.post(f"{path}/evaluation", {"grade": None}) == (200, held)
 
 
-def test_cancelled_activity_refuses_attendance_and_signups(campaign: Running) -> None:
+def test_cancelled_activity_refuses_attendance_and_signups(campaign: Client) -> None:
     path = create_planned_activity(campaign)
 
-    cancelled = [post(campaign, f"{path}/cancel", {"reason": "weather"}) for _ in range(2)]
+    cancelled = [campaign.post(f"{path}/cancel", {"reason": "weather"}) for _ in range(2)]
 
     assert [status for status, _ in cancelled] == [200, 200]
     assert cancelled[1][1]["cancel_reason"] == "weather"
-    assert post(campaign, f"{path}/cancel", {"reason": "other"})[0] == 409
-    assert post(campaign, f"{path}/attendance", {"members": [str(ANNA)]})[0] == 409
-    assert post(campaign, f"{path}/signups", {"member_id": str(ANNA)})[0] == 409
+    assert campaign.post(f"{path}/cancel", {"reason": "other"})[0] == 409
+    assert campaign.post(f"{path}/attendance", {"members": [str(ANNA)]})[0] == 409
+    assert campaign.post(f"{path}/signups", {"member_id": str(ANNA)})[0] == 409
 
 
-def test_cancelling_signup_promotes_next_on_waiting_list(campaign: Running) -> None:
+def test_cancelling_signup_promotes_next_on_waiting_list(campaign: Client) -> None:
     path = create_planned_activity(campaign, limit=1)
     payload = {"id": str(uuid4()), "member_id": str(ANNA)}
 
-    first, again = (post(campaign, f"{path}/signups", payload) for _ in range(2))
-    _, waiting = post(campaign, f"{path}/signups", {"prospect_id": str(BO)})
+    first, again = (campaign.post(f"{path}/signups", payload) for _ in range(2))
+    _, waiting = campaign.post(f"{path}/signups", {"prospect_id": str(BO)})
     cancel = f"{path}/signups/{payload['id']}/cancel"
-    cancelled = [post(campaign, cancel, {}) for _ in range(2)]
-    _, listed = get(campaign, f"{path}/signups")
+    cancelled = [campaign.post(cancel, {}) for _ in range(2)]
+    _, listed = campaign.get(f"{path}/signups")
 
     assert (first[0], again) == (201, (200, first[1]))
     assert (first[1]["status"], waiting["status"]) == ("signed_up", "waiting")
     assert cancelled == [(200, {**first[1], "status": "cancelled"})] * 2
     expected = [cancelled[0][1], {**waiting, "status": "signed_up"}]
     assert listed["items"] == expected
-    assert get(campaign, f"{path}/signups?status=waiting")[1]["items"] == []
+    assert campaign.get(f"{path}/signups?status=waiting")[1]["items"] == []
 
 
-def test_activities_are_listed_in_date_order(campaign: Running) -> None:
+def test_activities_are_listed_in_date_order(campaign: Client) -> None:
     late = create_planned_activity(
         campaign, unit="skane", kind="petition", starts_at=f"{TOMORROW}T10:00:00Z"
     )
     early = create_planned_activity(campaign, kind="petition")
 
-    items = get(campaign, "/activities?unit=skane&kind=petition")[1]["items"]
-    from_tomorrow = get(campaign, f"/activities?kind=petition&from={TOMORROW}")[1]["items"]
+    items = campaign.get("/activities?unit=skane&kind=petition")[1]["items"]
+    from_tomorrow = campaign.get(f"/activities?kind=petition&from={TOMORROW}")[1]["items"]
 
     assert [f"/activities/{each['id']}" for each in items] == [early, late]
     assert [f"/activities/{each['id']}" for each in from_tomorrow] == [late]
@@ -144,9 +130,9 @@ def test_activities_are_listed_in_date_order(campaign: Running) -> None:
     ],
 )
 def test_invalid_activity_returns_422_with_field_error(
-    campaign: Running, changes: Row, field: str
+    campaign: Client, changes: Row, field: str
 ) -> None:
-    status, problem = post(campaign, "/activities", body(**changes))
+    status, problem = campaign.post("/activities", body(**changes))
 
     assert (status, set(problem["errors"])) == (422, {field})
 
@@ -168,22 +154,22 @@ def test_invalid_activity_returns_422_with_field_error(
     ],
 )
 def test_invalid_activity_action_returns_422_with_field_error(
-    campaign: Running, action: str, given: Row, field: str
+    campaign: Client, action: str, given: Row, field: str
 ) -> None:
     path = create_planned_activity(campaign)
 
-    status, problem = post(campaign, f"{path}/{action}", given)
+    status, problem = campaign.post(f"{path}/{action}", given)
 
     assert (status, set(problem["errors"])) == (422, {field})
-    assert get(campaign, path)[1]["version"] == 1
+    assert campaign.get(path)[1]["version"] == 1
 
 
-def test_branch_token_cannot_access_private_activity_of_district(campaign: Running) -> None:
+def test_branch_token_cannot_access_private_activity_of_district(campaign: Client) -> None:
     token = campaign.token(unit="1280")
     path = create_planned_activity(campaign, unit="skane", open=False, closed_reason="Styrelsen")
 
-    assert post(campaign, "/activities", body(unit="skane"), token=token)[0] == 403
-    assert get(campaign, path, token=token)[0] == 403
+    assert campaign.post("/activities", body(unit="skane"), token=token)[0] == 403
+    assert campaign.get(path, token=token)[0] == 403
     for action, payload in (
         ("attendance", {}),
         ("attendance/void", {}),
@@ -192,52 +178,50 @@ def test_branch_token_cannot_access_private_activity_of_district(campaign: Runni
         ("evaluation", {"grade": 3}),
         ("signups", {"member_id": NOBODYS}),
     ):
-        assert post(campaign, f"{path}/{action}", payload, token=token)[0] == 403
-    assert get(campaign, f"{path}/signups", token=token)[0] == 403
-    assert get(campaign, f"{path}/summary", token=token)[0] == 403
-    assert get(campaign, f"/activities/{NOBODYS}")[0] == 404
+        assert campaign.post(f"{path}/{action}", payload, token=token)[0] == 403
+    assert campaign.get(f"{path}/signups", token=token)[0] == 403
+    assert campaign.get(f"{path}/summary", token=token)[0] == 403
+    assert campaign.get(f"/activities/{NOBODYS}")[0] == 404
 
 
-def test_only_petitions_accept_signatures(campaign: Running) -> None:
+def test_only_petitions_accept_signatures(campaign: Client) -> None:
     petition, meeting = (
         create_planned_activity(campaign, kind="petition"),
         create_planned_activity(campaign),
     )
-    signed = post(campaign, f"{petition}/attendance", {"signatures": 412})
-    refused = post(campaign, f"{meeting}/attendance", {"signatures": 412})
+    signed = campaign.post(f"{petition}/attendance", {"signatures": 412})
+    refused = campaign.post(f"{meeting}/attendance", {"signatures": 412})
     assert (signed[0], signed[1]["signatures"]) == (200, 412)
     assert (refused[0], set(refused[1]["errors"])) == (422, {"signatures"})
 
 
-def test_open_activity_accepts_signups_from_other_units(campaign: Running) -> None:
+def test_open_activity_accepts_signups_from_other_units(campaign: Client) -> None:
     token = campaign.token(unit="1280")
     path = create_planned_activity(campaign, unit="skane", description="En forskare berättar.")
     signups = f"{path}/signups"
 
-    signed_up, again = (
-        post(campaign, signups, {"member_id": str(ANNA)}, token=token) for _ in "12"
-    )
-    cancelled = post(campaign, f"{signups}/{signed_up[1]['id']}/cancel", {}, token=token)
-    of_another = post(campaign, signups, {"member_id": str(BO)}, token=campaign.token(unit="ssu"))
-    address = f"{campaign.url('campaign')}/activities/open?unit=1280"
-    page = campaign.http.get(address, timeout=60).json()
+    signed_up, again = (campaign.post(signups, {"member_id": str(ANNA)}, token=token) for _ in "12")
+    cancelled = campaign.post(f"{signups}/{signed_up[1]['id']}/cancel", {}, token=token)
+    of_another = campaign.post(signups, {"member_id": str(BO)}, token=campaign.token(unit="ssu"))
+    address = f"{campaign.url}/activities/open?unit=1280"
+    page = campaign.process.http.get(address, timeout=60).json()
     (listed,) = [each for each in page["items"] if path.endswith(each["id"])]
 
-    assert get(campaign, path, token=token)[0] == 200
+    assert campaign.get(path, token=token)[0] == 200
     assert (signed_up[0], again[0], cancelled[0], of_another[0]) == (201, 409, 200, 403)
     assert (listed["description"], "link" in listed) == ("En forskare berättar.", False)
-    assert post(campaign, f"{path}/attendance", {"guests": 3}, token=token)[0] == 403
+    assert campaign.post(f"{path}/attendance", {"guests": 3}, token=token)[0] == 403
 
 
-def test_adding_activity_kind_requires_party_wide_token(campaign: Running) -> None:
+def test_adding_activity_kind_requires_party_wide_token(campaign: Client) -> None:
     kind = {"word": "book_circle", "label": "Bokcirkel"}
     token = campaign.token(unit="1280")
 
-    assert post(campaign, "/activity-kinds", kind, token=token)[0] == 403
-    assert post(campaign, "/activity-kinds", kind) == (201, kind)
-    assert post(campaign, "/activity-kinds", kind) == (200, kind)
-    assert post(campaign, "/activity-kinds", {**kind, "label": "Läsecirkel"})[0] == 409
-    assert kind in get(campaign, "/activity-kinds", token=token)[1]["items"]
+    assert campaign.post("/activity-kinds", kind, token=token)[0] == 403
+    assert campaign.post("/activity-kinds", kind) == (201, kind)
+    assert campaign.post("/activity-kinds", kind) == (200, kind)
+    assert campaign.post("/activity-kinds", {**kind, "label": "Läsecirkel"})[0] == 409
+    assert kind in campaign.get("/activity-kinds", token=token)[1]["items"]
     assert create_planned_activity(campaign, kind="book_circle")
 
 
@@ -245,14 +229,14 @@ def test_adding_activity_kind_requires_party_wide_token(campaign: Running) -> No
     ("ending", "repeat"), [("", {}), ("/series", {"every": "week", "count": 2})]
 )
 def test_unknown_entry_is_refused_in_plan_and_change(
-    campaign: Running, ending: str, repeat: Row
+    campaign: Client, ending: str, repeat: Row
 ) -> None:
     request = body(entry_id=NOBODYS, **repeat)
     path = create_planned_activity(campaign)
 
-    planned = campaign.call("POST", "campaign", f"/activities{ending}", request)
-    changed = campaign.call("PATCH", "campaign", path + ending, {"entry_id": NOBODYS})
+    planned = campaign.send("POST", f"/activities{ending}", request)
+    changed = campaign.send("PATCH", path + ending, {"entry_id": NOBODYS})
 
     assert list(planned.json()["errors"]) == list(changed.json()["errors"]) == ["entry_id"]
-    assert get(campaign, f"/activities/{request['id']}")[0] == 404
-    assert get(campaign, path)[1]["entry_id"] is None
+    assert campaign.get(f"/activities/{request['id']}")[0] == 404
+    assert campaign.get(path)[1]["entry_id"] is None

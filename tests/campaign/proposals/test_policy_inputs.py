@@ -14,16 +14,18 @@ from infra.security.caller import Caller
 from services.campaign.proposals.policy_inputs import (
     MAX_OWN_PER_DAY,
     OwnInputRequest,
+    PolicyAnswerRequest,
     PolicyInput,
     PolicyInputRequest,
     PolicyInputsQuery,
+    TakeUpRequest,
     answer_input,
     list_inputs,
     pass_input,
     receive_input,
     receive_own_input,
-    take_up_input,
 )
+from services.campaign.service import CampaignService
 from tests.campaign.factories.consultations import NOW, Row, add_two_districts
 from tests.campaign.factories.outbox import published_events
 
@@ -57,8 +59,9 @@ def list_ids(session: Session, unit: str, **wanted: Any) -> list[Any]:
 def test_policy_input_events_omit_the_text(session: Session) -> None:
     policy_input = receive(session)
     states = [policy_input.status]
-    states.append(take_up_input(session, policy_input.id).status)
-    states.append(answer_input(session, policy_input.id, ANSWER, TODAY).status)
+    policy_input.take_up()
+    states.append(policy_input.status)
+    states.append(answer_input(session, policy_input, ANSWER, TODAY).status)
 
     assert states == ["received", "taken_up", "answered"]
     data = {
@@ -81,13 +84,14 @@ def test_policy_input_is_received_and_answered_only_once(session: Session) -> No
     with pytest.raises(Conflict):
         receive_input(session, tree, replace(request, text="Något annat."))
 
-    answer_input(session, policy_input.id, ANSWER, TODAY)
+    answer_input(session, policy_input, ANSWER, TODAY)
     taken_up_at = policy_input.taken_up_at
-    answer_input(session, policy_input.id, ANSWER, TODAY)
-    assert take_up_input(session, policy_input.id).status == "answered"
+    answer_input(session, policy_input, ANSWER, TODAY)
+    policy_input.take_up()
+    assert policy_input.status == "answered"
     assert policy_input.taken_up_at == taken_up_at == NOW
     with pytest.raises(Conflict):
-        answer_input(session, policy_input.id, "Ett annat svar.", TODAY)
+        answer_input(session, policy_input, "Ett annat svar.", TODAY)
     assert len(published_events(session)) == 2
 
 
@@ -111,7 +115,7 @@ def test_invalid_topic_or_unit_is_rejected(session: Session, changes: Row, field
 def test_answer_date_must_be_between_receipt_and_today(session: Session, days: int) -> None:
     policy_input = receive(session)
     with pytest.raises(Invalid) as refused:
-        answer_input(session, policy_input.id, ANSWER, TODAY + timedelta(days=days))
+        answer_input(session, policy_input, ANSWER, TODAY + timedelta(days=days))
     assert list(refused.value.errors) == ["answered_on"]
     assert policy_input.status == "received"
 
@@ -121,7 +125,8 @@ def pass_on(session: Session, policy_input: PolicyInput, by: str, to: str) -> No
 
 
 def test_passed_input_waits_at_the_unit_above(session: Session) -> None:
-    policy_input = take_up_input(session, receive(session).id)
+    policy_input = receive(session)
+    policy_input.take_up()
 
     pass_on(session, policy_input, by="0001", to="norr")
 
@@ -170,19 +175,19 @@ def test_member_sends_a_limited_number_of_proposals_a_day(session: Session) -> N
     assert receive_own_input(session, tree, extra, member_id, "0001")[1]
 
 
-def test_unknown_policy_input_raises_not_found(session: Session) -> None:
+def test_unknown_policy_input_raises_not_found(service: CampaignService) -> None:
     with pytest.raises(NotFound):
-        answer_input(session, uuid4(), ANSWER, TODAY)
+        service.answer_policy_input(uuid4(), PolicyAnswerRequest(text=ANSWER, answered_on=TODAY))
     with pytest.raises(NotFound):
-        take_up_input(session, uuid4())
+        service.take_up_policy_input(uuid4(), TakeUpRequest())
 
 
 def test_policy_inputs_can_be_filtered_by_unit_status_and_topic(session: Session) -> None:
     school = receive(session, id=uuid4()).id
     care = receive(session, unit="0001-by", topic="vård").id
     south = receive(session, unit="0003").id
-    take_up_input(session, care)
-    answer_input(session, south, ANSWER, TODAY)
+    session.get_one(PolicyInput, care).take_up()
+    answer_input(session, session.get_one(PolicyInput, south), ANSWER, TODAY)
 
     assert set(list_ids(session, "SE")) == {school, care, south}
     assert set(list_ids(session, "norr")) == {school, care}

@@ -6,16 +6,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid, NotFound, Unauthorized
+from infra.errors import Conflict, Invalid, Unauthorized
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.members.changes import erase_members, merge_members
-from services.campaign.yearly_plan.calendars import (
-    CalendarKey,
-    check_key,
-    create_key,
-    list_keys,
-    revoke_key,
-)
+from services.campaign.yearly_plan.calendars import CalendarKey, check_key, create_key, list_keys
 from tests.campaign.factories.wheel import unit_tree_of
 
 
@@ -56,10 +50,13 @@ def test_revoking_key_leaves_other_keys_valid(session: Session) -> None:
     assert other is not None
     assert key != other
 
-    revoked = revoke_key(session, created.id).revoked_at
+    stored = session.get_one(CalendarKey, created.id)
+    stored.revoke()
+    revoked = stored.revoked_at
+    stored.revoke()
     session.flush()
 
-    assert revoke_key(session, created.id).revoked_at == revoked is not None
+    assert stored.revoked_at == revoked is not None
     check_key(session, other, "1280")
     with pytest.raises(Unauthorized):
         check_key(session, key, "1280")
@@ -80,5 +77,3 @@ def test_keys_are_listed_for_unit_and_its_descendants(session: Session) -> None:
 def test_unknown_unit_or_key_is_refused(session: Session) -> None:
     with pytest.raises(Invalid):
         create_key(session, unit_tree_of(session), "nowhere", uuid4())
-    with pytest.raises(NotFound):
-        revoke_key(session, uuid4())

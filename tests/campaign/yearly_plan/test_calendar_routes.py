@@ -9,25 +9,25 @@ import requests
 from icalendar import Calendar
 
 from infra import clock
-from tests.support.process import Running
+from tests.campaign.client import Client
 
 SOON = clock.now().replace(microsecond=0) + timedelta(days=30)
 
 
-def address(campaign: Running, unit: str) -> str:
+def address(campaign: Client, unit: str) -> str:
     """Create a calendar key for the unit and return the feed's URL path."""
-    created = campaign.call("POST", "campaign", f"/units/{unit}/calendar", {})
+    created = campaign.send("POST", f"/units/{unit}/calendar", {})
     assert created.status_code == 201, created.text
     return str(created.json()["address"])
 
 
-def ask(campaign: Running, path: str, **headers: str) -> requests.Response:
+def ask(campaign: Client, path: str, **headers: str) -> requests.Response:
     """Send a GET request without a token, as a calendar app does."""
     path = path.removeprefix("/campaign")  # As the gateway does.
-    return requests.get(campaign.url("campaign") + path, headers=headers, timeout=90)
+    return requests.get(campaign.url + path, headers=headers, timeout=90)
 
 
-def plan(campaign: Running, **changes: Any) -> str:
+def plan(campaign: Client, **changes: Any) -> str:
     """Create an activity and return its id."""
     body = {
         "unit": "1280",
@@ -39,12 +39,12 @@ def plan(campaign: Running, **changes: Any) -> str:
         "ends_at": f"{SOON + timedelta(hours=2):%Y-%m-%dT%H:%M:%SZ}",
         **changes,
     }
-    created = campaign.call("POST", "campaign", "/activities", body)
+    created = campaign.send("POST", "/activities", body)
     assert created.status_code == 201, created.text
     return str(created.json()["id"])
 
 
-def test_calendar_shows_activity_and_its_cancellation(campaign: Running) -> None:
+def test_calendar_shows_activity_and_its_cancellation(campaign: Client) -> None:
     path = address(campaign, "1280")
     activity = plan(campaign)
     plan(campaign, unit="0180", title="Någon annanstans")
@@ -52,7 +52,7 @@ def test_calendar_shows_activity_and_its_cancellation(campaign: Running) -> None
     response = ask(campaign, path)
     (before,) = Calendar.from_ical(response.content).events
     reason = {"reason": "weather"}
-    campaign.call("POST", "campaign", f"/activities/{activity}/cancel", reason)
+    campaign.send("POST", f"/activities/{activity}/cancel", reason)
     (after,) = Calendar.from_ical(ask(campaign, path).content).events
 
     assert response.status_code == 200
@@ -64,7 +64,7 @@ def test_calendar_shows_activity_and_its_cancellation(campaign: Running) -> None
     assert int(str(after["SEQUENCE"])) > int(str(before["SEQUENCE"]))
 
 
-def test_unchanged_calendar_returns_304_for_matching_etag(campaign: Running) -> None:
+def test_unchanged_calendar_returns_304_for_matching_etag(campaign: Client) -> None:
     path = address(campaign, "1281")
     tag = ask(campaign, path).headers["ETag"]
 
@@ -76,14 +76,14 @@ def test_unchanged_calendar_returns_304_for_matching_etag(campaign: Running) -> 
     assert (other.status_code, other.headers["ETag"] == tag) == (200, False)
 
 
-def test_key_gives_access_to_one_calendar_until_revoked(campaign: Running) -> None:
+def test_key_gives_access_to_one_calendar_until_revoked(campaign: Client) -> None:
     body = {"id": str(uuid4())}
     created, replayed = (
-        campaign.call("POST", "campaign", "/units/1280-rosengard/calendar", body) for _ in range(2)
+        campaign.send("POST", "/units/1280-rosengard/calendar", body) for _ in range(2)
     )
     path = created.json()["address"]
     elsewhere = path.replace("1280-rosengard", "1281")
-    listed = campaign.call("GET", "campaign", "/calendars?unit=1280-rosengard").json()["items"]
+    listed = campaign.send("GET", "/calendars?unit=1280-rosengard").json()["items"]
 
     assert (created.status_code, replayed.status_code, replayed.json()["address"]) == (
         201,
@@ -94,14 +94,14 @@ def test_key_gives_access_to_one_calendar_until_revoked(campaign: Running) -> No
     assert "address" not in listed[0]
     assert ask(campaign, path).status_code == 200
     assert ask(campaign, elsewhere).status_code == 401
-    assert campaign.call("POST", "campaign", "/units/1281/calendar", body).status_code == 409
+    assert campaign.send("POST", "/units/1281/calendar", body).status_code == 409
     # The key gives no access to other routes.
     key = path.split("=")[1]
     assert ask(campaign, f"/calendars?key={key}").status_code == 401
     assert ask(campaign, "/activities", Authorization=f"Bearer {key}").status_code == 401
 
     revoke = f"/calendars/{body['id']}/revoke"
-    revoked = [campaign.call("POST", "campaign", revoke, {}) for _ in range(2)]
+    revoked = [campaign.send("POST", revoke, {}) for _ in range(2)]
 
     assert [each.status_code for each in revoked] == [200, 200]
     assert revoked[0].json() == revoked[1].json()
@@ -123,20 +123,20 @@ def test_key_gives_access_to_one_calendar_until_revoked(campaign: Running) -> No
     ],
 )
 def test_calendar_request_without_valid_key_is_refused(
-    campaign: Running, query: str, status: int
+    campaign: Client, query: str, status: int
 ) -> None:
     response = ask(campaign, f"/units/1280/calendar.ics{query}")
     assert response.status_code == status
     assert response.headers["Content-Type"] == "application/problem+json"
 
 
-def test_key_never_appears_in_logs_or_metrics(campaign: Running) -> None:
+def test_key_never_appears_in_logs_or_metrics(campaign: Client) -> None:
     path = address(campaign, "0180")
     key = path.split("=")[1]
     for url in (path, path.replace("0180", "1280"), f"/nowhere?key={key}", f"{path}&x=1"):
         ask(campaign, url)
     series = ask(campaign, "/prometheus").text
 
-    log = campaign.log.read_text(encoding="utf-8")
+    log = campaign.process.log.read_text(encoding="utf-8")
     assert "/units/<code>/calendar.ics" in log
     assert key not in log + series

@@ -6,10 +6,11 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.database.queries import get_row
 from infra.errors import Invalid
 from services.campaign.yearly_plan.adaptations import adapt_entry, plan_for_unit
 from services.campaign.yearly_plan.schemas import EntryChange
-from services.campaign.yearly_plan.templates import add_version
+from services.campaign.yearly_plan.templates import Template, add_version
 from services.campaign.yearly_plan.use_cases import change_entry
 from tests.campaign.factories.wheel import (
     adaptation_request,
@@ -66,7 +67,11 @@ def test_invalid_change_leaves_the_entry_as_it_was(
 ) -> None:
     wheel = make_wheel(session)
     entry = make_entry(session, wheel.id)
-    add_version(session, entry.template_id, version_request(material=None))
+    add_version(
+        session,
+        get_row(session, Template, entry.template_id, lock=True),
+        version_request(material=None),
+    )
 
     with pytest.raises(Invalid) as refused:
         change_entry(session, wheel, entry.id, EntryChange(title="Ny", **changes))

@@ -28,12 +28,12 @@ def test_copied_entries_use_latest_template_versions(session: Session) -> None:
     active = make_entry(session, plan.id, template_id=source_template.id, unit_kind="branch")
     withdrawn = make_entry(session, plan.id)
     withdraw_entry(session, plan.id, withdrawn.id)
-    add_version(session, source_template.id, version_request())
+    add_version(session, source_template, version_request())
     session.flush()
     request = next_wheel_request()
 
-    created, new = copy_wheel(session, unit_tree_of(session), plan.id, request)
-    again, newer = copy_wheel(session, unit_tree_of(session), plan.id, request)
+    created, new = copy_wheel(session, unit_tree_of(session), plan, request)
+    again, newer = copy_wheel(session, unit_tree_of(session), plan, request)
 
     assert (new, newer, again.id) == (True, False, created.id)
     assert (created.starts_on, created.ends_on) == (date(2031, 1, 1), date(2034, 12, 31))
@@ -58,7 +58,7 @@ def test_wheel_can_be_given_a_conference_when_copied(session: Session) -> None:
     created, _ = copy_wheel(
         session,
         unit_tree_of(session),
-        plan.id,
+        plan,
         next_wheel_request(years=1, conference_id=conference.id),
     )
 
@@ -67,6 +67,6 @@ def test_wheel_can_be_given_a_conference_when_copied(session: Session) -> None:
         copy_wheel(
             session,
             unit_tree_of(session),
-            plan.id,
+            plan,
             next_wheel_request(conference_id=make_wheel_activity(session).id),
         )

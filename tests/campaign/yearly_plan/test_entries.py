@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid, NotFound
 from services.campaign.yearly_plan.queries import entries_of_wheel, get_entry
-from services.campaign.yearly_plan.templates import TemplateVersion, add_version, share_template
+from services.campaign.yearly_plan.templates import TemplateVersion, add_version
 from services.campaign.yearly_plan.use_cases import add_entry, publish_wheel
 from tests.campaign.factories.wheel import (
     entry_request,
@@ -31,10 +31,10 @@ pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 def test_entry_keeps_its_original_template_version(session: Session) -> None:
     plan, source_template = make_wheel(session), make_template(session)
     request = entry_request(source_template.id)
-    created, new = add_entry(session, unit_tree_of(session), plan.id, request)
-    add_version(session, source_template.id, version_request())
+    created, new = add_entry(session, unit_tree_of(session), plan, request)
+    add_version(session, source_template, version_request())
 
-    again, newer = add_entry(session, unit_tree_of(session), plan.id, request)
+    again, newer = add_entry(session, unit_tree_of(session), plan, request)
     later = make_entry(session, plan.id, template_id=source_template.id)
     earlier = make_entry(session, plan.id, template_id=source_template.id, version=1)
 
@@ -50,14 +50,14 @@ def test_different_entry_with_same_id_raises_conflict(
     session: Session, changes: dict[str, Any]
 ) -> None:
     plan, source_template = make_wheel(session), make_template(session)
-    add_version(session, source_template.id, version_request())
+    add_version(session, source_template, version_request())
     request = entry_request(source_template.id, version=1)
-    add_entry(session, unit_tree_of(session), plan.id, request)
+    add_entry(session, unit_tree_of(session), plan, request)
 
     with pytest.raises(Conflict):
-        add_entry(session, unit_tree_of(session), plan.id, replace(request, **changes))
+        add_entry(session, unit_tree_of(session), plan, replace(request, **changes))
     with pytest.raises(Conflict):
-        add_entry(session, unit_tree_of(session), make_wheel(session).id, request)
+        add_entry(session, unit_tree_of(session), make_wheel(session), request)
 
 
 @pytest.mark.parametrize(
@@ -81,7 +81,7 @@ def test_validation_error_names_the_invalid_field(
     plan = make_wheel(session, unit="skane")
     request = entry_request(make_template(session).id, units=["skane"])
     with pytest.raises(Invalid) as refused:
-        add_entry(session, unit_tree_of(session), plan.id, replace(request, **changes))
+        add_entry(session, unit_tree_of(session), plan, replace(request, **changes))
     assert set(refused.value.errors) == {field}
 
 
@@ -95,7 +95,7 @@ def test_entry_cannot_use_hidden_or_empty_template(session: Session) -> None:
             make_entry(session, plan.id, template_id=template_id, units=["skane"])
         assert set(refused.value.errors) == {"template_id"}
 
-    share_template(session, foreign.id)
+    foreign.share()
     assert make_entry(session, plan.id, template_id=foreign.id, units=["skane"]).version == 1
 
 
@@ -120,18 +120,18 @@ def test_entry_applies_only_to_matching_units_and_descendants(
 def test_wheel_without_active_entry_cannot_be_published(session: Session) -> None:
     plan = make_wheel(session)
     with pytest.raises(Conflict):
-        publish_wheel(session, plan.id)
+        publish_wheel(session, plan)
     withdrawn = make_entry(session, plan.id)
     withdraw_entry(session, plan.id, withdrawn.id)
     session.flush()
     with pytest.raises(Conflict):
-        publish_wheel(session, plan.id)
+        publish_wheel(session, plan)
 
     make_entry(session, plan.id)
     first = publish(session, plan.id).published_at
 
     assert first is not None
-    assert publish_wheel(session, plan.id).published_at == first
+    assert publish_wheel(session, plan).published_at == first
 
 
 def test_wheel_cannot_be_published_if_entry_lacks_material(session: Session) -> None:
@@ -141,7 +141,7 @@ def test_wheel_cannot_be_published_if_entry_lacks_material(session: Session) -> 
     session.flush()
 
     with pytest.raises(Conflict, match="without material"):
-        publish_wheel(session, plan.id)
+        publish_wheel(session, plan)
 
 
 def test_entries_can_be_added_and_withdrawn_after_publishing(session: Session) -> None:
@@ -170,5 +170,3 @@ def test_unknown_id_is_not_found(session: Session) -> None:
     created = make_entry(session, other.id)
     with pytest.raises(NotFound):
         get_entry(session, plan.id, created.id)
-    with pytest.raises(NotFound):
-        add_entry(session, unit_tree_of(session), NOBODY, entry_request(created.template_id))

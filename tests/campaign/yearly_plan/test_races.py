@@ -17,6 +17,7 @@ from services.campaign.yearly_plan.models import Wheel
 from services.campaign.yearly_plan.queries import entries_of_wheel, list_wheels, wheel_progress
 from services.campaign.yearly_plan.templates import (
     ReviewRequest,
+    Template,
     TemplatesQuery,
     add_version,
     grades_of_templates,
@@ -47,7 +48,9 @@ def test_concurrent_template_versions_get_consecutive_numbers(postgresql: Databa
         template_id = make_template(session).id
 
     def improve(session: Session) -> int:
-        return add_version(session, template_id, version_request())[0].version
+        return add_version(
+            session, get_row(session, Template, template_id, lock=True), version_request()
+        )[0].version
 
     assert during(postgresql, improve, improve).result() == 3
 
@@ -57,8 +60,12 @@ def test_concurrent_identical_requests_create_one_row(postgresql: Database) -> N
         wheel_id, template_id = make_wheel(session).id, make_template(session).id
     request, key_id, later = entry_request(template_id), uuid4(), next_wheel_request(years=1)
     works: list[Work] = [
-        lambda session: add_entry(session, unit_tree_of(session), wheel_id, request)[1],
-        lambda session: copy_wheel(session, unit_tree_of(session), wheel_id, later)[1],
+        lambda session: add_entry(
+            session, unit_tree_of(session), get_row(session, Wheel, wheel_id, lock=True), request
+        )[1],
+        lambda session: copy_wheel(
+            session, unit_tree_of(session), get_row(session, Wheel, wheel_id, lock=True), later
+        )[1],
         lambda session: create_key(session, unit_tree_of(session), "1280", key_id)[1] is not None,
     ]
     for work in works:
@@ -76,7 +83,11 @@ def test_publish_fails_if_last_entry_is_withdrawn_concurrently(postgresql: Datab
         get_row(session, Wheel, wheel_id, lock=True)
         withdraw_entry(session, wheel_id, entry_id)
 
-    later = during(postgresql, withdraw, lambda session: publish_wheel(session, wheel_id))
+    later = during(
+        postgresql,
+        withdraw,
+        lambda session: publish_wheel(session, get_row(session, Wheel, wheel_id, lock=True)),
+    )
 
     assert isinstance(later.exception(), Conflict)
 

@@ -5,20 +5,13 @@ from typing import Any
 from uuid import uuid4
 
 from infra import clock
-from tests.support.process import Running
+from tests.campaign.client import Client
 
 Row = dict[str, Any]
 
 TOMORROW = (clock.today() + timedelta(days=1)).isoformat()
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 LINK = {"title": "Affisch", "url": "https://example.se/affisch"}
-
-
-def send(campaign: Running, method: str, path: str, body: Any = None, **of: Any) -> tuple[int, Row]:
-    """Send a request with a token for `unit`, and return the status code and JSON body."""
-    token = campaign.token("campaign:read campaign:write", of.get("unit", "SE"))
-    response = campaign.call(method, "campaign", path, body, token)
-    return response.status_code, response.json()
 
 
 def template_body(**changes: Any) -> Row:
@@ -62,37 +55,30 @@ def entry_body(template_id: str, **changes: Any) -> Row:
     return {**body, **changes}
 
 
-def create(campaign: Running, path: str, body: Row) -> str:
-    """Create a resource with POST and return its id."""
-    status, response = send(campaign, "POST", path, body)
-    assert status == 201, response
-    return str(response["id"])
-
-
-def publish_new_wheel(campaign: Running) -> tuple[str, str, Row]:
+def publish_new_wheel(campaign: Client) -> tuple[str, str, Row]:
     """Publish a new yearly wheel. Return (URL path, entry id, template request body)."""
     template = template_body()
-    create(campaign, "/templates", template)
-    path = f"/wheels/{create(campaign, '/wheels', wheel_body())}"
-    entry = create(campaign, f"{path}/entries", entry_body(template["id"]))
-    status, _ = send(campaign, "POST", f"{path}/publish", {})
+    campaign.create("/templates", template)
+    path = f"/wheels/{campaign.create('/wheels', wheel_body())}"
+    entry = campaign.create(f"{path}/entries", entry_body(template["id"]))
+    status, _ = campaign.post(f"{path}/publish", {})
     assert status == 200
     return path, entry, template
 
 
-def test_template_can_be_created_versioned_reviewed_and_shared(campaign: Running) -> None:
+def test_template_can_be_created_versioned_reviewed_and_shared(campaign: Client) -> None:
     body = template_body(unit="1280")
-    first, again = (send(campaign, "POST", "/templates", body) for _ in range(2))
+    first, again = (campaign.post("/templates", body) for _ in range(2))
     path = f"/templates/{body['id']}"
     better = {"id": str(uuid4()), "title": "Bättre", "material": "Ny text", "links": []}
-    version = send(campaign, "POST", f"{path}/versions", better)
+    version = campaign.post(f"{path}/versions", better)
     review = {"unit": "1280", "grade": 4, "text": "Många kom.", "tried_on": "2026-03-01"}
-    reviewed = send(campaign, "POST", f"{path}/reviews", review)
-    foreign = send(campaign, "GET", path, unit="0180")
-    shared = send(campaign, "POST", f"{path}/share", {})
-    seen = send(campaign, "GET", path, unit="0180")
-    old = send(campaign, "GET", f"{path}?version=1")
-    listed = send(campaign, "GET", "/templates?unit=0180&shared=true", unit="0180")
+    reviewed = campaign.post(f"{path}/reviews", review)
+    foreign = campaign.get(path, unit="0180")
+    shared = campaign.post(f"{path}/share", {})
+    seen = campaign.get(path, unit="0180")
+    old = campaign.get(f"{path}?version=1")
+    listed = campaign.get("/templates?unit=0180&shared=true", unit="0180")
 
     assert (first[0], again[0], again[1]) == (201, 200, first[1])
     assert {name: first[1][name] for name in body} == body
@@ -105,19 +91,19 @@ def test_template_can_be_created_versioned_reviewed_and_shared(campaign: Running
     assert (old[1]["title"], old[1]["links"]) == (body["title"], [LINK])
     assert "material" not in listed[1]["items"][0]
     assert body["id"] in {row["id"] for row in listed[1]["items"]}
-    assert send(campaign, "GET", f"{path}/reviews")[1]["items"] == [reviewed[1]]
+    assert campaign.get(f"{path}/reviews")[1]["items"] == [reviewed[1]]
 
 
-def test_branch_can_read_adapt_and_drop_its_entries(campaign: Running) -> None:
+def test_branch_can_read_adapt_and_drop_its_entries(campaign: Client) -> None:
     path, entry, template = publish_new_wheel(campaign)
     own = f"{path}/entries/{entry}/adaptations/1280"
     change = {"title": "Torgmöte", "from": "2027-03-08", "material": "Vår text"}
 
-    (before,) = send(campaign, "GET", f"{path}?unit=1280", unit="1280")[1]["entries"]
-    adapted = [send(campaign, "PUT", own, change, unit="1280") for _ in range(2)]
-    (after,) = send(campaign, "GET", f"{path}?unit=1280", unit="1280")[1]["entries"]
-    whole = send(campaign, "GET", f"{path}/entries/{entry}?unit=1280", unit="1280")
-    dropped = send(campaign, "PUT", own, {"dropped": True}, unit="1280")
+    (before,) = campaign.get(f"{path}?unit=1280", unit="1280")[1]["entries"]
+    adapted = [campaign.call("PUT", own, change, unit="1280") for _ in range(2)]
+    (after,) = campaign.get(f"{path}?unit=1280", unit="1280")[1]["entries"]
+    whole = campaign.get(f"{path}/entries/{entry}?unit=1280", unit="1280")
+    dropped = campaign.call("PUT", own, {"dropped": True}, unit="1280")
 
     assert (before["title"], before["from"], before["adapted_by"]) == (
         "Temamöte i mars",
@@ -130,24 +116,24 @@ def test_branch_can_read_adapt_and_drop_its_entries(campaign: Running) -> None:
     assert (after["kind"], after["planned"], after["held"]) == ("theme_meeting", 0, 0)
     assert (whole[1]["material"], whole[1]["links"]) == ("Vår text", template["links"])
     assert (dropped[1]["dropped"], dropped[1]["version"]) == (True, 2)
-    assert send(campaign, "GET", f"{path}?unit=skane")[1]["entries"] == []
-    assert send(campaign, "PUT", own, change, unit="1281")[0] == 403
-    assert send(campaign, "GET", path, unit="1280")[1]["entries"][0]["dropped"]
+    assert campaign.get(f"{path}?unit=skane")[1]["entries"] == []
+    assert campaign.call("PUT", own, change, unit="1281")[0] == 403
+    assert campaign.get(path, unit="1280")[1]["entries"][0]["dropped"]
 
 
-def test_wheel_can_be_published_once_it_has_entries(campaign: Running) -> None:
-    path = f"/wheels/{create(campaign, '/wheels', wheel_body(unit='skane'))}"
-    empty = send(campaign, "POST", f"{path}/publish", {})
-    template = create(campaign, "/templates", template_body())
-    bare = create(campaign, "/templates", template_body(material=None, links=[]))
+def test_wheel_can_be_published_once_it_has_entries(campaign: Client) -> None:
+    path = f"/wheels/{campaign.create('/wheels', wheel_body(unit='skane'))}"
+    empty = campaign.post(f"{path}/publish", {})
+    template = campaign.create("/templates", template_body())
+    bare = campaign.create("/templates", template_body(material=None, links=[]))
     body = entry_body(template, units=["skane"])
-    refused = send(campaign, "POST", f"{path}/entries", {**body, "template_id": bare})
-    added = send(campaign, "POST", f"{path}/entries", body)
-    draft = send(campaign, "GET", f"{path}?unit=1280", unit="1280")
-    of_another = send(campaign, "GET", path, unit="0180")
-    published = [send(campaign, "POST", f"{path}/publish", {}) for _ in range(2)]
-    seen = send(campaign, "GET", f"{path}?unit=1280", unit="1280")
-    withdrawn = send(campaign, "PATCH", f"{path}/entries/{body['id']}", {"withdrawn": True})
+    refused = campaign.post(f"{path}/entries", {**body, "template_id": bare})
+    added = campaign.post(f"{path}/entries", body)
+    draft = campaign.get(f"{path}?unit=1280", unit="1280")
+    of_another = campaign.get(path, unit="0180")
+    published = [campaign.post(f"{path}/publish", {}) for _ in range(2)]
+    seen = campaign.get(f"{path}?unit=1280", unit="1280")
+    withdrawn = campaign.call("PATCH", f"{path}/entries/{body['id']}", {"withdrawn": True})
 
     assert (empty[0], refused[0], added[0], seen[0]) == (409, 422, 201, 200)
     # Child units take part in planning, so they can see their parent's drafts.
@@ -157,10 +143,10 @@ def test_wheel_can_be_published_once_it_has_entries(campaign: Running) -> None:
     assert published[0][1]["published_at"] is not None
     assert [row["id"] for row in seen[1]["entries"]] == [body["id"]]
     assert withdrawn[1]["withdrawn_at"] is not None
-    assert send(campaign, "GET", f"{path}?unit=0180")[0] == 422
+    assert campaign.get(f"{path}?unit=0180")[0] == 422
 
 
-def test_planned_activities_are_counted_in_wheel_adoption_report(campaign: Running) -> None:
+def test_planned_activities_are_counted_in_wheel_adoption_report(campaign: Client) -> None:
     path, entry, _ = publish_new_wheel(campaign)
     body = {
         "unit": "1280",
@@ -171,13 +157,13 @@ def test_planned_activities_are_counted_in_wheel_adoption_report(campaign: Runni
         "ends_at": "2027-03-15T19:00:00Z",
         "entry_id": entry,
     }
-    create(campaign, "/activities", body)
+    campaign.create("/activities", body)
 
-    whole = send(campaign, "GET", f"{path}/adoption")[1]
-    skane = send(campaign, "GET", f"{path}/adoption?unit=skane", unit="skane")[1]
+    whole = campaign.get(f"{path}/adoption")[1]
+    skane = campaign.get(f"{path}/adoption?unit=skane", unit="skane")[1]
     following = {"id": str(uuid4()), "title": "Nästa", "years": 4}
-    again = [send(campaign, "POST", f"{path}/next", following) for _ in range(2)]
-    copied = send(campaign, "GET", f"/wheels/{following['id']}")[1]
+    again = [campaign.post(f"{path}/next", following) for _ in range(2)]
+    copied = campaign.get(f"/wheels/{following['id']}")[1]
 
     assert (whole["unit"], whole["entries"], whole["planned"], whole["held"]) == ("SE", 1, 1, 0)
     assert [row["unit"] for row in whole["children"]] == ["skane", "stockholms-lan"]
@@ -186,7 +172,7 @@ def test_planned_activities_are_counted_in_wheel_adoption_report(campaign: Runni
     assert [status for status, _ in again] == [201, 200]
     assert (copied["starts_on"], copied["previous_id"]) == ("2031-01-01", path.split("/")[2])
     assert [(row["from"], row["planned"]) for row in copied["entries"]] == [("2031-03-01", 0)]
-    assert following["id"] in {row["id"] for row in send(campaign, "GET", "/wheels")[1]["items"]}
+    assert following["id"] in {row["id"] for row in campaign.get("/wheels")[1]["items"]}
 
 
 REACHABLE = ("Ring 070-123 45 67", "asa@example.se", "19800102-1230")
@@ -253,7 +239,7 @@ BAD_ADAPTATIONS: list[tuple[Row, str]] = [
 ]
 
 
-def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Running) -> None:
+def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Client) -> None:
     path, entry, template = publish_new_wheel(campaign)
     good_review = {"unit": "1280", "grade": 4, "tried_on": "2026-03-01"}
     sent: list[tuple[str, str, Row, list[tuple[Row, str]]]] = [
@@ -266,13 +252,18 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Runni
 
     def counts() -> list[int]:
         lists = ("/templates?limit=500", "/wheels?limit=500")
-        return [len(send(campaign, "GET", each)[1]["items"]) for each in lists]
+        return [len(campaign.get(each)[1]["items"]) for each in lists]
 
     before = counts()
     for method, to, good, bad in sent:
         for changes, field in bad:
-            status, problem = send(campaign, method, to, {**good, **changes})
+            status, problem = campaign.call(method, to, {**good, **changes})
             assert (to, changes, status) == (to, changes, 422)
             assert {name.split(".")[0] for name in problem["errors"]} == {field.split(".")[0]}
     assert counts() == before
-    assert len(send(campaign, "GET", path)[1]["entries"]) == 1
+    assert len(campaign.get(path)[1]["entries"]) == 1
+
+
+def test_unknown_wheel_and_calendar_key_are_not_found(campaign: Client) -> None:
+    assert campaign.post(f"/wheels/{uuid4()}/entries", entry_body(str(uuid4())))[0] == 404
+    assert campaign.post(f"/calendars/{uuid4()}/revoke", {})[0] == 404

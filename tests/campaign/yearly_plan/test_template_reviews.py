@@ -40,7 +40,7 @@ def test_earlier_review_is_replaced_when_unit_reviews_version_again(session: Ses
     review(session, created, grade=1)
     review(session, created, grade=3, text="Bättre andra gången.")
     review(session, created, unit="1281", grade=4)
-    add_version(session, created.id, version_request())
+    add_version(session, created, version_request())
 
     assert review(session, created, grade=5) == 2
     assert review(session, created, unit="1281", version=1, grade=5) == 1

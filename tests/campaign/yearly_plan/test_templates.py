@@ -19,8 +19,6 @@ from services.campaign.yearly_plan.templates import (
     get_version,
     list_templates,
     list_versions,
-    share_template,
-    unshare_template,
 )
 from tests.campaign.factories.wheel import (
     make_entry,
@@ -74,8 +72,8 @@ def test_adding_version_keeps_earlier_versions(session: Session) -> None:
     created = make_template(session)
     request = version_request()
 
-    version, new = add_version(session, created.id, request)
-    again = add_version(session, created.id, request)
+    version, new = add_version(session, created, request)
+    again = add_version(session, created, request)
 
     assert (version.version, new) == (2, True)
     assert (again[0].version, again[1]) == (2, False)
@@ -88,24 +86,24 @@ def test_adding_version_keeps_earlier_versions(session: Session) -> None:
 def test_version_id_cannot_be_reused(session: Session) -> None:
     first, second = make_template(session), make_template(session)
     request = version_request(material=None)
-    add_version(session, first.id, request)
+    add_version(session, first, request)
 
     with pytest.raises(Conflict):
-        add_version(session, first.id, replace(request, title="Bäst"))
+        add_version(session, first, replace(request, title="Bäst"))
     with pytest.raises(Conflict):
-        add_version(session, second.id, request)
+        add_version(session, second, request)
     with pytest.raises(Conflict):
-        add_version(session, second.id, replace(request, id=first.id))
+        add_version(session, second, replace(request, id=first.id))
     assert second.version == 1
 
 
 def test_version_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("services.campaign.yearly_plan.templates.MAX_VERSIONS", 2)
     created = make_template(session)
-    add_version(session, created.id, version_request())
+    add_version(session, created, version_request())
 
     with pytest.raises(Conflict):
-        add_version(session, created.id, version_request())
+        add_version(session, created, version_request())
 
 
 def test_template_is_hidden_from_unrelated_units_until_shared(
@@ -122,10 +120,12 @@ def test_template_is_hidden_from_unrelated_units_until_shared(
     assert template_titles(session, unit="1281") == set()
     assert template_titles(session, shared=True) == set()
 
-    shared = share_template(session, created.id).shared_at
+    created.share()
+    shared = created.shared_at
     session.flush()
 
-    assert share_template(session, created.id).shared_at == shared
+    created.share()
+    assert created.shared_at == shared
     created.must_be_visible_to(unit_tree_of(session), "1281")
     assert template_titles(session, unit="1281", shared=True) == {"Torgmöte"}
     assert template_titles(session, unit="1280", shared=False) == set()
@@ -135,12 +135,13 @@ def test_unsharing_template_does_not_affect_existing_wheel_entries(
     session: Session,
 ) -> None:
     created = make_template(session, unit="0180", title="Torgmöte")
-    share_template(session, created.id)
+    created.share()
     plan = make_wheel(session, unit="skane")
     existing_entry = make_entry(session, plan.id, template_id=created.id, units=["skane"])
 
     for _ in range(2):
-        assert unshare_template(session, created.id).shared_at is None
+        created.unshare()
+        assert created.shared_at is None
     session.flush()
 
     assert template_titles(session, unit="skane") == set()

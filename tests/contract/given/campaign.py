@@ -57,7 +57,9 @@ class CampaignFactory(Factory):
 
     def visit(self) -> str:
         """Create a visit and return its id."""
-        return str(self.write("POST", "/visits", _visit(self.given))["id"])
+        (result,) = self.write("POST", "/visits/batch", {"items": [_visit(self.given)]})["results"]
+        assert result["status"] == "created", result
+        return str(result["id"])
 
     def tally(self) -> str:
         """Create a tally and return its id."""
@@ -569,7 +571,6 @@ EXAMPLES = {
         _calendar, path={"code": lambda given: given.home}, replay="differs"
     ),
     "campaign GET /units/{code}/calendar.ics": Example(path={"code": lambda given: given.home}),
-    "campaign POST /visits": Example(_visit, conflict={"outcome": "declined"}),
     "campaign POST /visits/batch": Example(
         lambda given: {"items": [_visit(given)]}, replay="harmless"
     ),

@@ -44,7 +44,17 @@ nav:
       - events.md
   - Contributors:
       - architecture.md
+      - contributing/layout.md
+      - contributing/tests.md
+      - contributing/add-a-route.md
+      - contributing/add-an-event.md
       - contributing/add-a-screen.md
+      - contributing/add-a-message.md
+      - contributing/add-a-request-field.md
+      - contributing/add-a-member-field.md
+      - contributing/add-a-service.md
+      - contributing/nameko.md
+      - contributing/make-a-release.md
       - performance.md
       - words.md
 validation:

@@ -1,4 +1,4 @@
 """Infrastructure shared by all services.
 
-It also contains a few business rules, which CONTRIBUTING.md lists.
+It also contains a few business rules, which docs/contributing/layout.md lists.
 """

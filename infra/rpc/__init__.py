@@ -1,1 +1,1 @@
-"""RPC in nameko's protocol, with time limits and reconnection. See decision 0009."""
+"""RPC in nameko's protocol, with time limits and reconnection. See decision 0006."""

@@ -1,7 +1,6 @@
-"""Route helpers that open a transaction and check the caller's access to a unit."""
+"""Checks of the caller's unit, for what `@route` cannot check: ids in a body, and exports."""
 
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from typing import Any, Protocol, TypeVar
 from uuid import UUID
 
@@ -10,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.http import Created, exports
+from infra.http import exports
 from infra.organisation.tree import Tree
 from infra.organisation.units import Units
 from infra.security.caller import Caller
@@ -21,7 +20,6 @@ class HasUnit(Protocol):
     def unit(self) -> str: ...
 
 
-Item = TypeVar("Item")
 Request = TypeVar("Request", bound=HasUnit)
 Row = TypeVar("Row", bound=Any)
 
@@ -35,20 +33,6 @@ class UnitAccess:
     database: Database
     caller: Caller
     units: Units
-
-    def create(
-        self, use_case: Callable[[Session, Tree, Request], tuple[Item, bool]], body: Request
-    ) -> Created[Item]:
-        """Check the caller's access to `body.unit`, then call `use_case` in a transaction."""
-        with self.transaction_in(body.unit) as (session, tree):
-            return Created(*use_case(session, tree, body))
-
-    def list_page(
-        self, list_items: Callable[[Session, Tree, Request], Page[Item]], query: Request
-    ) -> Page[Item]:
-        """Authorise `query.unit` and return one page from `list_items`."""
-        with self.read_only_in(query.unit) as (session, tree):
-            return list_items(session, tree, query)
 
     def whole_list(
         self,
@@ -70,18 +54,6 @@ class UnitAccess:
                 return list_items(session, tree, page_query)
 
         return read
-
-    @contextmanager
-    def transaction_in(self, unit: str) -> Iterator[tuple[Session, Tree]]:
-        """Open a transaction and authorise `unit`. Yields the session and the unit tree."""
-        with self.database.transaction() as session:
-            yield session, self.authorise_unit(session, unit, lock=True)
-
-    @contextmanager
-    def read_only_in(self, unit: str) -> Iterator[tuple[Session, Tree]]:
-        """Open a read-only transaction and authorise `unit`. Yields the session and unit tree."""
-        with self.database.read_only() as session:
-            yield session, self.authorise_unit(session, unit)
 
     def get_reachable(
         self, session: Session, model: type[Row], row_id: UUID, *, lock: bool = False

@@ -27,7 +27,7 @@ def test_feature_cannot_redeclare_a_shared_route() -> None:
         feature("lag", "/freshness")
 
 
-@pytest.mark.parametrize("name", ["get_lag", "create", "retry_dead_letters"])
+@pytest.mark.parametrize("name", ["get_lag", "authorise_unit", "retry_dead_letters"])
 def test_feature_cannot_override_a_shared_method(name: str) -> None:
     with pytest.raises(TypeError, match=f"both define {name}"):
         feature(name)

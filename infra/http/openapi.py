@@ -16,6 +16,7 @@ from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 from infra.api.declaration import PATH_VARIABLE, Route
 from infra.errors import NotFound
 from infra.http.exports import WORKBOOK_CONTENT_TYPE
+from infra.http.openapi_examples import add_example
 from infra.http.openapi_schemas import SchemaPlugin, Schemas
 from infra.http.route import HttpEntrypoint
 
@@ -59,14 +60,15 @@ FILE_CONTENT = {
 
 PROBLEM = {
     "type": "object",
-    "description": "An error, as in RFC 9457. `errors` has the messages for each wrong field.",
+    "description": "An error, as in RFC 9457.",
     "properties": {
-        "type": {"type": "string"},
-        "title": {"type": "string"},
-        "status": {"type": "integer"},
-        "detail": {"type": "string"},
+        "type": {"type": "string", "description": "A URI for the kind of error."},
+        "title": {"type": "string", "description": "The name of the HTTP status."},
+        "status": {"type": "integer", "description": "The HTTP status."},
+        "detail": {"type": "string", "description": "What is wrong, and what to do."},
         "errors": {
             "type": "object",
+            "description": "The messages for each wrong field.",
             "additionalProperties": {"type": "array", "items": {"type": "string"}},
         },
     },
@@ -80,7 +82,7 @@ _building = Semaphore()
 def document(service_cls: type, *, public: bool = False) -> dict[str, Any]:
     """Return a service's OpenAPI 3.1 document. It is built once and then cached.
 
-    With `public`, it is the published reference: the public operations, with descriptions.
+    With `public`, it is the published reference: public operations, described and with examples.
     """
     with _building:
         return _build_document(service_cls, public)
@@ -116,7 +118,11 @@ def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
     schemas.in_responses = True
     for method, route in routes:
         operation = _operation(route, method, schemas)
-        spec.path(PATH_VARIABLE.sub(r"{\2}", route.url), operations=operation)
+        if public:
+            add_example(operation, method)
+        spec.path(
+            PATH_VARIABLE.sub(r"{\2}", route.url), operations={route.method.lower(): operation}
+        )
     return spec.to_dict()
 
 
@@ -181,7 +187,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
     if route.body is not None:
         content = {"application/json": {"schema": schemas.reference(route.body)}}
         operation["requestBody"] = {"required": True, "content": content}
-    return {route.method.lower(): operation}
+    return operation
 
 
 def _content(route: Route, schemas: Schemas) -> dict[str, Any]:

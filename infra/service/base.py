@@ -150,9 +150,9 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
 
     @route("GET", "/openapi.json", None)
     def get_openapi(self) -> dict[str, Any]:
-        """Get this service's OpenAPI 3.1 document."""
+        """Get the OpenAPI 3.1 document of this service's public operations."""
         service_cls: type = type(self)
-        return openapi.document(service_cls)
+        return openapi.document(service_cls, public=True)
 
     @route("GET", "/docs", None)
     def docs(self) -> Raw:

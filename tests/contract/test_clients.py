@@ -12,11 +12,14 @@ from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
+import orjson
 import pytest
 
 from infra import clock
 from infra.config import SERVICES
+from infra.http.openapi_examples import read_examples
 from tests.conftest import System
+from tests.support.api_documents import full_document
 from tests.support.calling_guide import examples
 from tests.support.process import PROJECT
 from tests.support.workbooks import cells
@@ -24,8 +27,7 @@ from tests.support.workbooks import cells
 pytestmark = pytest.mark.long
 
 NODE_TOOLS = PROJECT / "scripts" / "node" / "node_modules" / ".bin"
-DOCUMENTS = [f"{service}.json" for service in SERVICES]
-RING = [[13.07, 55.57], [13.071, 55.57], [13.071, 55.571], [13.07, 55.571], [13.07, 55.57]]
+DOCUMENTS = [f"{service}{kind}.json" for service in SERVICES for kind in ("", "-full")]
 
 TYPESCRIPT = """
 import type { components, operations } from "./campaign";
@@ -62,11 +64,12 @@ def run_tool(folder: Path, *command: str | Path) -> str:
 
 @pytest.fixture(scope="module")
 def folder(embedded: System, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A folder with the document of each service."""
+    """A folder with the published document of each service, and the one with all operations."""
     folder = tmp_path_factory.mktemp("clients")
     for service in SERVICES:
         document = embedded.call("GET", service, "/openapi.json")
         (folder / f"{service}.json").write_bytes(document.content)
+        (folder / f"{service}-full.json").write_bytes(orjson.dumps(full_document(service)))
     return folder
 
 
@@ -122,7 +125,7 @@ def test_spectral_finds_no_error_or_warning(folder: Path) -> None:
 
 
 def test_patterns_mean_the_same_in_javascript(folder: Path) -> None:
-    texts = {service: (folder / f"{service}.json").read_text("utf-8") for service in SERVICES}
+    texts = {service: (folder / f"{service}-full.json").read_text("utf-8") for service in SERVICES}
     quoted = re.findall(r'"pattern":("(?:[^"\\]|\\.)*")', "".join(texts.values()))
     patterns = set(map(json.loads, quoted))
     samples = ("skola", "vård och omsorg", "a@b.se", "070-123 45 67", "19800102-1230", "! a@b.se !")
@@ -160,11 +163,10 @@ def test_python_client_counts_join_conversation_and_course(clients: Clients, uni
     batch = campaign.ConversationsBatch(items=[report])
     assert clients.call("campaign.conversations.log_conversations", body=batch).created == 1
     clients.system.settle()
-    kind = training.CourseRequestKind.MEMBER_EDUCATION
-    plan = training.CourseRequest(unit=unit, title="Grunderna", kind=kind, always_open=True)
-    course = clients.call("training.courses.create_course", body=plan)
+    plan = {"unit": unit, "title": "Grunderna", "kind": "member_education", "always_open": True}
+    course = clients.system.call("POST", "training", "/courses", plan).json()
     completion = training.CompletionRequest(member_id=member.id, completed_on=today)
-    clients.call("training.sessions.complete_course", course.id, body=completion)
+    clients.call("training.sessions.complete_course", course["id"], body=completion)
     clients.system.settle()
 
     board = clients.call("metrics.goals.get_goals", unit=unit)
@@ -175,16 +177,17 @@ def test_python_client_counts_join_conversation_and_course(clients: Clients, uni
     assert [each.kind for each in obligations if each.status == "met"] == ["member_education"]
 
 
-def test_python_client_creates_changes_and_lists_areas(clients: Clients, unit: str) -> None:
+def test_python_client_plans_changes_and_lists_activities(clients: Clients, unit: str) -> None:
     models = clients.models("campaign")
-    polygon = models.GeoPolygon(type_=models.GeoPolygonType.POLYGON, coordinates=[RING])
-    request = models.AreaRequest(unit=unit, name="Herrgården", polygon=polygon, households=20)
-    area = clients.call("campaign.areas.create_area", body=request)
-    clients.call("campaign.areas.change_area", area.id, body=models.AreaChange(name="Örtagården"))
+    example = read_examples("services.campaign")["plan_activity"]["body"]
+    request = models.ActivityRequest.from_dict(example | {"id": str(uuid4()), "unit": unit})
+    activity = clients.call("campaign.activities.plan_activity", body=request)
+    change = models.ActivityChange(place="Örtagården")
+    clients.call("campaign.activities.change_activity", activity.id, body=change)
 
-    [listed] = clients.call("campaign.areas.list_areas", unit=unit).items
+    [listed] = clients.call("campaign.activities.list_activities", unit=unit).items
 
-    assert (listed.name, listed.polygon.coordinates) == ("Örtagården", [RING])
+    assert (listed.place, listed.starts_at) == ("Örtagården", request.starts_at)
 
 
 def test_python_client_returns_exports_and_feed(clients: Clients, unit: str) -> None:

@@ -82,15 +82,19 @@ def test_jsonl_feed_matches_paginated_feed(given: Given, api: Api, service: str)
         assert [json.loads(line) for line in rest[: len(lines) - 1]] == lines[1:]
 
 
-def test_documented_exports_have_same_rows_as_their_workbooks(given: Given, api: Api) -> None:
+def test_public_exports_are_documented_and_match_their_workbooks(given: Given, api: Api) -> None:
     api.system.settle()
     routes = re.findall(r"^\| (\w+) \| `(\S+)` \|", GUIDE, re.MULTILINE)
-    workbooks = set(re.findall(r"`(/\w+)\.xlsx`", GUIDE))
-    assert workbooks
+    public = {
+        (service, path)
+        for service in SERVICES
+        for path in api.system.call("GET", service, "/openapi.json").json()["paths"]
+    }
+    assert set(routes) == {(service, path) for service, path in public if path.endswith(".csv")}
     for service, path in routes:
         address = f"{path.format(key='conversations')}?unit={given.home}"
         table = list(csv.reader(io.StringIO(exported(api, service, address), newline="")))
-        if path.removesuffix(".csv") in workbooks:
+        if (service, path.replace(".csv", ".xlsx")) in public:
             sheet = cells(api.system.call("GET", service, address.replace(".csv", ".xlsx")).content)
             assert sheet[0] == table[0], path
             assert [row[0] for row in sheet] == [row[0] for row in table], path

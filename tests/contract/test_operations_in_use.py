@@ -1,4 +1,4 @@
-"""Every operation is used by a page, a command or an example. The demo and tests do not count."""
+"""A page or a command uses every internal operation. Documents, the demo and tests do not count."""
 
 import re
 from collections.abc import Iterator
@@ -26,7 +26,6 @@ REASONS = {
         "mail GET /unsubscribe",
         "mail POST /unsubscribe",
     ],
-    "`samtal import` reads its fields.": ["training POST /sessions/{}/completions"],
     "The demo assigns its areas with it.": ["campaign POST /areas/{}/assignments"],
     "A page or command builds the path.": [
         "POST /dead-letters/discard",
@@ -35,7 +34,6 @@ REASONS = {
         "campaign POST /visits/{}/void",
         "membership POST /applications/{}/approve",
         "membership POST /applications/{}/decline",
-        "membership POST /members/batch",
     ],
 }
 """Why an operation stays although no call is found. Without a service, it applies to all."""
@@ -49,14 +47,11 @@ CALLS = {
     # A page may keep a path in a variable, which hides the method.
     "web/**/*.js": rf"(?:(?P<verb>\w+)\(\s*)?[\"`]/(?P<service>{SERVICE}){PATH}",
     "samtal/**/*.py": rf"\.(?P<verb>\w+)\(\s*(?:\"(?P<service>{SERVICE})\"|[\w.]+), f?\"{PATH}",
-    "docs/calling.md": rf"call\(\"(?P<verb>\w+)\", f?\"/(?P<service>{SERVICE}){PATH}",
-    "docs/exports.md": rf"(?P<verb>download) \"\$(?P<service>\w+)_URL{PATH}",
-    "docs/subscribing.md": r"(?P<verb>)(?P<service>)(?P<path>/events\.jsonl)",
 }
 """For each group of files, what a call looks like."""
 
-VALUE = re.compile(r"\$?\{[^}]*\}|\$[A-Z]+|(?<=/goals/)\w+(?=/series)")
-"""A path value: a placeholder, a shell variable, or the goal in an example."""
+VALUE = re.compile(r"\$?\{[^}]*\}")
+"""A placeholder for a path value."""
 
 
 def find_calls() -> Iterator[tuple[str, str, str]]:
@@ -66,28 +61,28 @@ def find_calls() -> Iterator[tuple[str, str, str]]:
             if file.relative_to(PROJECT).parts[:2] in (("web", "lib"), ("samtal", "demo")):
                 continue
             for call in re.finditer(pattern, file.read_text("utf-8")):
-                verb = call["verb"] or ""
-                method = verb if verb.isupper() else METHODS.get(verb, ANY)
-                yield (call["service"] or ANY).lower(), method, VALUE.sub("{}", call["path"])
+                method = METHODS.get(call["verb"], ANY)
+                yield call["service"] or ANY, method, VALUE.sub("{}", call["path"])
 
 
 def find_uncalled() -> Iterator[str]:
     calls = set(find_calls())
-    guide = (PROJECT / "docs" / "calling.md").read_text("utf-8")
     for service in SERVICES:
-        for function, route in list_routes(service_class(service)):
+        for _, route in list_routes(service_class(service)):
             path = PATH_VARIABLE.sub("{}", route.url)
             ways = {(name, verb, path) for name in (service, ANY) for verb in (route.method, ANY)}
-            if not ways & calls and f"rpc.{service}.{function.__name__}(" not in guide:
+            if not route.public and not ways & calls:
                 yield f"{service} {route.method} {path}"
 
 
-def test_every_operation_is_called_or_has_a_reason() -> None:
+def test_every_internal_operation_is_called_or_has_a_reason() -> None:
     explained = {name for names in REASONS.values() for name in names}
     uncalled = {name: {name, name.partition(" ")[2]} for name in find_uncalled()}
 
     unused = [name for name, spellings in uncalled.items() if not spellings & explained]
-    assert not unused, f"Use these in a page, a command or an example: {unused}"
+    assert not unused, (
+        f"Use these in a page or a command, make them public or remove them: {unused}"
+    )
     needless = explained.difference(*uncalled.values())
     assert not needless, f"Remove these from REASONS: {needless}"
 

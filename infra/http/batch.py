@@ -114,7 +114,6 @@ def store_items(
         created=statuses["created"],
         exists=statuses["exists"],
         rejected=statuses["rejected"],
-        changed=statuses["changed"],
     )
 
 

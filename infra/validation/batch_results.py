@@ -19,7 +19,7 @@ class Result:
     """The item's position in the batch, from 0."""
     id: UUID | None
     """The record's id, or null if a rejected item has no valid id."""
-    status: Annotated[str, Word("created", "changed", "exists", "rejected")]
+    status: Annotated[str, Word("created", "exists", "rejected")]
     """What became of the item. `exists` means that it was already stored."""
     errors: Annotated[
         dict[str, list[str]], fields.Dict(keys=fields.String(), values=fields.List(Text()))
@@ -39,5 +39,3 @@ class BatchResponse:
     """The number of items that were already stored."""
     rejected: int
     """The number of items with errors."""
-    changed: int
-    """The number of updated records. It is 0 for operations that only create records."""

@@ -121,7 +121,7 @@ def test_oversized_or_malformed_batch_is_rejected_entirely(
 
 def test_empty_batch_returns_zero_counts(batch: Batch, unchanged: Unchanged) -> None:
     with unchanged():
-        expected = {"results": [], "created": 0, "changed": 0, "exists": 0, "rejected": 0}
+        expected = {"results": [], "created": 0, "exists": 0, "rejected": 0}
         assert batch.post([]).json() == expected
 
 

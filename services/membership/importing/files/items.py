@@ -87,10 +87,8 @@ class Items:
             if self._units.kind_of(self._unit) in rules.unit_kinds:
                 self._default_unit = self._unit
 
-    def of(self, table: Table, columns: Columns, skipped: Collection[int] = ()) -> Iterator[Item]:
+    def of(self, table: Table, columns: Columns) -> Iterator[Item]:
         for row in table.rows():
-            if row.number in skipped:
-                continue
             try:
                 yield Item(row, {} if row.problem else self._body(row, columns), row.problem)
             except Invalid as error:

@@ -13,7 +13,9 @@ from tests.infra.tables.spreadsheets import SAVED
 from tests.samtal.in_process import operate
 from tests.support.process import Running, eventually
 
-ROWS = 40
+ROWS = 200
+NOTE = "x" * 9000
+"""Makes the register so large that it is uploaded in two parts."""
 
 
 def personal_number(number: int) -> str:
@@ -27,9 +29,9 @@ def register(folder: Path, unit: str, rows: int) -> Path:
     The members have no ids, and their join dates alternate between 2023 and 2024.
     """
     path = folder / "members.csv"
-    lines = ["unit;joined_on;source;name;personal_number"]
+    lines = ["unit;joined_on;source;name;personal_number;note"]
     lines += [
-        f'{unit};{2023 + n % 2}-03-04;import;"Åsa\r\nÖberg {n}";{personal_number(n)}'
+        f'{unit};{2023 + n % 2}-03-04;import;"Åsa\r\nÖberg {n % 40}";{personal_number(n)};{NOTE}'
         for n in range(rows)
     ]
     path.write_text("\r\n".join(lines), encoding="cp1252", newline="")

@@ -114,18 +114,21 @@ class Arguments:
             tree = values["tree"] = service.unit_tree(session, lock=lock and "tree" in self.names)
             for unit in units:
                 service.caller.must_reach(tree, unit)
-                tree.check_known(unit)
+                # The method answers for an unknown `code`, usually with 404.
+                if unit != request.get("code"):
+                    tree.check_known(unit)
             for name, row in self.rows.items():
                 values[name] = row.load(session, request, lock=lock)
                 row.check(service.caller, tree, values[name])
         return {name: values[name] for name in self.names}
 
     def _units(self, request: Mapping[str, Any]) -> list[str]:
-        """Return the `unit` of the path, the query and the body, if they have one to check."""
+        """Return the path's `unit` or `code`, and the `unit` of the query and the body."""
         if not self.checks_unit:
             return []
-        parts = [getattr(request.get(part), "unit", None) for part in ("query", "body")]
-        return [unit for unit in (request.get("unit"), *parts) if isinstance(unit, str)]
+        units = [request.get("unit"), request.get("code")]
+        units += [getattr(request.get(part), "unit", None) for part in ("query", "body")]
+        return [unit for unit in units if isinstance(unit, str)]
 
 
 def _find_rows(method: Callable[..., Any], variables: Collection[str]) -> dict[str, PathRow]:

@@ -52,7 +52,7 @@ class PageEntrypoints(Service):
         """
         return Page(unit_search.search_units(tree, query), None)
 
-    @route("GET", "/unit-tree/<code>", "metrics:read")
+    @route("GET", "/unit-tree/<code>", "metrics:read", checks_itself=("unit",))
     def get_placed_unit(self, tree: Tree, code: str) -> PlacedUnit:
         """Return a unit's name and its place in the organisation."""
         return unit_search.describe_unit(tree, code)

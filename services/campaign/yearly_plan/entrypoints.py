@@ -288,7 +288,9 @@ class YearlyPlanEntrypoints(Service):
         """Show a year's conference, with attendance for a unit and all units below it."""
         return conferences.conference_of_year(session, tree, year, query.unit)
 
-    @route("GET", "/units/<code>/calendar.ics", "campaign:read", keyed=True)
+    @route(
+        "GET", "/units/<code>/calendar.ics", "campaign:read", keyed=True, checks_itself=("unit",)
+    )
     def get_unit_calendar(self, code: str, query: CalendarQuery) -> Raw:
         """Get a unit's calendar in iCalendar format."""
         with self.database.read_only() as session:
@@ -309,7 +311,6 @@ class YearlyPlanEntrypoints(Service):
         self, session: Session, tree: Tree, code: str, body: CalendarKeyRequest
     ) -> Created[CalendarKeyMade]:
         """Create a key for a unit's calendar. The URL with the key is returned only once."""
-        self.caller.must_reach(tree, code)
         creator = self.caller.person.member_id if self.caller.person else None
         calendar_key, key = create_key(session, tree, code, body.id, creator)
         address = None if key is None else f"/campaign/units/{code}/calendar.ics?key={key}"

@@ -49,9 +49,16 @@ class OrganisationEntrypoints(EntrypointsBase):
         """List units in code order, optionally filtered by kind or parent."""
         return units.list_units(session, query)
 
-    @route("GET", "/units/<code>", "membership:read", response=units.UnitResponse, public=True)
+    @route(
+        "GET",
+        "/units/<code>",
+        "membership:read",
+        response=units.UnitResponse,
+        public=True,
+        checks_itself=("unit",),
+    )
     def get_unit(self, session: Session, code: str) -> Unit:
-        """Read a unit."""
+        """Read a unit. Every token may read every unit."""
         return units.get_unit(session, code)
 
     @route("POST", "/units", "membership:appoint", response=units.UnitResponse, public=True)
@@ -61,7 +68,14 @@ class OrganisationEntrypoints(EntrypointsBase):
         self.caller.must_reach(tree, body.parent)
         return Created(*units.register_unit(session, tree, body))
 
-    @route("PATCH", "/units/<code>", "membership:appoint", response=units.UnitResponse, public=True)
+    @route(
+        "PATCH",
+        "/units/<code>",
+        "membership:appoint",
+        response=units.UnitResponse,
+        public=True,
+        checks_itself=("unit",),
+    )
     def change_unit(self, session: Session, code: str, body: units.UnitPatch) -> Unit:
         """Rename, move or close a unit, effective from a given day."""
         tree = units.lock_tree(session)
@@ -106,7 +120,6 @@ class OrganisationEntrypoints(EntrypointsBase):
     ) -> Commitment:
         """Record that a unit has fulfilled a commitment."""
         unit = get_unit(session, code).code
-        self.caller.must_reach(tree, unit)
         return commitments.fulfil_commitment(session, tree, unit, commitment, body.fulfilled_on)
 
     @route("POST", "/units/<code>/commitments/<commitment>/void", "membership:organise")
@@ -114,8 +127,8 @@ class OrganisationEntrypoints(EntrypointsBase):
         self, session: Session, code: str, commitment: str, body: commitments.FulfilmentRequest
     ) -> commitments.FulfilmentResponse:
         """Undo a fulfilment that a unit recorded by mistake, as if it had never been recorded."""
-        self.authorise_unit(session, get_unit(session, code).code)
-        commitments.void_fulfilment(session, code, commitment, body.fulfilled_on)
+        unit = get_unit(session, code).code
+        commitments.void_fulfilment(session, unit, commitment, body.fulfilled_on)
         return commitments.FulfilmentResponse(
             unit=code, key=commitment, fulfilled_on=body.fulfilled_on
         )
@@ -128,10 +141,9 @@ class OrganisationEntrypoints(EntrypointsBase):
         return Page(list_support_needs(session, tree, query.unit, clock.today()), None)
 
     @route("GET", "/units/<code>/support-need", "membership:read")
-    def get_support_need(self, session: Session, code: str) -> support.NeedResponse:
+    def get_support_need(self, session: Session, tree: Tree, code: str) -> support.NeedResponse:
         """Show how much support one unit needs."""
-        tree = self.authorise_unit(session, get_unit(session, code).code)
-        return get_support_need(session, tree, code, clock.today())
+        return get_support_need(session, tree, get_unit(session, code).code, clock.today())
 
     @route("GET", "/follow-ups", "membership:read")
     def list_follow_ups(

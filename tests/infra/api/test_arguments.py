@@ -48,6 +48,10 @@ class Workplaces(Service):
     def count(self, unit: str, query: Change) -> int:
         return 1
 
+    @route("GET", "/units/<code>/count", "campaign:read")
+    def count_by_code(self, code: str) -> int:
+        return 1
+
 
 @pytest.fixture
 def service_for(tmp_path):
@@ -102,6 +106,12 @@ def test_annotation_replaces_the_unit_check(service_for) -> None:
 def test_unit_is_checked_without_a_session(service_for, path, query) -> None:
     with pytest.raises(Forbidden):
         service_for("skane").count(path, Change(unit=query))
+
+
+def test_code_in_path_is_checked_as_a_unit(service_for) -> None:
+    assert service_for("skane").count_by_code("skane") == 1
+    with pytest.raises(Forbidden):
+        service_for("skane").count_by_code("halland")
 
 
 def test_route_with_unauthorised_id_fails_at_import() -> None:

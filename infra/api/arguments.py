@@ -141,6 +141,6 @@ def _find_rows(method: Callable[..., Any], variables: Collection[str]) -> dict[s
             matching = [each for each in variables if f"{name}_id".endswith(each)]
             if len(matching) != 1:
                 raise TypeError(f"The path of {method.__name__} needs one variable {name}_id.")
-            check = next(filter(callable, marks), check_reachable)
+            check = next((mark for mark in marks if mark is not UNLOCKED), check_reachable)
             rows[name] = PathRow(matching[0], model, check, lockable=UNLOCKED not in marks)
     return rows

@@ -19,6 +19,7 @@ from services.campaign.meetings.signups import (
     SignupsQuery,
     cancel_signup,
     count_signups,
+    count_waiting,
     list_signups,
     sign_up_prospect,
     withdraw_public_signup,
@@ -69,6 +70,7 @@ def test_waiting_list_is_promoted_in_signup_order(session: Session) -> None:
     activity = make_activity(session, limit=2)
     first, second, third, _ = (sign_up(session, activity) for _ in range(4))
     assert statuses(session, activity) == ["signed_up", "signed_up", "waiting", "waiting"]
+    assert count_waiting(session, activity) == 2
 
     cancel_signup(session, activity, first.id)
     cancel_signup(session, activity, first.id)

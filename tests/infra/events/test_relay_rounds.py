@@ -5,6 +5,7 @@ from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
+from sqlalchemy.exc import OperationalError
 from structlog.testing import capture_logs
 
 from infra.database import Database
@@ -78,6 +79,13 @@ def test_backoff_grows_until_publishing_succeeds(
     # Each outage is logged once when it begins and once when it ends.
     assert [line["event"] for line in logs] == ["outage_started", "outage_ended"] * 2
     assert logs[0]["down"] == "broker"
+
+
+def test_database_outage_ends_with_the_next_round(quiet: Database) -> None:
+    with capture_logs() as logs:
+        waits_after(quiet, OperationalError(None, None, ConnectionError("away")), None)
+    assert [line["event"] for line in logs] == ["outage_started", "outage_ended"]
+    assert logs[0]["down"] == "database"
 
 
 def test_committing_an_event_wakes_the_relay(quiet: Database) -> None:

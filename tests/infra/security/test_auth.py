@@ -40,6 +40,12 @@ def test_signed_token_carries_subject_scopes_and_unit() -> None:
     assert holder.scopes == {f"campaign:{each}" for each in ("read", "guides", "write", "report")}
 
 
+def test_signed_token_says_when_it_was_issued() -> None:
+    tokens, before = Tokens(Secrets(token_key=TOKEN_KEY)), int(time.time())
+    holder = tokens.caller(f"Bearer {tokens.sign('kim', 'events:read', 'SE', 60)}")
+    assert before <= holder.issued <= time.time()
+
+
 @pytest.mark.parametrize("scope", ["membership:welcome", "membership:write"])
 def test_broad_membership_scope_includes_registering_people(scope: str) -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))

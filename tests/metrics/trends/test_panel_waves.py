@@ -94,6 +94,12 @@ def test_non_participants_are_excluded_from_goal_for_rewarding_conversations(
     assert (rewarding.value, rewarding.split["answers"]) == (0.5, 20)
 
 
+def test_each_graded_question_feeds_its_goal(metrics: Metrics) -> None:
+    answer(metrics, FIRST, north=[4] * 15 + [3] * 5)
+    goals = board(metrics, "SE")
+    assert {key: goals[key].value for key in OTHERS} == dict.fromkeys(OTHERS, 0.75)
+
+
 def test_panel_goal_has_no_baseline_before_first_wave(metrics: Metrics) -> None:
     shown = board(metrics, "north")["voice_matters"]
     assert (shown.value, shown.target, shown.status) == (None, None, "no_baseline")

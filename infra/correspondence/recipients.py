@@ -35,12 +35,10 @@ class Selection:
 class AudienceRequest(Selection):
     """Selects the current members in `units` and below who match all other fields.
 
-    A member with a protected identity is selected only if `sender_unit` is the member's own unit.
     `draw_id` selects the members of a panel sample. `after` is the previous page's `next`.
     """
 
     units: list[UnitCode]
-    sender_unit: UnitCode
     member_ids: Ids | None = None
     draw_id: UUID | None = None
     after: UUID | None = None
@@ -86,7 +84,6 @@ class Recipient:
 
     person_id: UUID
     unit: UnitCode
-    protected: bool
     first_name: str | None
     email: Annotated[str, Text(high=320)]
     address_id: UUID

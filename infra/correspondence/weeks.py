@@ -11,13 +11,9 @@ from infra.validation.fields import Text, UnitCode
 
 @dataclass(frozen=True, kw_only=True)
 class WeekRequest:
-    """Asks about `unit`, or with `children` about each open unit directly below it.
-
-    A member with a protected identity is counted only if `reader_unit` is the member's own unit.
-    """
+    """Asks about `unit`, or with `children` about each open unit directly below it."""
 
     unit: UnitCode
-    reader_unit: UnitCode
     children: bool = False
 
     def units(self, tree: Tree) -> list[str]:

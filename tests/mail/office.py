@@ -121,7 +121,7 @@ class Office:
     others: FakeLookups = field(default_factory=FakeLookups)
 
     def person(self, prefix: str = "", **changes: Any) -> Recipient:
-        values = {"unit": "1280", "protected": False, "first_name": "Åsa", "address_id": uuid4()}
+        values = {"unit": "1280", "first_name": "Åsa", "address_id": uuid4()}
         values |= {"person_id": uuid4(), "email": f"{prefix}{uuid4().hex}@example.se"}
         recipient = Recipient(**values | changes)
         self.others.people[recipient.person_id] = recipient
@@ -133,7 +133,7 @@ class Office:
         if kind != "mailing":
             values |= {"source": "campaign", "about_id": self.others.details.id}
         if kind in ("mailing", "meeting", "course"):
-            values["audience"] = AudienceRequest(units=["1280"], sender_unit="SE")
+            values["audience"] = AudienceRequest(units=["1280"])
         with self.database.transaction() as session:
             session.add(new_message(id=uuid4(), kind=kind, **values))
         while prepare_messages(self.database, self.others):

@@ -189,8 +189,6 @@ def test_page_shows_each_post_what_its_scopes_allow(page: Page, embedded: System
         assert {part for part in parts if part in text} == shown, role
         assert "Omar" not in page.title()
 
-    manage(page, "Skydda identiteten")
-    submit(page, "Skydda identiteten", "Identiteten är skyddad.")
     manage(page, "Avsluta medlemskapet")
     end_membership(page, "Obetald avgift")
     manage(page, "Registrera återinträde")
@@ -198,7 +196,7 @@ def test_page_shows_each_post_what_its_scopes_allow(page: Page, embedded: System
     check(page)
     submit(page, "Registrera återinträde", "Personen är medlem igen.")
     page.context.clear_cookies()
-    sign_in(page, embedded, "registrar", "SE")
+    sign_in(page, embedded, "registrar", "2584")
     page.reload()
     expect(page.locator("h1")).to_have_text("Du kan inte se den här personen")
     assert "Omar" not in page.content()

@@ -86,7 +86,7 @@ def alert_recipients(session: Session, events: Sequence[Event[AlertData]]) -> No
 def invite_panel(session: Session, event: Event[DrawData]) -> None:
     draw = event.data
     message = new_message(
-        AudienceRequest(units=[ROOT], sender_unit=ROOT, draw_id=draw.draw_id),
+        AudienceRequest(units=[ROOT], draw_id=draw.draw_id),
         id=draw.draw_id,
         kind="panel",
         source=event.source,

@@ -14,10 +14,9 @@ from services.mail.mailings.schemas import Addressees
 from services.mail.messages.kinds import KINDS
 
 
-def audience_of(addressees: Addressees, sender_unit: str) -> AudienceRequest:
+def audience_of(addressees: Addressees) -> AudienceRequest:
     return AudienceRequest(
         units=[addressees.unit],
-        sender_unit=sender_unit,
         member_list=addressees.member_list,
         interest=addressees.interest,
         competence=addressees.competence,

@@ -24,7 +24,7 @@ class MailingEntrypoints(MailBase):
     @route("POST", "/audience", "mail:send")
     def count_audience(self, body: schemas.Addressees) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
-        audience = audiences.audience_of(body, self.caller.unit)
+        audience = audiences.audience_of(body)
         counts = audiences.count_audience(self.database, self.lookups(), audience)
         return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
 
@@ -52,7 +52,7 @@ class MailingEntrypoints(MailBase):
             is_replay = session.get(Message, body.id) is not None
         if is_replay:
             return self._create(tree, Message(id=body.id, digest=digest_of(vars(body))))
-        message = use_cases.new_mailing(self.lookups(), body, self.caller.unit)
+        message = use_cases.new_mailing(self.lookups(), body)
         return self._create(tree, message)
 
     @route("POST", "/invitations", "mail:invite")

@@ -39,7 +39,7 @@ def new_invitation(
         raise invalid(
             "about_id", f"It is unknown. Use an id from GET {LISTS[request.kind]}."
         ) from None
-    audience = replace(audience_of(request, caller.unit), units=topic.units)
+    audience = replace(audience_of(request), units=topic.units)
     check_audience(lookups, audience)
     return new_message(
         audience,

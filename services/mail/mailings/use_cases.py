@@ -49,8 +49,8 @@ def check_visible(caller: Caller, tree: Tree, message: Message) -> None:
     caller.must_reach(tree, message.unit)
 
 
-def new_mailing(lookups: Lookups, request: MailingRequest, sender_unit: str) -> Message:
-    audience = audience_of(request, sender_unit)
+def new_mailing(lookups: Lookups, request: MailingRequest) -> Message:
+    audience = audience_of(request)
     check_audience(lookups, audience)
     return new_message(
         audience,

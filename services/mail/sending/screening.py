@@ -152,8 +152,6 @@ def _is_in_audience(tree: Tree, message: Message, recipient: Recipient) -> bool:
     """Whether the recipient is still within the reach of the officer who sent the message."""
     if message.audience is None:
         return True
-    if recipient.protected and recipient.unit != message.audience["sender_unit"]:
-        return False
     return any(
         unit == ROOT or tree.within(recipient.unit, unit) for unit in message.audience["units"]
     )

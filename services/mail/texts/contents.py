@@ -127,7 +127,7 @@ class ContentReader:
     def _read_things(self, message: Message, unit: str) -> list[Thing]:
         if message.due_at + WEEK_MAX_WAIT < clock.now():
             return []
-        week = read_week(self.lookups, self.tree, unit, reader_unit=unit)
+        week = read_week(self.lookups, self.tree, unit)
         if week.missing:
             raise Unavailable(f"{week.missing[0]} does not answer. Try again in a few seconds.")
         return week.things

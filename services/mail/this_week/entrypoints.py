@@ -13,10 +13,10 @@ class WeekEntrypoints(MailBase):
     def get_week(self, tree: Tree, query: UnitQuery) -> WeekResponse:
         """Get what a unit should do this week. What the caller's posts can do comes first."""
         person = self.caller.person
-        week = read_week(self.lookups(), tree, query.unit, reader_unit=self.caller.unit)
+        week = read_week(self.lookups(), tree, query.unit)
         return replace(week, things=sort_for_posts(week.things, person.posts if person else ()))
 
     @route("GET", "/week/undone", "membership:read")
     def get_undone(self, tree: Tree, query: UnitQuery) -> UndoneResponse:
         """Get what stays undone in each open unit directly below a unit."""
-        return read_undone(self.lookups(), tree, query.unit, reader_unit=self.caller.unit)
+        return read_undone(self.lookups(), tree, query.unit)

@@ -38,18 +38,18 @@ Responses = dict[Source, Any]
 """Each service's response, or None if it was unavailable."""
 
 
-def read_week(lookups: Lookups, tree: Tree, unit: str, *, reader_unit: str) -> WeekResponse:
+def read_week(lookups: Lookups, tree: Tree, unit: str) -> WeekResponse:
     is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
     sources = [each for each in RESPONSE_TYPES if is_local or each != "training"]
-    responses = _fetch_all(lookups, WeekRequest(unit=unit, reader_unit=reader_unit), sources)
+    responses = _fetch_all(lookups, WeekRequest(unit=unit), sources)
     return WeekResponse(
         things=things_to_do(_facts(tree, unit, responses)), missing=_missing(responses)
     )
 
 
-def read_undone(lookups: Lookups, tree: Tree, unit: str, *, reader_unit: str) -> UndoneResponse:
+def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
     """Training and metrics are not called, since seats and goals never make a thing undone."""
-    request = WeekRequest(unit=unit, reader_unit=reader_unit, children=True)
+    request = WeekRequest(unit=unit, children=True)
     responses = _fetch_all(lookups, request, ["membership", "campaign"])
     items = []
     for child in request.units(tree):

@@ -21,7 +21,7 @@ from infra.organisation.tree import ROOT, Tree
 from services.membership.importing.files.items import PURPOSE
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import Import, ImportRow, RowContent
-from services.membership.importing.rows.use_cases import PROTECTED, RegisterImport, matched_ids
+from services.membership.importing.rows.use_cases import RegisterImport, matched_ids
 from services.membership.member_record.access_log import log_access
 from services.membership.member_record.identities import Duplicate
 from services.membership.member_record.member import Member
@@ -197,10 +197,6 @@ def _result_of(register: RegisterImport, outcome: Outcome[Member]) -> Result:
     if outcome.created:
         # The id can be derived from the personal number, so a preview must not show it.
         return Result("created", None if register.preview else outcome.id, [])
-    # A member whom the row changed was visible before it.
-    is_hidden = member is not None and member.is_hidden and not outcome.changed
-    if is_hidden or (problem and [PROTECTED] in problem.errors.values()):
-        return Result("rejected", None, [], "The row cannot be registered. Remove it.")
     member_id = outcome.id if member else None
     if problem is not None:
         return Result(

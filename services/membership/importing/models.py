@@ -83,7 +83,7 @@ class Import(Acted, Replayable):
 
     @classmethod
     def is_visible_to(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
-        """Build a filter. It excludes higher units, which would see protected identities."""
+        """Build a filter. It excludes higher units, since a file holds more than the register."""
         is_reached = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(caller.unit == ROOT)
         return (cls.who_unit == caller.unit) | ((cls.who == caller.subject) & is_reached)
 

@@ -1,6 +1,5 @@
 from collections.abc import Sequence
 from typing import cast, get_args
-from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -20,7 +19,6 @@ from services.membership.importing.files.reader import NO_TABLE
 from services.membership.importing.models import Details, Import, ImportRow, RowContent
 from services.membership.importing.rows.schemas import FIELD_TYPES
 from services.membership.member_record.access_log import log_access
-from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 
 
@@ -88,14 +86,14 @@ def list_rows(
     headers, columns = _headers(details), chosen_columns(details)
     rows = _page_of_rows(session, upload, query.status, query)
     items = []
-    for row, member_id, content in _read_rows(session, vault, caller, rows.items, purpose):
+    for row, content in _read_rows(session, vault, caller, rows.items, purpose):
         cells = dict(zip(headers, content["texts"], strict=False))
         values = fields_of_row(Row(row.number, content["texts"], cells), columns)
         items.append(
             schemas.ImportRowResponse(
                 number=row.number,
                 status=cast("schemas.RowStatus", row.status),
-                member_id=member_id,
+                member_id=row.member_id,
                 values={field: text for field, text in values.items() if text},
                 fields=content["fields"],
                 problem=content["problem"],
@@ -114,7 +112,7 @@ def rejected_lines(
     headers = _headers(upload.read_details(vault))
     rows = _page_of_rows(session, upload, "rejected", paging)
     lines = [header_line(headers, ";")] if paging.cursor is None else []
-    for _, _, content in _read_rows(session, vault, caller, rows.items, purpose):
+    for _, content in _read_rows(session, vault, caller, rows.items, purpose):
         lines.append(rejected_line(headers, content["texts"], content["problem"] or "", ";"))
     return b"".join(lines), rows.next
 
@@ -135,15 +133,8 @@ def _page_of_rows(
 
 def _read_rows(
     session: Session, vault: Vault, caller: Caller, rows: Sequence[ImportRow], purpose: str
-) -> list[tuple[ImportRow, UUID | None, RowContent]]:
-    """Log the access, and return (row, member id, content). Hidden members' rows are empty."""
+) -> list[tuple[ImportRow, RowContent]]:
+    """Log the access, and return each row with its content."""
     ids = {row.member_id for row in rows if row.member_id}
-    hidden = set(session.scalars(select(Member.id).where(Member.id.in_(ids), ~Member.is_visible())))
-    log_access(session, who=caller.subject, members=ids - hidden, purpose=purpose, what="list")
-    empty = RowContent(texts=[], values={}, fields=[], problem="The row cannot be shown.")
-    return [
-        (row, None, empty)
-        if row.member_id in hidden
-        else (row, row.member_id, row.read_content(vault))
-        for row in rows
-    ]
+    log_access(session, who=caller.subject, members=ids, purpose=purpose, what="list")
+    return [(row, row.read_content(vault)) for row in rows]

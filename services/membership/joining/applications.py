@@ -10,16 +10,16 @@ from typing import Annotated, Literal, TypedDict
 from uuid import UUID
 
 from marshmallow import ValidationError
-from sqlalchemy import ColumnElement, LargeBinary, String, delete, exists, func, or_, select, update
+from sqlalchemy import ColumnElement, LargeBinary, String, delete, exists, func, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock, context
+from infra import clock
 from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.correspondence.recipients import ApplicantLetter, Recipient
 from infra.database import Base, Instant, advisory_lock, insert_ignore
 from infra.database.paging import page
 from infra.database.queries import get_row, is_within
-from infra.errors import Conflict, Forbidden, NotFound, TooManyRequests
+from infra.errors import Conflict, NotFound, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
 from infra.organisation.tree import Tree, check_open_unit
@@ -95,7 +95,6 @@ class Application(Base):
     key_digest: Mapped[bytes] = mapped_column(LargeBinary, unique=True, index=True)
     unit: Mapped[str] = mapped_column(String(64), index=True)
     status: Mapped[str] = mapped_column(String(12))
-    protected: Mapped[bool]
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
     mailbox_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     client_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
@@ -140,7 +139,6 @@ class JoiningRequest:
     email: Email
     phone: Phone | None = None
     language: Language = DEFAULT_LANGUAGE
-    protected: bool = False
     consent: bool
     source: Literal["digital", "conversation"] = "digital"
     interest_key: Key | None = None
@@ -188,7 +186,6 @@ class Applicant:
     name: str
     email: str
     phone: str | None
-    protected: bool
     known: KnownMember | None
 
 
@@ -251,8 +248,7 @@ def submit_form(
     )
     advisory_lock(session, FORMS_LOCK)
     if stored := lock_by_key(session, request.key):
-        is_same = (stored.unit, stored.protected) == (request.unit, request.protected)
-        if not is_same or details_of(vault, stored) not in (details, {}):
+        if stored.unit != request.unit or details_of(vault, stored) not in (details, {}):
             message = "The key belongs to another form. Send a new key."
             raise Conflict(message, {"key": [message]})
         return
@@ -263,7 +259,6 @@ def submit_form(
         id=new_id(),
         key_digest=digest(request.key),
         unit=request.unit,
-        protected=request.protected,
         personal=vault.encrypt(details),
         mailbox_mark=free_mailbox_mark(session, vault, request.email),
         client_mark=client_mark,
@@ -281,8 +276,6 @@ def check_application(caller: Caller, tree: Tree, application: Application) -> N
     caller.must_reach(tree, application.unit)
     if application.status == "unconfirmed":
         raise NotFound("There is no such application.")
-    if application.protected and caller.unit != application.unit:
-        raise Forbidden("Only the applicant's own unit can decide on a protected identity.")
 
 
 def decline(session: Session, application: Application) -> None:
@@ -355,7 +348,7 @@ def find_member(session: Session, tree: Tree, vault: Vault, details: Details) ->
     members = [
         member
         for member in session.scalars(query.order_by(Member.id))
-        if not member.is_hidden and (top is None or tree.within(member.unit, top))
+        if top is None or tree.within(member.unit, top)
     ]
     name = fold_name(details["name"])
     namesakes = [each for each in members if fold_name(_name(vault, each.personal)) == name]
@@ -430,7 +423,6 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
     recipient = Recipient(
         person_id=application.id,
         unit=application.unit,
-        protected=application.protected,
         # Anybody can type a name into the form, so no message repeats it.
         first_name=None,
         email=details["email"],
@@ -448,7 +440,6 @@ def list_waiting(
     where = (
         Application.status == "waiting",
         is_within(Application.unit, tree, query.unit),
-        or_(~Application.protected, Application.unit == context.current().unit),
     )
     waiting = page(
         session, select(Application).where(*where), (Application.id,), query, ascending=True
@@ -473,6 +464,5 @@ def _applicant(session: Session, tree: Tree, vault: Vault, application: Applicat
         name=details["name"],
         email=details["email"],
         phone=details["phone"],
-        protected=application.protected,
         known=find_member(session, tree, vault, details),
     )

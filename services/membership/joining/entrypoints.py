@@ -240,10 +240,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def list_applications(
         self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
     ) -> applications.ApplicationsResponse:
-        """List the applications that wait in a unit and its descendants, oldest first.
-
-        Only its own unit sees the application of a protected identity.
-        """
+        """List the applications that wait in a unit and its descendants, oldest first."""
         view = self.member_view(session, headers.purpose)
         response = applications.list_waiting(session, tree, view.vault, query)
         view.log([each.id for each in response.items], "list")

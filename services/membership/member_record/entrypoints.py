@@ -67,7 +67,6 @@ class MemberRecordEntrypoints(EntrypointsBase):
 
         Gender is used only for aggregate statistics on elected officials.
         """
-        member.check_visible()
         set_gender(member, body.gender, vault)
         return body
 

@@ -75,16 +75,13 @@ class Record(Protocol):
     @property
     def unit(self) -> str: ...
     @property
-    def protected(self) -> bool: ...
-    @property
     def identified_by(self) -> str | None: ...
 
 
 class Duplicate(Conflict):
     """Raised when the person is already registered as a current or former member.
 
-    `member_id` and `protected` describe the first matching member. Show the id only to callers who
-    may read personal data.
+    `member_id` is the first matching member. Show it only to callers who may read personal data.
 
     `member_ids` holds all the matching members. Write an access log entry for each before sending
     this error to a caller.
@@ -95,7 +92,7 @@ class Duplicate(Conflict):
         field, words = ERROR_TEXTS[index]
         text = f"A present or former member has {words}. Former members can rejoin."
         super().__init__("This person is already registered.", {field: [text]})
-        self.member_id, self.protected = first.id, first.protected
+        self.member_id = first.id
         self.member_ids = {member.id for _, member in matches}
 
 
@@ -138,15 +135,12 @@ class Matches:
             or member.personal_number_mark in (None, number)
         ]
 
-    def blocking(
-        self, tree: Tree, unit: str, indexes: Indexes, *, include_hidden: bool = False
-    ) -> list[Match]:
+    def blocking(self, tree: Tree, unit: str, indexes: Indexes) -> list[Match]:
         """Return the matches that prevent the caller from registering the person in `unit`."""
         return [
             (name, member)
             for name, member in self.of(indexes)
-            if member.status != "merged"
-            and blocks(tree, member, unit, include_hidden=include_hidden)
+            if member.status != "merged" and blocks(tree, member, unit)
         ]
 
 
@@ -156,19 +150,13 @@ def caller_unit() -> str | None:
     return None if unit == ROOT else unit
 
 
-def blocks(tree: Tree, record: Record, unit: str, *, include_hidden: bool = False) -> bool:
+def blocks(tree: Tree, record: Record, unit: str) -> bool:
     """Return whether an existing record of the same person blocks a request in `unit`.
 
     A blocked request fails as a duplicate. A record that the caller is not allowed to see never
     blocks a request. The person can then be registered twice, and appears in the list of possible
     duplicates.
-
-    With `include_hidden`, a protected identity in a unit below the caller's blocks it too.
     """
-    caller = context.current().unit
-    is_hidden = record.protected and caller not in (None, record.unit)
-    if is_hidden and not include_hidden:
-        return False
     if (top := caller_unit()) and not tree.within(record.unit, top):
         return False
     # A record created with a unit-scoped token could be fake. It therefore blocks requests only in
@@ -263,7 +251,7 @@ class ErasedIndex(Base):
     The row prevents an old import from registering the person again. A registration is still
     allowed if its join date is `new_from` or later.
 
-    The columns `unit`, `protected` and `identified_by` are used by `blocks`.
+    The columns `unit` and `identified_by` are used by `blocks`.
     """
 
     __tablename__ = "erased_index"
@@ -272,7 +260,6 @@ class ErasedIndex(Base):
     mark: Mapped[bytes] = mapped_column(LargeBinary)
     new_from: Mapped[date]
     unit: Mapped[str] = mapped_column(String(64))
-    protected: Mapped[bool]
     identified_by: Mapped[str | None] = mapped_column(String(64))
 
 
@@ -295,16 +282,13 @@ class ErasedPeople:
             for row in session.scalars(select(ErasedIndex).where(ErasedIndex.mark.in_(marks))):
                 self._rows[row.mark].append(row)
 
-    def includes(
-        self, tree: Tree, member: Member, joined_on: date, *, include_hidden: bool
-    ) -> bool:
+    def includes(self, tree: Tree, member: Member, joined_on: date) -> bool:
         """Return whether the person was erased and this registration would restore them.
 
         A person who rejoins after the erased membership ended does not match.
         """
         return any(
-            joined_on < row.new_from
-            and blocks(tree, row, member.unit, include_hidden=include_hidden)
+            joined_on < row.new_from and blocks(tree, row, member.unit)
             for mark in identifying_indexes(member).values()
             for row in self._rows.get(mark, ())
         )
@@ -325,7 +309,6 @@ def keep_erased_indexes(session: Session, member: Member, records: Sequence[Memb
                 mark=mark,
                 new_from=new_from,
                 unit=record.unit,
-                protected=member.protected,
                 identified_by=record.identified_by,
             )
             for mark in marks

@@ -5,20 +5,19 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from hashlib import sha256
-from operator import or_
 from pathlib import Path
 from typing import Annotated, Any, TypeVar, cast
 from uuid import UUID
 
 import orjson
 from marshmallow import ValidationError
-from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, false, types
+from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, types
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock, context
 from infra.correspondence.languages import LANGUAGES
 from infra.database import Base, BigKey
-from infra.errors import Conflict, Forbidden, invalid
+from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree, check_open_unit
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Text, UnitCode, Word, check_distinct
@@ -61,8 +60,7 @@ class Member(Base):
     membership.
 
     `personal` holds the encrypted fields, and is empty once the member is erased. `digest` is a
-    hash of the registration request. Columns ending in `_mark` are blind indexes. Only the member's
-    own unit can see a `protected` member's personal data.
+    hash of the registration request. Columns ending in `_mark` are blind indexes.
 
     If a unit-scoped token set the member's identifying details, `identified_by` is that token's
     unit. `registered_by` is the subject of the token that registered the member.
@@ -95,7 +93,6 @@ class Member(Base):
     imported_on: Mapped[date | None]
     interests: Mapped[list[str]] = mapped_column(JSON)
     competences: Mapped[list[str]] = mapped_column(JSON)
-    protected: Mapped[bool] = mapped_column(server_default=false())
     personal: Mapped[bytes] = mapped_column(LargeBinary)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     personal_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
@@ -110,23 +107,6 @@ class Member(Base):
     def is_current(cls) -> ColumnElement[bool]:
         """SQL condition: the status is "member", written so that SQLite avoids the status index."""
         return cls.status.not_in([status for status in STATUSES if status != "member"])
-
-    @classmethod
-    def is_visible(cls) -> ColumnElement[bool]:
-        """Build a filter for members whose identity the caller may see."""
-        return ~cls.protected | (cls.unit == context.current().unit)
-
-    @property
-    def is_hidden(self) -> bool:
-        """Whether the member's identity is hidden from the caller.
-
-        Always False in jobs and commands, which have no caller.
-        """
-        return self.protected and context.current().unit not in (None, self.unit)
-
-    def check_visible(self) -> None:
-        if self.is_hidden:
-            raise Forbidden("Only the member's own unit can do this to a protected identity.")
 
     def is_published(self, left_on: date | None) -> bool:
         """Whether events were published for the membership that ended on `left_on`, or is open."""
@@ -244,9 +224,6 @@ class Column:
     If it is None, the column is not merged.
     """
 
-    hidden: bool = False
-    """Whether the value is hidden from other units if the member has a protected identity."""
-
     exported: bool = True
 
     erased: bool = False
@@ -262,7 +239,7 @@ class Column:
 class Encrypted:
     """The rules for a field in the encrypted `Member.personal` column.
 
-    All such fields are merged with `combine`, hidden for protected members, exported and erased.
+    All such fields are merged with `combine`, exported and erased.
     """
 
     in_requests: bool = True
@@ -283,11 +260,10 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "affiliations": Encrypted(),
     "member_number": Encrypted(),
     "gender": Encrypted(in_requests=False),
-    "interests": Column(update=WELCOME, merge=combine, hidden=True, erased=True, empty=list),
-    "competences": Column(update=WELCOME, merge=combine, hidden=True, erased=True, empty=list),
-    "recruited_by": Column(update=WRITE, merge=combine, hidden=True, erased=True),
+    "interests": Column(update=WELCOME, merge=combine, erased=True, empty=list),
+    "competences": Column(update=WELCOME, merge=combine, erased=True, empty=list),
+    "recruited_by": Column(update=WRITE, merge=combine, erased=True),
     "paid_until": Column(update=WRITE, merge=latest, erased=True),
-    "protected": Column(update=WRITE, merge=or_),
     "prospect_id": Column(merge=combine, erased=True),
     "personal": Column(exported=False, erased=True, empty=bytes),
     "digest": Column(exported=False, erased=True),
@@ -341,10 +317,6 @@ def merged_values(target: Mapping[str, Any], member: Mapping[str, Any]) -> dict[
     return {
         name: rule.merge(target[name], member[name]) for name, rule in COLUMNS.items() if rule.merge
     }
-
-
-def hidden_values() -> dict[str, Any]:
-    return {name: rule.empty() for name, rule in COLUMNS.items() if rule.hidden}
 
 
 def erase_columns(member: Member, *, keep: str | None = None) -> None:
@@ -428,8 +400,6 @@ class MemberRequest:
     """Only for a former member from another register. Statistics leave such members out."""
     reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
     """Why the member left."""
-    protected: bool = False
-    """Whether the identity is protected. Only the member's own unit can then see it."""
 
     def __post_init__(self) -> None:
         if (self.left_on is None) != (self.reason is None):
@@ -506,8 +476,6 @@ class MemberPatch:
     """The last day that the membership fee covers."""
     member_number: Annotated[str | None, Text(high=40)] = UNSET
     """The member's number in another register."""
-    protected: bool = UNSET
-    """Whether the identity is protected. Only the member's own unit can then see it."""
 
     def __post_init__(self) -> None:
         check_any_field(self)
@@ -573,11 +541,6 @@ Response = TypeVar("Response", bound=MemberResponse)
 
 
 def describe_member(cls: type[Response], member: Member, **others: Any) -> Response:
-    """Build a response of type `cls` for a member.
-
-    Sensitive fields are emptied if the member's identity is hidden from the caller.
-    """
-    hidden = hidden_values() if member.is_hidden else {}
     if CARING_SCOPES.isdisjoint(context.current().scopes):
-        hidden["reason"] = None
-    return from_attributes(cls, member, revision=revision_of(member), **others, **hidden)
+        others["reason"] = None
+    return from_attributes(cls, member, revision=revision_of(member), **others)

@@ -49,7 +49,7 @@ class UnionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class PersonalResponse:
-    """A member's personal data. After erasure, all fields except `protected` are null."""
+    """A member's personal data. After erasure, all fields are null."""
 
     name: str | None
     """The person's full name."""
@@ -75,8 +75,6 @@ class PersonalResponse:
     """The side organisations that the member belongs to."""
     member_number: str | None
     """The member's number in another register."""
-    protected: bool
-    """Whether the identity is protected. Only the member's own unit can then see it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -112,14 +110,12 @@ class MemberView:
 
         `what` is the kind of access to record in the access log.
         """
-        visible_ids = {member.id for member in members if not member.is_hidden}
-        self.log(visible_ids, what)
+        self.log({member.id for member in members}, what)
         responses = []
         for member in members:
             personal = UNSET
-            if self.vault is not None and self.whole and member.id in visible_ids:
-                details = decrypt_member(self.vault, member)
-                personal = {**details, "protected": member.protected}
+            if self.vault is not None and self.whole:
+                personal = decrypt_member(self.vault, member)
             responses.append(describe_member(ShownMemberResponse, member, personal=personal))
         return responses
 
@@ -133,7 +129,7 @@ class MemberView:
         """
         contacts = dict.fromkeys(member_ids, UNSET)
         if self.vault is not None:
-            query = select(Member.id, Member.unit, Member.personal).where(Member.is_visible())
+            query = select(Member.id, Member.unit, Member.personal)
             for member in self.session.execute(query.where(Member.id.in_(member_ids))):
                 if reaches(member.unit):
                     contacts[member.id] = contact_of(self.vault.decrypt(member.personal))
@@ -155,8 +151,8 @@ class MemberView:
 class OfficerResponse:
     """A person who acted, with the posts that they used and the unit of those.
 
-    `name` is null if the person was erased, or if the caller may not see it. Somebody who acted
-    only as a member has no posts and no unit.
+    `name` is null if the person was erased. Somebody who acted only as a member has no posts and
+    no unit.
     """
 
     name: str | None
@@ -180,9 +176,9 @@ class Names:
         return self._members[member_id].unit
 
     def of(self, member_id: UUID | None) -> str | None:
-        """Return the name, unless the member is erased or their identity is hidden."""
+        """Return the name, unless the member is erased."""
         member = self._members.get(member_id) if member_id else None
-        if member is None or member.is_hidden:
+        if member is None:
             return None
         name: str | None = self._vault.decrypt(member.personal).get("name")
         return name

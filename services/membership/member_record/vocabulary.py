@@ -179,10 +179,6 @@ class WordsQuery(InterestQuery):
     mapped: QueryFlag | None = None
     """Whether the member has at least one interest or competence."""
 
-    @property
-    def filters_by_words(self) -> bool:
-        return (self.interest, self.competence, self.mapped) != (None, None, None)
-
 
 def check_word(session: Session, kind: str, word: str | None) -> None:
     if word is not None and session.get(VocabularyWord, (kind, word)) is None:

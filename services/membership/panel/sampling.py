@@ -106,8 +106,6 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
         ~is_drawn,
         Member.email_mark.is_not(None),
         ~has_bounced(Member.id, Member.email_mark),
-        # Only their own unit writes to members with a protected identity.
-        ~Member.protected,
     )
     by_district: dict[str, list[UUID]] = defaultdict(list)
     # Use the connection directly, because the session would convert all rows before returning the

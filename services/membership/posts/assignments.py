@@ -26,7 +26,7 @@ from infra.validation.schema import UNSET, from_attributes
 from infra.validation.text_fields import Label
 from services.membership.commitment_queue import EVER, note_changes
 from services.membership.member_record.audit_log import record_posts
-from services.membership.member_record.queries import is_hidden_role, lock_eligible_member
+from services.membership.member_record.queries import lock_eligible_member
 from services.membership.member_record.vault import Vault
 from services.membership.member_record.views import ContactResponse
 from services.membership.posts.events import (
@@ -189,12 +189,10 @@ def list_assignments(session: Session, tree: Tree, query: AssignmentsQuery) -> P
 
 
 def select_assignments(tree: Tree, query: AssignmentsQuery) -> Select[Assignment]:
-    """A hidden member's posts are included, because a chair above must be able to end them."""
     children = select(Unit.code).where(Unit.parent == query.unit)
     return select(Assignment).where(
         is_within(Assignment.unit, tree, query.unit),
         ~Assignment.voided,
-        Assignment.role.in_(POSTS) | ~is_hidden_role(Assignment.member_id, Assignment.unit),
         agrees(Assignment.ended_on.is_(None), query.open),
         agrees(Assignment.unit == query.unit, query.own),
         agrees(Assignment.unit.in_(children), query.children),
@@ -212,7 +210,7 @@ def start_assignment(
         assignment, new = create_one(
             session,
             requested,
-            check=lambda: _check_start(session, tree, request, requested, imported),
+            check=lambda: _check_start(session, tree, request, requested),
             is_replay=lambda stored: matches_request(stored, _with_title_of_task(request, stored)),
         )
     except Conflict as conflict:
@@ -283,20 +281,13 @@ def erase_assignments(session: Session, member_id: UUID) -> None:
 
 
 def _check_start(
-    session: Session, tree: Tree, request: AssignmentRequest, assignment: Assignment, imported: bool
+    session: Session, tree: Tree, request: AssignmentRequest, assignment: Assignment
 ) -> None:
     """Validate a new assignment, and fill in the fields derived from its member and task."""
     check_role(request)
     check_open_unit(tree, request.unit)
-    # An import gives a hidden member a post only in the row that creates or protects them.
     member = lock_eligible_member(
-        session,
-        tree,
-        request.member_id,
-        request.unit,
-        "member_id",
-        request.started_on,
-        may_be_hidden=imported,
+        session, tree, request.member_id, request.unit, "member_id", request.started_on
     )
     check_not_before(
         "mandate_until", request.mandate_until, request.started_on, "the assignment starts"

@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.organisation.posts import CHAIR, POSTS
+from infra.organisation.posts import CHAIR
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
@@ -17,7 +17,6 @@ from services.membership.member_record.permissions import (
     NAMES_SCOPE,
     OptionalPurpose,
 )
-from services.membership.member_record.queries import check_role_visible
 from services.membership.posts import (
     assignments,
     counts,
@@ -69,7 +68,7 @@ class PostEntrypoints(EntrypointsBase):
         self, session: Session, assignment: Assignment, body: assignments.EndRequest
     ) -> Assignment:
         """End an assignment."""
-        self._check_assignment(session, assignment)
+        self._check_role(assignment.role)
         assignments.end_assignment(session, assignment, body.ended_on)
         return assignment
 
@@ -86,7 +85,7 @@ class PostEntrypoints(EntrypointsBase):
         body: assignments.AssignmentEvaluationRequest,
     ) -> Assignment:
         """Set the evaluation of a role or a task."""
-        self._check_assignment(session, assignment)
+        self._check_role(assignment.role)
         assignment.grade, assignment.experience = body.grade, body.experience
         return assignment
 
@@ -100,7 +99,7 @@ class PostEntrypoints(EntrypointsBase):
         self, session: Session, assignment: Assignment, body: assignments.VoidRequest
     ) -> Assignment:
         """Void an assignment that was a mistake, as if it had never started."""
-        self._check_assignment(session, assignment)
+        self._check_role(assignment.role)
         assignments.void_assignment(session, assignment)
         return assignment
 
@@ -141,8 +140,6 @@ class PostEntrypoints(EntrypointsBase):
         self, session: Session, mentorship: Mentorship, body: EndRequest
     ) -> Mentorship:
         """End a mentorship."""
-        for member_id in (mentorship.mentor_id, mentorship.mentee_id):
-            check_role_visible(session, member_id, mentorship.unit)
         mentorships.end_mentorship(session, mentorship, body.ended_on)
         return mentorship
 
@@ -278,12 +275,6 @@ class PostEntrypoints(EntrypointsBase):
             candidates=nominations.candidates_by_competence(session, tree, query.unit),
             holders=published_numbers.office_holders(session, tree, query.unit),
         )
-
-    def _check_assignment(self, session: Session, assignment: Assignment) -> None:
-        """Raise Forbidden unless the caller may change this role of this member."""
-        self._check_role(assignment.role)
-        if assignment.role not in POSTS:
-            check_role_visible(session, assignment.member_id, assignment.unit)
 
     def _check_role(self, role: str) -> None:
         """Require the scope `membership:appoint` unless the role is a volunteer task.

@@ -163,4 +163,4 @@ def _is_seen(session: Session, tree: Tree | None = None) -> ColumnElement[bool]:
     """Build a filter for the current members whom the caller can see."""
     unit = caller_unit()
     is_reached = is_within(Member.unit, tree or load_tree(session), unit) if unit else true()
-    return Member.is_current() & Member.is_visible() & is_reached
+    return Member.is_current() & is_reached

@@ -21,7 +21,7 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.events import MembershipFact
 from services.membership.member_record.member import Member
-from services.membership.member_record.queries import is_hidden_role, lock_eligible_member
+from services.membership.member_record.queries import lock_eligible_member
 from services.membership.member_record.vault import Vault
 from services.membership.posts.models import Assignment, Term
 
@@ -130,8 +130,6 @@ def select_mentorships(tree: Tree, query: MentorshipsQuery) -> Select[Mentorship
     statement: Select[Mentorship] = select(Mentorship).where(
         is_within(Mentorship.unit, tree, query.unit),
         agrees(Mentorship.ended_on.is_(None), query.open),
-        ~is_hidden_role(Mentorship.mentor_id, Mentorship.unit),
-        ~is_hidden_role(Mentorship.mentee_id, Mentorship.unit),
     )
     if query.member_id is not None:
         statement = statement.where(involves(query.member_id))
@@ -264,7 +262,7 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
     lock_eligible_member(
         session, tree, request.mentee_id, request.unit, "mentee_id", request.started_on
     )
-    # Former, unknown and hidden members fail this check too. All failures get the same error, so
+    # Former and unknown members fail this check too. All failures get the same error, so
     # that it reveals nothing about members of other units.
     is_mentor = exists().where(
         Assignment.member_id == request.mentor_id,
@@ -273,10 +271,7 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
         Assignment.started_on <= request.started_on,
         Assignment.ended_on.is_(None),
     )
-    if (
-        not session.scalar(select(is_mentor))
-        or session.get_one(Member, request.mentor_id).is_hidden
-    ):
+    if not session.scalar(select(is_mentor)):
         raise invalid("mentor_id", "There is no such mentor in the unit on that day.")
     if _has_mentor(session, request):
         raise Conflict("The mentee has a mentor at that time. End that mentorship first.")

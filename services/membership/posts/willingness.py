@@ -90,7 +90,6 @@ def set_consent(session: Session, member: Member, request: WillingnessRequest) -
 
     The member must be locked.
     """
-    member.check_visible()
     if member.status != "member":
         raise Conflict("Only present members can agree to tasks and posts.")
     if request.consent_at > clock.now():
@@ -109,7 +108,7 @@ def consenting_members(
     """
     query = (
         select(Member.id, Member.unit, Member.interests, Member.competences)
-        .where(Member.id.in_(select(TaskConsent.member_id).where(agreed)), Member.is_visible())
+        .where(Member.id.in_(select(TaskConsent.member_id).where(agreed)))
         .where(Member.is_current())
         .where(or_(*(is_within(Member.unit, tree, unit) for unit in units)))
         .order_by(Member.joined_on.desc(), Member.id)
@@ -123,7 +122,7 @@ def select_willing(tree: Tree, unit: str) -> Select[TaskConsent]:
         select(TaskConsent)
         .join(Member, Member.id == TaskConsent.member_id)
         .where(TaskConsent.tasks | TaskConsent.posts, is_within(Member.unit, tree, unit))
-        .where(Member.is_current(), Member.is_visible())
+        .where(Member.is_current())
     )
 
 

@@ -171,7 +171,6 @@ class PrivacyEntrypoints(EntrypointsBase):
         A person must have just used their passkey.
         """
         self.caller.require_confirmation()
-        member.check_visible()
         reaches = partial(self.caller.reaches, self.unit_tree(session))
         erase_member(session, member, reaches)
         return describe_member(MemberResponse, member)
@@ -185,7 +184,6 @@ class PrivacyEntrypoints(EntrypointsBase):
         Calls are shown only with `membership:contacts`. An erased or merged member has no history.
         """
         with self.database.transaction() as session:
-            member.check_visible()
             if member.status in ("erased", "merged"):
                 return HistoryResponse(entries=[], missing=[])
             self._log_access(session, member.id, headers.purpose, "history")
@@ -209,7 +207,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         with self.database.transaction() as session:
             self._log_access(session, prospect.id, headers.purpose, "history")
             entries = [*history.prospect_history(session, [prospect.id])]
-            # The rest is now a member's history, and that member may be protected.
+            # The rest is now a member's history, and that member may be in another unit.
             has_joined = prospect.status == "joined"
             ids = [] if has_joined else without_members(session, [prospect.id])
         return self._complete_history(tree, entries, ids)

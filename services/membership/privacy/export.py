@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra.config import SERVICES
 from infra.database import Base
 from infra.database.queries import get_row
-from infra.errors import Conflict, Forbidden
+from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from infra.privacy.schemas import PersonRequest, Rows
 from infra.privacy.sections import Section, read_sections
@@ -113,8 +113,6 @@ EXPORTS: Mapping[str, ExportRows] = {
 
 def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:
     caller.must_reach(tree, member.unit)
-    if member.protected and member.unit != caller.unit:
-        raise Forbidden("Only the member's own unit can export a protected identity.")
     if member.merged_into is not None:
         raise Conflict("The member has been merged. Export the member who remains.")
 

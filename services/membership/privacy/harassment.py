@@ -52,7 +52,7 @@ class ContactsResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnContacts:
-    """A unit to which the member can report. `names` lacks a protected identity."""
+    """A unit to which the member can report."""
 
     unit: UnitCode
     unit_name: str
@@ -113,8 +113,6 @@ def name_contacts(
     before = session.get(HarassmentContacts, unit)
     former = before.members if before else []
     new = [each for each in members if each not in former]
-    for member_id in new:
-        session.get_one(Member, member_id).check_visible()
     record(session, "recipient_named", unit, new)
     upsert_all(session, HarassmentContacts, [row], "first", "second")
     for member_id in new:

@@ -1,7 +1,7 @@
 """Shows a member's access log with the people who read."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Annotated
 from uuid import UUID
@@ -9,10 +9,8 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import context
 from infra.organisation.tree import Tree
 from infra.organisation.units import load_tree
-from infra.security.caller import NO_UNIT
 from infra.validation.fields import Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
@@ -53,9 +51,8 @@ def describe_accesses(
 
 
 def export_accesses(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """Return the log as the member sees it, so without the name of any protected reader."""
+    """Return the log as the member sees it."""
     query = select(Access).where(Access.member_id == member_id).order_by(Access.id)
     entries = session.scalars(query).all()
-    with context.working_on(replace(context.current(), unit=NO_UNIT)):
-        described = describe_accesses(session, vault, load_tree(session), entries)
+    described = describe_accesses(session, vault, load_tree(session), entries)
     return [asdict(each) for each in described]

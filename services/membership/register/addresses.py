@@ -72,7 +72,7 @@ class AddressResponse:
 
     `set_in` is `registration` if the address has never changed, and `set_at` is then null.
     `set_by` is the `member` themselves, another `person`, or a `system`, which includes the
-    operator. `set_by_name` is null for a system, and for a person who is erased or protected.
+    operator. `set_by_name` is null for a system, and for a person who is erased.
     """
 
     email: str | None
@@ -180,14 +180,13 @@ def _delete_former(session: Session, *conditions: ColumnElement[bool]) -> None:
 
 def read_address(session: Session, vault: Vault, member: Member, who: str) -> AddressResponse:
     """Describe the address, and log the access to the member and to the person who set it."""
-    member.check_visible()
     changes = select(AddressChange).where(AddressChange.member_id == member.id)
     latest = changes.order_by(AddressChange.at.desc(), AddressChange.id.desc()).limit(1)
     change = session.scalar(latest)
     subject = (change.who if change else member.registered_by) or ""
     author = session.get(Member, UUID(subject)) if HEX_ID.match(subject) else None
     read, name = {member.id}, None
-    if author is not None and author.personal and not author.is_hidden:
+    if author is not None and author.personal:
         read.add(author.id)
         name = vault.decrypt(author.personal)["name"]
     log_access(session, who=who, members=read, purpose=APPOINTING, what="read")

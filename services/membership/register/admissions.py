@@ -108,7 +108,6 @@ def _member_request(
         email=details["email"],
         phone=details["phone"],
         language=details["language"],
-        protected=application.protected,
     )
 
 
@@ -119,7 +118,6 @@ def _readmit(
     changes = MemberPatch(
         phone=details["phone"] or UNSET,
         language=details["language"],
-        protected=application.protected or UNSET,
     )
     request = RejoinRequest(
         unit=application.unit, joined_on=clock.today(), source=details["source"]

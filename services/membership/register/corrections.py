@@ -156,8 +156,6 @@ def correct_membership(
     }
     if wrong:
         check_may_change(session, member)
-    if "unit" in wrong:
-        member.check_visible()
     if wrong & {"unit", "joined_on", "source"}:
         _correct_join(session, tree, member, changes)
     if wrong & {"left_on", "reason"}:

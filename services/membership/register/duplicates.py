@@ -132,7 +132,6 @@ def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:
         .join_from(first, second, and_(is_same, first.id < second.id))
         .where(getattr(first, name).in_(shared))
         .where(is_within(first.unit, tree, unit), is_within(second.unit, tree, unit))
-        .where(first.is_visible(), second.is_visible())
         .where(first.status != "merged", second.status != "merged")
     )
 
@@ -174,4 +173,3 @@ def _check_pair(session: Session, request: DifferentRequest, must_reach: CheckRe
         if member is None:
             raise invalid(field, "There is no such member.")
         must_reach(member.unit)
-        member.check_visible()

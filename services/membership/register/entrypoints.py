@@ -375,7 +375,6 @@ class RegisterEntrypoints(EntrypointsBase):
         """
         if body.agreed:
             self.caller.require(CONTACTS_SCOPE)
-        member.check_visible()
         union_contacts.set_union_consent(session, member, agreed=body.agreed)
         return body
 

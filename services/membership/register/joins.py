@@ -113,23 +113,14 @@ def prepare_joins(session: Session, vault: Vault, requests: Sequence[MemberReque
 
 
 class JoinRules:
-    """Decides who may join. The number of queries does not depend on the number of joins.
-
-    With `include_hidden`, a protected identity of another unit also counts as a duplicate.
-    """
+    """Decides who may join. The number of queries does not depend on the number of joins."""
 
     def __init__(
-        self,
-        session: Session,
-        tree: Tree,
-        joins: Sequence[Join],
-        reaches: Reaches = reaches_all,
-        *,
-        include_hidden: bool = False,
+        self, session: Session, tree: Tree, joins: Sequence[Join], reaches: Reaches = reaches_all
     ) -> None:
         self.accepted: list[Join] = []
         self._session, self._tree, self._joins = session, tree, joins
-        self._reaches, self._include_hidden = reaches, include_hidden
+        self._reaches = reaches
         members = [member for _, member in joins]
         people = [identifying_indexes(member) for member in members]
         self._by_id = rows_by_id(session, Member, [member.id for member in members])
@@ -171,11 +162,10 @@ class JoinRules:
         return outcomes
 
     def _check_new_person(self, member: Member) -> None:
-        tree, hidden = self._tree, self._include_hidden
         indexes = identifying_indexes(member)
-        if matches := self._matches.blocking(tree, member.unit, indexes, include_hidden=hidden):
+        if matches := self._matches.blocking(self._tree, member.unit, indexes):
             raise Duplicate(matches)
-        if self._erased.includes(tree, member, member.joined_on, include_hidden=hidden):
+        if self._erased.includes(self._tree, member, member.joined_on):
             raise Erased
         if member.email_mark in self._holders_addresses and member.status == "member":
             raise SharedAddress

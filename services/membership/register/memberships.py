@@ -124,7 +124,6 @@ def transfer_member(
     )
     if session.scalar(select(is_replay)):
         return member, False
-    member.check_visible()
     check_may_change(session, member)
     from_unit = member.unit
     member.move(tree, unit, on)
@@ -156,8 +155,6 @@ def rejoin_member(
     """
     if _is_rejoin_replay(session, member, request):
         return member, False
-    if request.unit != member.unit:
-        member.check_visible()
     check_may_change(session, member)
     past = _past_membership(session, member)
     with publish_welcomes(session, member):

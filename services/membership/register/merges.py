@@ -184,7 +184,6 @@ def _check_mergeable(
     if target.status not in MERGEABLE_STATUSES:
         raise Conflict("The target member has been erased or merged. Choose another one.")
     for each in (member, target):
-        each.check_visible()
         check_may_change(session, each, moves_posts=True)
     return target
 
@@ -272,7 +271,6 @@ def _check_voidable(
     session: Session, tree: Tree, member: Member, target: Member, must_reach: CheckReach
 ) -> None:
     must_reach(target.unit)
-    target.check_visible()  # The restored record could expose a protected person.
     if target.status not in MERGEABLE_STATUSES:
         raise Conflict("The other member was merged, too. Void that merge first.")
     if member.left_on is None:

@@ -79,7 +79,7 @@ def list_union_contacts(
     agreed = (
         select(UnionConsent.member_id, UnionConsent.consent_at, Member.unit)
         .join(Member, Member.id == UnionConsent.member_id)
-        .where(Member.is_current(), Member.is_visible())
+        .where(Member.is_current())
         .where(is_within(Member.unit, tree, query.unit))
     )
     details = agreed.add_columns(Member.personal, refuses_calls(Member.id).label("refuses_calls"))

@@ -3,7 +3,6 @@
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import context
 from infra.errors import Conflict, invalid
 from infra.validation.date_checks import check_not_before
 from infra.validation.schema import provided_fields
@@ -23,7 +22,7 @@ from services.membership.member_record.vocabulary import check_words
 from services.membership.posts.holders import check_holders_address, check_may_change
 from services.membership.register.addresses import Way, record_change
 
-GUARDED_FIELDS = ("email", "protected", "name", "personal_number", "member_number")
+GUARDED_FIELDS = ("email", "name", "personal_number", "member_number")
 """The fields of a post holder that not every registrar may change.
 
 An import finds members by name and numbers. With somebody else's, a holder would get that person's
@@ -42,9 +41,6 @@ def update_member(
     """
     if member.status not in ("member", "left"):
         raise Conflict("The member has been erased or merged.")
-    # Whoever sets a member's address can sign in as them, and read who they are.
-    if changes.protected is False or (changes_personal_data(changes) and not _is_caller(member)):
-        member.check_visible()
     check_words(session, changes)
     check_personal_dates(changes)
     check_not_before(
@@ -53,8 +49,7 @@ def update_member(
     _check_birth_date(session, member, changes)
     provided = provided_fields(changes)
     stored: PersonalData = vault.decrypt(member.personal) if changes_personal_data(changes) else {}
-    before = {**stored, "protected": member.protected}
-    if any(provided[name] != before.get(name) for name in provided.keys() & GUARDED_FIELDS):
+    if any(provided[name] != stored.get(name) for name in provided.keys() & GUARDED_FIELDS):
         check_may_change(session, member)
     for name, value in provided.items():
         if name in UPDATABLE_COLUMNS:
@@ -70,11 +65,6 @@ def update_member(
 
 def changes_personal_data(changes: MemberPatch) -> bool:
     return not provided_fields(changes).keys().isdisjoint(PERSONAL_FIELDS)
-
-
-def _is_caller(member: Member) -> bool:
-    person = context.current().person
-    return person is not None and person.member_id == member.id
 
 
 def _check_birth_date(session: Session, member: Member, changes: MemberPatch) -> None:

@@ -41,7 +41,6 @@ from services.membership.member_record.access_log import Acted
 from services.membership.member_record.contact_marks import has_bounced, refuses_calls
 from services.membership.member_record.events import SOURCES
 from services.membership.member_record.member import Member
-from services.membership.member_record.queries import is_hidden_role
 from services.membership.member_record.views import ContactResponse, MemberView, Names, contact_of
 from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment
@@ -106,7 +105,7 @@ class LatestCall:
     """The latest call. For a prospect, `id` is that of an ask.
 
     `caller_name` needs a purpose. It is null if a system recorded the call, or if the officer has
-    been erased or has a protected identity.
+    been erased.
     """
 
     id: UUID
@@ -221,13 +220,11 @@ def count_people(session: Session, tree: Tree, unit: str) -> CallCounts:
 def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, str, int]]:
     """Return the mentors of these units, those with the fewest mentees first."""
     is_mentee = Mentorship.mentor_id == Assignment.member_id, Mentorship.ended_on.is_(None)
-    is_shown = ~is_hidden_role(Mentorship.mentee_id, Mentorship.unit)
-    mentees = select(func.count()).where(*is_mentee, is_shown).scalar_subquery().label("mentees")
+    mentees = select(func.count()).where(*is_mentee).scalar_subquery().label("mentees")
     query = (
         select(Assignment.member_id, func.min(Assignment.unit).label("unit"), mentees)
-        .join(Member, Member.id == Assignment.member_id)
         .where(Assignment.role == "mentor", Assignment.ended_on.is_(None))
-        .where(Assignment.unit.in_(units), Member.is_visible())
+        .where(Assignment.unit.in_(units))
         .group_by(Assignment.member_id)
     )
     return session.execute(query.order_by(mentees, Assignment.member_id)).all()
@@ -257,9 +254,7 @@ def may_be_called() -> ColumnElement[bool]:
 
 def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
     """Select a list's sort key, which ends with the person's id."""
-    members = and_(
-        is_within(Member.unit, tree, unit), Member.status == "member", Member.is_visible()
-    )
+    members = and_(is_within(Member.unit, tree, unit), Member.status == "member")
     prospects = and_(is_within(Prospect.unit, tree, unit), is_to_contact())
     match name:
         case "prospects":
@@ -423,7 +418,7 @@ def _describe_members(
     callers = _callers(view, calls)
     query = select(Member, awaits_welcome(), *_marks(Member)).where(Member.id.in_(ids))
     for member, is_waiting, email_bounced, do_not_call in session.execute(query).all():
-        if member.is_hidden or not tree.within(member.unit, unit):
+        if not tree.within(member.unit, unit):
             continue
         call = None
         if latest := calls.get(member.id):
@@ -475,10 +470,8 @@ def _first_tasks(session: Session, ids: Collection[UUID]) -> dict[UUID, FirstTas
 
 def _mentorships(session: Session, ids: Collection[UUID]) -> dict[UUID, OpenMentorship]:
     query = select(Mentorship).where(Mentorship.mentee_id.in_(ids), Mentorship.ended_on.is_(None))
-    is_shown = ~is_hidden_role(Mentorship.mentor_id, Mentorship.unit)
     return {
-        each.mentee_id: from_attributes(OpenMentorship, each)
-        for each in session.scalars(query.where(is_shown))
+        each.mentee_id: from_attributes(OpenMentorship, each) for each in session.scalars(query)
     }
 
 

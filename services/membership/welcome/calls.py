@@ -132,7 +132,6 @@ def record_call(
     session: Session, member: Member, request: MemberCallRequest
 ) -> tuple[MemberCall, bool]:
     """Store a phone call. Returns (call, created). The caller must have locked the member."""
-    member.check_visible()
     check_not_future("called_on", request.called_on)
 
     def check() -> None:
@@ -161,7 +160,6 @@ def void_call(session: Session, call_id: UUID, must_reach: CheckReach) -> Member
     # A merge locks the member before the calls. The same order here avoids a deadlock.
     member = get_row(session, Member, get_row(session, MemberCall, call_id).member_id, lock=True)
     must_reach(member.unit)
-    member.check_visible()
     call = get_row(session, MemberCall, call_id, lock=True)
     if call.member_id != member.id:
         raise Conflict("A merge has just moved the call to another member. Try again.")

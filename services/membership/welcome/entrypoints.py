@@ -119,7 +119,7 @@ class WelcomeEntrypoints(EntrypointsBase):
     ) -> Created[MemberCall]:
         """Record a phone call to a member. The answer decides when the next call is due.
 
-        The token says who called. Only a protected member's own unit can record a call to them.
+        The token says who called.
         """
         return Created(*record_call(session, member, body))
 

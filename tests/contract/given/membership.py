@@ -359,7 +359,6 @@ def _joining(given: Given) -> Body:
         "email": f"{uuid4().hex}@example.se",
         "phone": f"+4670{uuid4().int % 10**7:07}",
         "language": "sv",
-        "protected": False,
         "consent": True,
         "source": "digital",
         "interest_key": uuid4().hex,

@@ -36,7 +36,6 @@ INSTEAD: dict[str, Any] = {
     "revision": "0" * 16,
     "into_revision": "0" * 16,
     "member_number": "104233",
-    "protected": False,
     "left_on": str(RECENT),
     "reason": "unpaid",
     "description": "En forskare berättar.",

@@ -48,7 +48,7 @@ def test_mailing_reports_each_delivery_and_remembers_bounces(mail: MailSystem) -
 
 
 def test_audience_never_exceeds_reach_of_sender(mail: MailSystem) -> None:
-    own, hidden = mail.join("2581"), mail.join("2581", protected=True)
+    own = mail.join("2581")
     neighbour = mail.join("2582")
     branch, district = mail.token("mail:send", "2581"), mail.token("mail:send", "norrbotten")
     draft = {"subject": "Hej", "text": "Hej"}
@@ -60,9 +60,8 @@ def test_audience_never_exceeds_reach_of_sender(mail: MailSystem) -> None:
         assert mail.count_audience(unit, branch)["status"] == 403
 
     assert mail.result(mail.send_mailing("2581", district)["id"]) == {SENT: 1}
-    assert not mail.smtp.received(hidden.email)
-    assert mail.result(mail.send_mailing("2581", branch)["id"]) == {SENT: 2}
-    assert [len(mail.smtp.received(each.email)) for each in (own, hidden, neighbour)] == [2, 1, 0]
+    assert mail.result(mail.send_mailing("2581", branch)["id"]) == {SENT: 1}
+    assert [len(mail.smtp.received(each.email)) for each in (own, neighbour)] == [2, 0]
 
 
 def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> None:
@@ -71,18 +70,18 @@ def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> No
         mail.join(unit, interests=["skola"], **lapsed),
         mail.join(unit, interests=["skola"]),
     )
-    other, hidden = mail.join(unit, **lapsed), mail.join(unit, protected=True)
+    other, outsider = mail.join(unit, **lapsed), mail.join("2582")
 
     filtered = mail.send_mailing(unit, member_list="unpaid", interest="skola")
     assert (mail.result(filtered["id"]), filtered["interest"]) == ({SENT: 1}, "skola")
     assert mail.result(mail.send_mailing(unit, member_ids=[paid.id])["id"]) == {SENT: 1}
     assert [len(mail.smtp.received(each.email)) for each in (both, paid, other)] == [1, 1, 0]
     draft = {"unit": unit, "subject": "Hej", "text": "Hej"}
-    for name, value in (("interest", "okänt"), ("member_ids", [hidden.id])):
+    for name, value in (("interest", "okänt"), ("member_ids", [outsider.id])):
         assert (
             name in mail.call("POST", "mail", "/mailings", draft | {name: value}).json()["errors"]
         )
-    counts = mail.post("mail", "/audience", {"unit": unit, "member_ids": [hidden.id, paid.id]})
+    counts = mail.post("mail", "/audience", {"unit": unit, "member_ids": [outsider.id, paid.id]})
     assert counts["recipients"] == 1
 
 

@@ -132,18 +132,17 @@ def test_mail_waits_for_membership_and_then_expires(office: Office, travel) -> N
 
 
 def test_changes_while_mail_waits_suppress_it(office: Office, smtp) -> None:
-    dead, opted_out, moved, protected, reader = (office.person() for _ in range(5))
+    dead, opted_out, moved, reader = (office.person() for _ in range(4))
     office.write()
     office.others.gone.add(dead.person_id)
     office.person(**vars(replace(moved, unit="1281")))
-    office.person(**vars(replace(protected, protected=True)))
     with office.database.transaction() as session:
         choice = {"name": "mailings", "wanted": False, "version": 1, "changed_at": clock.now()}
         session.add(Choice(person_id=opted_out.person_id, **choice))
     office.send()
-    suppressed = (dead, opted_out, moved, protected)
+    suppressed = (dead, opted_out, moved)
     reasons = [office.state_of(each)[1] for each in suppressed]
-    assert reasons == ["not_member", "unsubscribed", "left_unit", "left_unit"]
+    assert reasons == ["not_member", "unsubscribed", "left_unit"]
     assert not any(smtp.received(each.email) for each in suppressed)
     assert office.state_of(reader) == SENT
 

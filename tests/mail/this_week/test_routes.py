@@ -18,11 +18,11 @@ def things(system: System, unit: str, reader: str) -> dict[str, Any]:
     return {each["kind"]: each for each in week["things"]}
 
 
-def test_protected_member_is_counted_only_by_own_unit(embedded: System) -> None:
+def test_unit_above_sees_the_same_week(embedded: System) -> None:
     create_member(embedded, "1760", 2)
-    create_member(embedded, "1760", 9, protected=True)
+    create_member(embedded, "1760", 9)
     own, above = (things(embedded, "1760", each)["call_newcomers"] for each in ("1760", "varmland"))
-    assert [(e["count"], e["is_undone"]) for e in (own, above)] == [(2, True), (1, False)]
+    assert [(e["count"], e["is_undone"]) for e in (own, above)] == [(2, True)] * 2
 
 
 def test_district_sees_undone_things_until_branch_acts(embedded: System) -> None:

@@ -54,6 +54,6 @@ def choose_calls(database: Database, person_id: UUID, *versions: int) -> None:
 
 
 def audience(database: Database, **changes: Any) -> AudiencePage:
-    request = AudienceRequest(**{"units": ["SE"], "sender_unit": "SE", **changes})
+    request = AudienceRequest(**{"units": ["SE"], **changes})
     with database.read_only() as session:
         return list_audience(session, load_tree(session), request)

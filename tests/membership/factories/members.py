@@ -76,7 +76,6 @@ def join_request(**changes: Any) -> MemberRequest:
         "member_number": None,
         "left_on": None,
         "reason": None,
-        "protected": False,
     }
     return MemberRequest(**{**request, **changes})
 

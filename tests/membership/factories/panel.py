@@ -69,7 +69,7 @@ def invite(
         )
         if not new:
             return None
-        audience = AudienceRequest(units=["SE"], sender_unit="SE", draw_id=draw.id)
+        audience = AudienceRequest(units=["SE"], draw_id=draw.id)
         ids = list_audience(session, tree, audience).reachable
         assert len(ids) == draw.invited
     with database.transaction() as session:

@@ -335,53 +335,6 @@ def test_old_file_does_not_restore_an_ended_post(database: Database, vault: Vaul
     assert (row.status, row.fields) == ("rejected", ["posts"])
 
 
-def test_preview_shows_protected_identity_as_unknown_person(
-    database: Database, vault: Vault
-) -> None:
-    seed_member(database, vault, member_number="1", name="Åsa Ek", protected=True)
-    for columns in ({}, {"post": "ordf"}, {"name": ""}, {"left": "2025-01-01"}):
-        protected, unknown = (Upload(database, vault, line(n, **columns)).preview() for n in "12")
-        assert replace(protected.rows[0], values={}) == replace(unknown.rows[0], values={})
-
-    (row,) = Upload(database, vault, line("1", paid="2030-01-01")).preview().apply().rows
-    assert (row.status, row.member_id, row.fields, count_members(database)) == (
-        "rejected",
-        None,
-        [],
-        1,
-    )
-    assert "protected" not in row.problem
-    own = Upload(database, vault, line("1"), caller=replace(OPERATOR, unit="1280"))
-    assert own.preview().statuses == ["unchanged"]
-
-
-@pytest.mark.parametrize("unit", ["SE", "skane"])
-def test_row_of_member_who_becomes_protected_is_hidden(
-    database: Database, vault: Vault, unit: str
-) -> None:
-    member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
-    caller = replace(OPERATOR, unit=unit)
-    upload = Upload(database, vault, line("1", paid="2030-01-01"), caller=caller).preview()
-    with database.transaction() as session:
-        session.get_one(Member, member_id).protected = True
-
-    assert [(row.member_id, row.values) for row in upload.rows] == [(None, {})]
-    assert [(row.status, row.values) for row in upload.apply().rows] == [("rejected", {})]
-    with upload.open() as (session, stored):
-        lines, _ = queries.rejected_lines(session, vault, caller, stored, Paging(), "Test")
-    assert (b"Ek" in lines, count_members(database)) == (False, 1)
-
-
-@pytest.mark.parametrize("post", ["", "ordf"])
-def test_head_offices_file_protects_a_member(database: Database, vault: Vault, post: str) -> None:
-    member_id = seed_member(database, vault, member_number="1")
-    upload = Upload(database, vault, content=f"Medlemsnr;protected;Uppdrag\n1;ja;{post}".encode())
-
-    assert upload.preview().statuses == upload.apply().statuses == ["changed"]
-    with database.read_only() as session:
-        assert session.get_one(Member, member_id).protected
-
-
 def test_export_has_no_row_of_another_person(database: Database, vault: Vault) -> None:
     member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
     Upload(database, vault, line("1", name="Bo Berg")).preview()
@@ -482,5 +435,5 @@ def test_stored_row_is_restored_with_its_types() -> None:
         "union": union,
         "phone": "0701740620",
     }
-    row = load(RegisterRow, {**values, "birth_date": "1980-01-02", "protected": True})
+    row = load(RegisterRow, {**values, "birth_date": "1980-01-02"})
     assert restore_row(orjson.loads(orjson.dumps(row.member_fields))) == row

@@ -92,14 +92,14 @@ def show_interest(session: Session, vault: Vault, **changes: Any) -> str:
 
 
 def test_code_makes_a_member_once(session: Session, vault: Vault) -> None:
-    form = Form(session, vault, language="en", protected=True)
+    form = Form(session, vault, language="en")
     applications.submit_form(session, form.tree, vault, form.request, "")
     assert (members(session), published(session, "application_submitted")) == ([], 1)
     letter = form.letter()
     assert (letter.recipient.first_name, letter.recipient.language) == (None, "en")
     assert [form.confirm(letter.code), form.confirm(letter.code)] == ["joined", "joined"]
     (member,) = members(session)
-    assert (member.unit, member.joined_on, member.protected) == ("1280", clock.today(), True)
+    assert (member.unit, member.joined_on) == ("1280", clock.today())
     assert (form.row.personal, published(session, "member_joined")) == (None, 1)
 
 
@@ -180,7 +180,7 @@ def test_form_added_to_a_strangers_record_does_not_take_it(session: Session, vau
 
 def test_member_gets_a_mail_without_a_code(session: Session, vault: Vault) -> None:
     earlier = Form(session, vault)
-    member = register(session, vault, protected=True)
+    member = register(session, vault)
     assert Form(session, vault, name="åsa  öberg", email="ASA@example.se").letter().code is None
     assert (earlier.confirm(), members(session)) == ("joined", [member])
 
@@ -244,19 +244,16 @@ def test_declined_applicant_is_told_once_and_cannot_be_approved(
         form.approve()
 
 
-@pytest.mark.parametrize(("unit", "relations"), [("1280", [None, "same_address"]), ("SE", [None])])
-def test_list_hides_protected_identities_from_other_units(
-    session: Session, vault: Vault, unit: str, relations: list[str | None]
-) -> None:
+def test_list_has_confirmed_forms_and_their_relations(session: Session, vault: Vault) -> None:
     applications.set_approval(session, True)
-    register(session, vault, protected=True)
-    Form(session, vault, email="bo@example.se", protected=True).confirm()
+    register(session, vault)
+    Form(session, vault, email="bo@example.se").confirm()
     Form(session, vault, email="cia@example.se")
     relative = Form(session, vault, name="Bo Öberg")
     assert relative.letter().is_shared
     relative.confirm()
-    with context.working_on(context.NOTHING.of("registrar", unit)):
+    with context.working_on(context.NOTHING.of("registrar", "1280")):
         waiting = list_waiting(session, relative.tree, vault, UnitPageQuery(unit="1280"))
     known = [each.applicant.known for each in waiting.items if each.applicant]
-    assert [each.relation if each else None for each in known] == relations
-    assert waiting.total == len(relations)
+    assert [each.relation if each else None for each in known] == [None, "same_address"]
+    assert waiting.total == 2

@@ -57,7 +57,6 @@ def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Clien
         "personal_number": person["personal_number"].replace("-", ""),
         "birth_date": "1980-01-02",
         "affiliations": ["s-kvinnor"],
-        "protected": False,
     }
     (row,) = membership.get("/me/access-log", membership.sign_in({"id": member_id}))["items"]
     assert row.pop("at").endswith("Z")

@@ -14,7 +14,6 @@ from services.membership.member_record.member import (
     MemberPatch,
     MemberRequest,
     MemberResponse,
-    hidden_values,
 )
 from services.membership.member_record.vault import PersonalData
 from services.membership.member_record.views import ContactResponse, PersonalResponse
@@ -49,8 +48,8 @@ def test_responses_show_only_declared_fields() -> None:
 
 
 def test_responses_show_every_updatable_field() -> None:
-    assert field_names(PersonalResponse) == {*PERSONAL_FIELDS, "protected"}
-    assert {*UPDATABLE_COLUMNS, *hidden_values()} - field_names(MemberResponse) == {"protected"}
+    assert field_names(PersonalResponse) == set(PERSONAL_FIELDS)
+    assert set(UPDATABLE_COLUMNS) <= field_names(MemberResponse)
 
 
 def test_export_omits_only_binary_columns() -> None:

@@ -157,7 +157,6 @@ def test_draw_publishes_one_event_without_members(database: Database, vault: Vau
 def test_sampling_skips_members_whom_mail_cannot_reach(database: Database, vault: Vault) -> None:
     reachable, bounced = seed_members(database, vault, 2, "1280")
     seed_member(database, vault, email=None)
-    seed_member(database, vault, protected=True)
     bounce(database, vault, bounced)
 
     assert list(dict(invite(database, create_wave(database).id, 4) or ())) == [reachable]

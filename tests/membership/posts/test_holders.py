@@ -35,7 +35,6 @@ OF_CURRENT: dict[str, Change] = {
     "name": lambda do, holder: do.edit(holder, name="Någon Annan"),
     "member number": lambda do, holder: do.edit(holder, member_number="17"),
     "number": lambda do, holder: do.edit(holder, personal_number=personal_number_of("19800102")),
-    "protected": lambda do, holder: do.edit(holder, protected=True),
     "leave": Changes.leave,
     "transfer": Changes.transfer,
     "correction": lambda do, holder: do.correct(holder, joined_on=date(2024, 1, 1)),
@@ -122,12 +121,12 @@ def test_registrar_changes_what_gives_no_rights(do: Changes) -> None:
     former = officer(do.database, do.vault, "chair", "skane")
     end_post(do.database, former)
     leader = officer(do.database, do.vault, "activity_leader", "1280")
-    same = {"email": "ord@example.se", "unit": "1280", "protected": False}
+    same = {"email": "ord@example.se", "unit": "1280"}
 
     with acting(uuid4(), "1280", "registrar"):
         assert do.apply_row(holder, **same) == "exists"
         assert do.apply_row(holder, **same, phone="0701740605") == "changed"
-        do.edit(holder, email="ord@example.se", protected=False, paid_until=LATER)
+        do.edit(holder, email="ord@example.se", paid_until=LATER)
         for member_id in (former, leader):
             assert do.apply_row(member_id, email=f"{member_id}@example.se") == "changed"
             do.leave(member_id)

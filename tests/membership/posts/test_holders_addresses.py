@@ -1,7 +1,7 @@
 """Tests that a holder's address is not shared, and that no refusal reveals a member."""
 
 from collections.abc import Callable
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import pytest
 
@@ -60,16 +60,10 @@ def test_no_change_gives_a_holders_address_to_another(do: Changes) -> None:
 
 
 def test_caller_who_cannot_see_holder_is_told_nothing(do: Changes) -> None:
-    def holder_with(email: str, **changes: object) -> UUID:
-        return officer(do.database, do.vault, "registrar", "SE", "1280", email=email, **changes)
-
-    holder_with(HOME)
-    holder_with("dold@example.se", protected=True)
+    officer(do.database, do.vault, "registrar", "SE", "1280", email=HOME)
 
     with as_system("membership:join"):
         do.join(email=HOME)
-    with acting(uuid4(), "skane", "registrar"):
-        do.join(email="dold@example.se")
     with acting(uuid4(), "1281", "registrar"):
         member_id = do.join(unit="1281")
         do.edit(member_id, email=HOME)

@@ -13,7 +13,6 @@ from infra.events.event import Event
 from infra.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.member_record.access_log import log_access
 from services.membership.member_record.audit_log import (
     InvitationData,
     PasskeyData,
@@ -103,16 +102,6 @@ def test_every_way_to_end_a_post_is_recorded_once(database: Database, vault: Vau
     assert all(each.member_name for each in entries)
 
 
-def test_protected_identity_is_named_only_in_its_unit(database: Database, vault: Vault) -> None:
-    chair = officer(database, vault, "chair", "1280", protected=True, name="Dold Person")
-    with acting(chair, "1280", "chair"):
-        officer(database, vault, "registrar", "1280")
-
-    for unit, name in (("1280", "Dold Person"), ("skane", None)):
-        first, second = audit(database, vault, unit)
-        assert (first.member_name, second.actor and second.actor.name) == (name, name)
-
-
 def test_exported_member_who_moved_away_is_not_named(database: Database, vault: Vault) -> None:
     member_id = create_member(database, vault, name="Eva Export").id
     with database.transaction() as session:
@@ -161,16 +150,6 @@ def test_post_that_a_merge_moves_is_recorded(database: Database, vault: Vault) -
         ("post_ended", other),
         ("post_started", holder),
     ]
-
-
-def test_export_never_names_a_protected_reader(database: Database, vault: Vault) -> None:
-    reader = officer(database, vault, "registrar", "1280", protected=True, name="Dold Person")
-    member_id = create_member(database, vault).id
-    with acting(reader, "1280", "registrar"), database.transaction() as session:
-        log_access(session, who=str(reader), members=[member_id], purpose="Ringa", what="read")
-        log = str(export_member(session, vault, member_id)["access_log"])
-    assert "registrar" in log
-    assert "Dold" not in log
 
 
 def test_naming_harassment_recipients_is_recorded_once(database: Database, vault: Vault) -> None:

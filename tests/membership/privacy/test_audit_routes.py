@@ -9,8 +9,8 @@ from tests.membership.factories.members import Row
 from tests.support.process import eventually
 
 
-def test_protected_member_reads_own_details_without_a_trace(membership: Client) -> None:
-    member = membership.post_member(protected=True, email="dold@example.se")
+def test_member_reads_own_details_without_a_trace(membership: Client) -> None:
+    member = membership.post_member(email="dold@example.se")
     token = membership.sign_in(member)
 
     assert membership.get("/me", token=token) == {

@@ -68,12 +68,6 @@ def test_reports_are_limited_and_never_take_a_members_id(membership: Client) -> 
     assert membership.post(REPORTS, report, token=other)[0] == 201
 
 
-def test_party_cannot_name_a_protected_identity(membership: Client) -> None:
-    members = [membership.post_member(protected=each)["id"] for each in (False, True)]
-    path = "/units/SE/harassment-contacts"
-    assert membership.send("PUT", path, {"members": members}).status_code == 403
-
-
 def test_access_log_hides_who_looked_up_the_contacts(membership: Client) -> None:
     contacts = name_two(membership, "skane")
     token = sign_in(membership, membership.post_member()["id"])

@@ -86,7 +86,7 @@ def test_export_has_all_services_and_is_logged(site: System) -> None:
 
 
 def test_only_own_export_has_consultation_answers(site: System) -> None:
-    member = new_member(site, protected=True)
+    member = new_member(site)
     opens_at, closes_at = (clock.rfc3339(clock.now() + timedelta(days=n)) for n in (-1, 9))
     question = {"unit": "1280", "question": "Vad är viktigast?", "options": ["Skolan", "Vården"]}
     times = {"opens_at": opens_at, "closes_at": closes_at}
@@ -166,29 +166,17 @@ def test_history_has_courses_and_the_welcome(site: System) -> None:
     assert (kinds["completed"], kinds["mailed"]) == ("Grundkurs", "welcome")
 
 
-def test_only_own_unit_reads_or_erases_protected_identity(site: System) -> None:
-    member = new_member(site, protected=True, left_on=TODAY, reason="own_request")
-    path, running = f"/members/{member['id']}", Client.of(site.running["membership"])
-
-    for unit, status in (("SE", 403), ("1280", 200)):
-        token = site.token(unit=unit)
-        assert running.with_purpose(f"{path}/history", token=token).status_code == status
-        assert site.call("POST", "membership", f"{path}/erase", {}, token).status_code == status
-
-
 def test_organiser_reads_only_the_names_of_guests_with_a_seat(site: System) -> None:
-    guest, hidden, stranger = (
-        new_member(site, name="Gun Gäst", protected=each)["id"] for each in (False, True, False)
-    )
+    guest, stranger = (new_member(site, name="Gun Gäst")["id"] for _ in range(2))
     course = create(site, "training", "/courses", kind="academy", title="Tala", unit="SE")
     when = {"starts_on": TODAY, "mode": "physical", "open": True}
     held = create(site, "training", "/sessions", course_id=course["id"], unit="1281", **when)
     path = f"/sessions/{held['id']}/enrolments"
-    create(site, "training", path, site.token(unit="1280"), member_ids=[guest, hidden])
+    create(site, "training", path, site.token(unit="1280"), member_ids=[guest])
     organiser = site.token("membership:names training:read training:write", "1281")
 
     def search(token: str) -> requests.Response:
-        body = {"session_id": held["id"], "members": [guest, hidden, stranger]}
+        body = {"session_id": held["id"], "members": [guest, stranger]}
         return Client.of(site.running["membership"]).with_purpose(
             "/names/search", body, token, "Deltagare i kurs"
         )

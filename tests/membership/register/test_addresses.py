@@ -3,14 +3,14 @@
 from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import UUID
 
 import pytest
 from sqlalchemy import select, update
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Forbidden, NotFound
+from infra.errors import NotFound
 from services.membership.member_record.access_log import Access
 from services.membership.member_record.contact_marks import BouncedAddress
 from services.membership.member_record.member import Member
@@ -150,27 +150,3 @@ def test_unchanged_address_names_who_registered_it(do: Changes) -> None:
     ]
     with do.database.read_only() as session:
         assert set(session.scalars(select(Access.member_id))) == {officer, member_id, spouse}
-
-
-def test_protected_people_stay_hidden_from_other_units(do: Changes) -> None:
-    hidden, member_id = do.join(protected=True, email=OLD), do.join()
-    with acting(hidden, "1280", "registrar"):
-        do.edit(member_id, email=OLD)
-
-    with acting(uuid4(), "skane", "chair"):
-        shown = address(do, member_id)
-        with pytest.raises(Forbidden):
-            address(do, hidden)
-
-    assert (shown.set_by, shown.set_by_name, shown.is_shared) == ("person", None, False)
-
-
-def test_other_units_cannot_take_a_protected_members_address(do: Changes) -> None:
-    hidden = do.join(protected=True, email=OLD)
-
-    with acting(uuid4(), "SE", "chair"), pytest.raises(Forbidden, match="own unit"):
-        do.edit(hidden, email="min@example.se")
-
-    for number, (who, unit) in enumerate([(uuid4(), "1280"), (hidden, "skane")]):
-        with acting(who, unit, "registrar"):
-            do.edit(hidden, email=f"ny{number}@example.se")

@@ -33,8 +33,8 @@ def by_batch(membership: Client, body: Row, token: str | None) -> str:
     return {"created": "stored", "rejected": "refused"}[result["status"]]
 
 
-def by_import(membership: Client, body: Row, token: str | None, preview: bool = False) -> str:
-    (status,) = membership.import_rows(another_join(body), token=token, preview=preview)
+def by_import(membership: Client, body: Row, token: str | None) -> str:
+    (status,) = membership.import_rows(another_join(body), token=token)
     return {"created": "stored", "rejected": "refused"}[status]
 
 
@@ -55,7 +55,7 @@ def numbered(**changes: Any) -> Row:
 
 
 @pytest.mark.parametrize("way", WAYS)
-@pytest.mark.parametrize("state", [{}, {"protected": True}, EXCLUDED], ids=str)
+@pytest.mark.parametrize("state", [{}, EXCLUDED], ids=str)
 def test_duplicate_check_does_not_reveal_members_of_other_units(
     membership: Client, way: Way, state: Row
 ) -> None:
@@ -64,48 +64,6 @@ def test_duplicate_check_does_not_reveal_members_of_other_units(
 
     for body in (member, stranger):
         assert [way(membership, body, MALMO) for _ in range(2)] == ["stored", "refused"]
-
-
-def test_duplicate_check_hides_protected_member_from_district_token(membership: Client) -> None:
-    member = post_person(membership, protected=True)
-    assert by_join(membership, member, MALMO) == "refused"
-    assert by_join(membership, member, token_of("skane", "skane", EVERYTHING)) == "stored"
-
-
-@pytest.mark.parametrize("way", [by_join, by_batch, by_patch])
-def test_duplicate_check_hides_protected_member_from_party_token(
-    membership: Client, way: Way
-) -> None:
-    member, stranger = numbered(), numbered()
-    post_person(membership, **member | {"protected": True})
-
-    for body in (member, stranger):
-        assert [way(membership, body, None) for _ in range(2)] == ["stored", "refused"]
-
-
-@pytest.mark.parametrize("is_erased", [False, True])
-def test_only_import_from_above_refuses_protected_person(
-    membership: Client, is_erased: bool
-) -> None:
-    body = numbered(**EXCLUDED)
-    post_person(membership, **body | {"protected": True})
-    if is_erased:
-        assert membership.post(f"/members/{body['id']}/erase", {}, token=MALMO)[0] == 200
-
-    assert by_import(membership, body, token_of("skane", "skane", EVERYTHING)) == "refused"
-    assert by_import(membership, body, None) == "refused"
-    assert by_import(membership, body, None, preview=True) == "stored"
-    assert by_join(membership, body, None) == "stored"
-
-
-def test_import_gives_protected_member_a_post_only_when_creating_them(membership: Client) -> None:
-    def store(row: Row) -> str:
-        return membership.import_rows(row)[0]
-
-    row = numbered(protected=True)
-
-    assert store({**row, "posts": ["study_organiser"]}) == "created"
-    assert store({**row, "posts": ["study_organiser", "registrar"]}) == "rejected"
 
 
 def test_erased_person_is_blocked_from_rejoining_only_in_former_unit(membership: Client) -> None:

@@ -7,7 +7,6 @@ import pytest
 
 from tests.membership.client import Client
 from tests.membership.factories.duplicates import (
-    EVERYTHING,
     another_join,
     get_duplicates,
     person_body,
@@ -110,19 +109,6 @@ def test_first_page_counts_all_pairs_and_purpose_adds_names(membership: Client) 
     pair, _ = page["items"]
     assert (page["total"], pair["names"]) == (3, [names[pair["first"]], names[pair["second"]]])
     assert membership.access_log(pair["first"])[0]["purpose"] == "Städning"
-
-
-def test_protected_pair_is_hidden_from_other_units(membership: Client) -> None:
-    first, second = (
-        post_person(membership, unit="0861", email="dold@example.se", protected=is_protected)["id"]
-        for is_protected in (False, True)
-    )
-    pair = {"first": first, "second": second}
-
-    assert membership.send("GET", "/duplicates?unit=0861").json()["total"] == 0
-    for path in ("/duplicates/dismiss", "/duplicates/dismiss/void"):
-        assert membership.post(path, pair)[0] == 403
-        assert membership.post(path, pair, token=membership.token(EVERYTHING, "0861"))[0] == 200
 
 
 @pytest.mark.parametrize("stale", ["revision", "into_revision"])

@@ -50,20 +50,12 @@ def void(database: Database, vault: Vault, member_id: UUID) -> bool:
 def state(database: Database, vault: Vault, member_id: UUID) -> dict[str, object]:
     with database.read_only() as session:
         row = get_row(session, Member, member_id)
-        names = (
-            "status",
-            "unit",
-            "joined_on",
-            "interests",
-            "recruited_by",
-            "paid_until",
-            "protected",
-        )
+        names = ("status", "unit", "joined_on", "interests", "recruited_by", "paid_until")
         return {name: getattr(row, name) for name in names} | decrypt_member(vault, row)
 
 
 def test_voiding_merge_restores_details_and_assignments(database: Database, vault: Vault) -> None:
-    anna = seed_member(database, vault, interests=["skola"], recruited_by="m-1", protected=True)
+    anna = seed_member(database, vault, interests=["skola"], recruited_by="m-1")
     bo = seed_member(database, vault, phone=None, interests=["vård"])
     task = assignment_request(anna)
     create_assignment(database, task)

@@ -32,15 +32,6 @@ def test_union_leader_can_withdraw_a_consent_but_not_give_one(membership: Client
     assert member["id"] not in listed(membership)
 
 
-def test_protected_member_is_hidden_outside_own_unit(membership: Client) -> None:
-    member = membership.post_member(protected=True)
-    assert choose(membership, member) == 200
-
-    assert member["id"] in listed(membership)
-    assert member["id"] not in listed(membership, "SE")
-    assert choose(membership, member, agreed=False, unit="SE") == 403
-
-
 def test_consent_ends_with_the_membership(membership: Client) -> None:
     member = membership.post_member()
     path = f"/members/{member['id']}"

@@ -127,11 +127,9 @@ def test_journey_tells_first_call_from_first_conversation(database: Database, va
     assert step == WelcomeCall(due_on=ago(2), called_on=ago(6), completed_on=ago(1))
 
 
-@pytest.mark.parametrize(("unit", "name"), [("1280", "Vera Ringare"), ("skane", None)])
-def test_protected_caller_is_named_only_in_own_unit(
-    database: Database, vault: Vault, unit: str, name: str | None
-) -> None:
-    officer = seed_member(database, vault, name="Vera Ringare", protected=True)
+def test_latest_call_names_the_caller(database: Database, vault: Vault) -> None:
+    unit, name = "skane", "Vera Ringare"
+    officer = seed_member(database, vault, name=name)
     member, prospect = seed_member(database, vault), create_prospect(database, vault).id
     person = Person(member_id=officer, session_id=uuid4(), posts=("welcome_officer",))
     with context.working_on(context.NOTHING.of(str(officer), "1280", person)):

@@ -24,7 +24,6 @@ from services.membership.welcome.onboarding import CompletedTraining
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import create_member, join_request, leave, transfer
-from tests.membership.factories.officers import acting
 from tests.membership.factories.prospects import create_prospect
 
 JOINED = date(2024, 5, 6)
@@ -173,12 +172,3 @@ def test_merged_duplicate_does_not_count(database: Database, vault: Vault) -> No
         get_row(session, Member, erased.id).status = "erased"
 
     assert steps(database)[1] == 1
-
-
-def test_protected_identity_counts_only_for_own_unit(database: Database, vault: Vault) -> None:
-    create_member(database, vault, joined_on=JOINED, protected=True)
-
-    for reader, count in (("1280", 1), ("skane", 0)):
-        with acting(uuid4(), reader, "chair"):
-            assert steps(database, unit="1280")[:2] == [count, count]
-            assert stayed(database, 2025, "1280")[0] == (count, count)

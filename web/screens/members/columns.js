@@ -19,8 +19,7 @@ const STEP_COLOURS = /** @type {const} */ ({
 });
 
 /** @param {Member} member */
-const nameCell = (member) => html`<a href=${addressOf(`/members/${member.id}`)}>${member.name}</a>
-  ${member.protected ? tag(t("members.protected"), "danger") : nothing}`;
+const nameCell = (member) => html`<a href=${addressOf(`/members/${member.id}`)}>${member.name}</a>`;
 
 /** Shows the best way to reach a current member. @param {Member} member */
 function contactCell({ details, left_on }) {

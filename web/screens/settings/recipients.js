@@ -20,7 +20,7 @@ import { compareTexts } from "../../texts/formats.js";
 
 const PURPOSE = "Mottagare av anmälningar";
 
-/** A protected identity has no name here. @param {string} id */
+/** A member of another unit has no name here. @param {string} id */
 async function readRecipient(id) {
   const member = await get("/membership/members/{member_id}", { path: { member_id: id }, purpose: PURPOSE }).catch(
     (error) => {

@@ -108,7 +108,7 @@ const columns = ({ stage }, unit) => [
 function memberList(filter, unit) {
   const members = loadPages(async (cursor) => {
     const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit: 50 } });
-    // A member without a name is a protected identity of a unit below.
+    // A member without a name has just moved away or been erased.
     return { items: (await withNames(items, PURPOSES.owed)).filter(({ name }) => name !== undefined), next };
   });
   /** @type {Table<Owed>} */

@@ -8,7 +8,7 @@ export const PURPOSES = { owed: "Erbjudande om utbildning", participants: "Delta
 const NAMES_PER_REQUEST = 500;
 
 /**
- * Adds each member's name. It is missing if the member is protected, or belongs to another unit.
+ * Adds each member's name. It is missing if the member is erased, or belongs to another unit.
  * @template {{member_id: string | null}} Row
  * @param {Row[]} rows
  * @param {string} purpose

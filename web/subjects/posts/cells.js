@@ -12,7 +12,7 @@ import { capitalise, compareTexts, formatDay } from "../../texts/formats.js";
 /** People can read these in their access log, so they are Swedish in both languages. */
 export const PURPOSES = { tasks: "Ideella uppdrag", mentors: "Mentorskap", nominations: "Valberedning" };
 
-/** @typedef {string | null | undefined} Name It is missing if the person is protected, or belongs to another unit. */
+/** @typedef {string | null | undefined} Name It is missing if the person is erased, or belongs to another unit. */
 
 /** @param {Name} name */
 export const shown = (name) => name ?? t("posts.hidden_name");

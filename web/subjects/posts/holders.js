@@ -21,7 +21,7 @@ export const POSTS = /** @type {const} */ ([
   "registrar",
 ]);
 
-/** A protected identity has no name here. @param {Holder} holder */
+/** A member of another unit has no name here. @param {Holder} holder */
 export const nameOf = ({ contact }) => contact?.name ?? t("posts.hidden_name");
 
 /**

@@ -29,7 +29,7 @@ export async function inviteOwed({ code: unit }) {
   let chosen = [];
   await act(async () => {
     const owed = await getAll("/training/obligations", { query: { unit, kind: KIND, stage: "owed" } });
-    // A member without a name is a protected identity of a unit below.
+    // A member without a name has just moved away or been erased.
     const named = (await withNames(owed.slice(0, MAX_INVITED), PURPOSES.owed)).filter(({ name }) => name !== undefined);
     chosen = named.map(({ member_id }) => member_id);
   });

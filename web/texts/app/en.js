@@ -44,7 +44,6 @@ export default {
   "applications.member": "Is already a member",
   "applications.none":
     "Nobody is waiting. People who join on the web come here if the party requires approval, or if their e-mail address is already in the register.",
-  "applications.protected": "Protected identity",
   "applications.same_address": "Same e-mail as somebody in the register",
   "applications.sent": "Applied",
 
@@ -60,7 +59,6 @@ export default {
   "associations.new": "New association",
   "associations.none": "There are no associations here yet. Create the first with “New association”.",
   "associations.not_empty": "{name} cannot be closed down yet",
-  "associations.protected": "Only the association's own officers see members with a protected identity.",
   "associations.remedy":
     "Open each member's page, and move the member to the branch or to another association. Then you can close it down.",
   "associations.rename": "Rename",
@@ -456,7 +454,7 @@ export default {
   "courses.no_session": "Nothing planned",
   "courses.own.enrol": "Enrol",
   "courses.own.name_shown":
-    "The organiser sees your name once you have a seat, but never a protected identity from another unit.",
+    "The organiser sees your name once you have a seat.",
   "courses.own.queue": "Join the waiting list",
   "courses.own.enrolled": "Enrolled",
   "courses.own.waiting": "Waiting",
@@ -684,7 +682,6 @@ export default {
   "duplicates.people": "Members",
   "duplicates.personal_number": "Personal number",
   "duplicates.phone": "Telephone",
-  "duplicates.protected": "One of them has a protected identity. Only the member's own unit can merge them.",
   "duplicates.question": "Is this the same person?",
   "duplicates.same_record": "This is the same record twice. Choose another member.",
   "duplicates.shared": "Share",
@@ -1162,7 +1159,6 @@ export default {
   "import.field.posts": "Posts",
   "import.field.post_unit": "The post's unit",
   "import.field.post_started_on": "Post since",
-  "import.field.protected": "Protected identity",
   "import.field.prospect_id": "Id as a prospect",
   "import.field.union.organisation": "Trade union",
 
@@ -1665,7 +1661,6 @@ export default {
   "members.step.first_activity": "First meeting",
   "members.step.first_task": "First task",
   "members.step.done": "Done",
-  "members.protected": "Protected identity",
   "members.left_on": "Left {day}",
   "members.reason.own_request": "Own request",
   "members.reason.unpaid": "Unpaid fee",
@@ -1978,8 +1973,6 @@ export default {
   "person.moved_that_day": "The member has already moved there on that day. Choose a later day.",
   "person.ending": "These assignments end: {list}.",
   "person.move_ends": "Moving the member back does not restore them.",
-  "person.move_protected":
-    "The identity is protected. After the move, only {unit} can see the member, and you cannot undo it.",
   "person.moved": "The member has moved to {unit}.",
   "person.end": "End the membership",
   "person.about.end": "Own request, unpaid fee, death or exclusion",
@@ -2010,18 +2003,6 @@ export default {
   "person.rejoined": "The person is a member again.",
   "person.correct": "Correct the membership",
   "person.about.correct": "A wrong day, source or reason",
-  "person.protect": "Protect the identity",
-  "person.about.protect": "Show the person only to their own unit",
-  "person.protect_consequence": "Only those with a post in {unit} itself will see {name}. The units above will not.",
-  "person.protect_and_lose":
-    "Only those with a post in {unit} itself will see {name}. You can then neither see the person nor undo this.",
-  "person.protected_done": "The identity is protected.",
-  "person.is_protected": "Protected identity. Only their own unit sees this person. Do not pass on any details.",
-  "person.unprotect": "Remove the protection",
-  "person.about.unprotect": "Show the person to the units above again",
-  "person.unprotect_consequence":
-    "{name} will appear in lists, searches and exports throughout the party. Ask the person first.",
-  "person.unprotected": "The protection is removed.",
   "person.merge": "Merge with a duplicate",
   "person.about.merge": "The person is in the register twice",
   "person.unmerge": "Separate again",

@@ -42,7 +42,6 @@ export default {
   "applications.member": "Är redan medlem",
   "applications.none":
     "Ingen väntar. Hit kommer de som går med på webben, om partiet kräver godkännande eller om deras e-postadress redan finns i registret.",
-  "applications.protected": "Skyddade uppgifter",
   "applications.same_address": "Samma e-post som någon i registret",
   "applications.sent": "Ansökte",
 
@@ -58,7 +57,6 @@ export default {
   "associations.new": "Ny förening",
   "associations.none": "Det finns inga föreningar här än. Skapa den första med ”Ny förening”.",
   "associations.not_empty": "{name} kan inte läggas ner än",
-  "associations.protected": "Medlemmar med skyddad identitet syns bara för föreningens egna ansvariga.",
   "associations.remedy":
     "Öppna varje medlems sida, och flytta medlemmen till arbetarekommunen eller en annan förening. Sedan kan du lägga ner den.",
   "associations.rename": "Byt namn",
@@ -452,7 +450,7 @@ export default {
   "courses.no_session": "Inget planerat",
   "courses.own.enrol": "Anmäl mig",
   "courses.own.name_shown":
-    "Arrangören ser ditt namn när du har en plats, men aldrig en skyddad identitet från en annan enhet.",
+    "Arrangören ser ditt namn när du har en plats.",
   "courses.own.queue": "Ställ mig i kö",
   "courses.own.enrolled": "Anmäld",
   "courses.own.waiting": "I kö",
@@ -677,7 +675,6 @@ export default {
   "duplicates.people": "Medlemmar",
   "duplicates.personal_number": "Personnummer",
   "duplicates.phone": "Telefon",
-  "duplicates.protected": "En av dem har skyddad identitet. Bara medlemmens egen enhet kan slå ihop dem.",
   "duplicates.question": "Är det samma person?",
   "duplicates.same_record": "Det är samma post två gånger. Välj en annan medlem.",
   "duplicates.shared": "Har samma",
@@ -1152,7 +1149,6 @@ export default {
   "import.field.posts": "Uppdrag",
   "import.field.post_unit": "Uppdragets enhet",
   "import.field.post_started_on": "Uppdrag sedan",
-  "import.field.protected": "Skyddad identitet",
   "import.field.prospect_id": "Id som intresserad",
   "import.field.union.organisation": "Fackförbund",
 
@@ -1654,7 +1650,6 @@ export default {
   "members.step.first_activity": "Första mötet",
   "members.step.first_task": "Första uppdrag",
   "members.step.done": "Klar",
-  "members.protected": "Skyddad identitet",
   "members.left_on": "Lämnade {day}",
   "members.reason.own_request": "Egen begäran",
   "members.reason.unpaid": "Obetald avgift",
@@ -1962,7 +1957,6 @@ export default {
   "person.moved_that_day": "Medlemmen har redan flyttats dit den dagen. Välj en senare dag.",
   "person.ending": "De här uppdragen avslutas: {list}.",
   "person.move_ends": "Uppdragen kommer inte tillbaka om du flyttar tillbaka medlemmen.",
-  "person.move_protected": "Identiteten är skyddad. Efter flytten kan bara {unit} se medlemmen, och du kan inte ångra.",
   "person.moved": "Medlemmen är flyttad till {unit}.",
   "person.end": "Avsluta medlemskapet",
   "person.about.end": "Utträde, obetald avgift, dödsfall eller uteslutning",
@@ -1992,18 +1986,6 @@ export default {
   "person.rejoined": "Personen är medlem igen.",
   "person.correct": "Rätta medlemskapet",
   "person.about.correct": "Fel dag, väg in eller orsak",
-  "person.protect": "Skydda identiteten",
-  "person.about.protect": "Visa personen bara för den egna enheten",
-  "person.protect_consequence": "{name} visas då bara för dem som har uppdrag i just {unit}, inte i enheterna ovanför.",
-  "person.protect_and_lose":
-    "{name} visas då bara för dem som har uppdrag i just {unit}. Du kan inte längre se personen, och inte ångra.",
-  "person.protected_done": "Identiteten är skyddad.",
-  "person.is_protected": "Skyddad identitet. Bara den egna enheten ser personen. Lämna inte ut några uppgifter.",
-  "person.unprotect": "Ta bort skyddet",
-  "person.about.unprotect": "Visa personen för enheterna ovanför igen",
-  "person.unprotect_consequence":
-    "{name} syns då i listor, sökningar och exporter i hela partiet. Fråga personen först.",
-  "person.unprotected": "Skyddet är borttaget.",
   "person.merge": "Slå ihop med en dubblett",
   "person.about.merge": "Personen står två gånger i registret",
   "person.unmerge": "Dela upp igen",

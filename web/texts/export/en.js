@@ -157,7 +157,6 @@ export default {
   "label.postal_code": "Postal code",
   "label.posts": "Posts",
   "label.previous_left_on": "Left earlier",
-  "label.protected": "Protected identity",
   "label.purpose": "Purpose",
   "label.question": "Question",
   "label.reader": "Reader",

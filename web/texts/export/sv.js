@@ -157,7 +157,6 @@ export default {
   "label.postal_code": "Postnummer",
   "label.posts": "Uppdrag",
   "label.previous_left_on": "Tidigare utträde",
-  "label.protected": "Skyddad identitet",
   "label.purpose": "Syfte",
   "label.question": "Fråga",
   "label.reader": "Läsare",

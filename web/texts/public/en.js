@@ -50,8 +50,8 @@ export default {
   "join.no_mail":
     "No mail? Look in your spam folder, and check the address. We send at most three mails a day to the same address.",
   "join.old_code": "The code no longer works. Ask for a new one below.",
-  "join.protected": "I have a protected identity",
-  "join.protected_hint": "Only your own branch will then see who you are.",
+  "join.protected":
+    "Do you have protected personal details? Do not use this form. Contact your branch, which keeps them outside Samtal.",
   "join.send_code": "Send code",
   "join.sign_in": "Sign in to My page",
   "join.six_digits": "Enter the six digits from the mail.",

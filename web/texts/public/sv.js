@@ -50,8 +50,8 @@ export default {
   "join.no_mail":
     "Inget mejl? Titta i skräpposten och kontrollera adressen. Vi skickar högst tre mejl per dygn till samma adress.",
   "join.old_code": "Koden gäller inte längre. Be om en ny här nedanför.",
-  "join.protected": "Jag har skyddade personuppgifter",
-  "join.protected_hint": "Då ser bara din egen arbetarekommun vem du är.",
+  "join.protected":
+    "Har du skyddade personuppgifter? Använd inte formuläret. Kontakta din arbetarekommun, som förvarar dem utanför Samtal.",
   "join.send_code": "Skicka kod",
   "join.sign_in": "Logga in på Min sida",
   "join.six_digits": "Skriv de sex siffrorna i mejlet.",

@@ -80,8 +80,6 @@ def check_applicable(
     if not is_identified:
         _check_same_person(member, personal, row)
     _check_not_outdated(member, row)
-    if member.protected and row.protected is False:
-        raise invalid("protected", "An import removes no protection. Change the member instead.")
     if row.joined_on and row.joined_on != member.joined_on:
         birth_date = row.birth_date or personal.get("birth_date")
         number = row.personal_number or personal.get("personal_number")

@@ -41,18 +41,14 @@ def find_members(
     people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
     matches = Matches(session, people)
     by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
-    awaiting = [
-        m for m in find_awaiting(session, vault, rows) if reaches(m.unit) and not m.is_hidden
-    ]
+    awaiting = [m for m in find_awaiting(session, vault, rows) if reaches(m.unit)]
     members: list[Member | Ambiguous | None] = []
     for row, indexes in zip(rows, people, strict=True):
         member = by_id.get(row.id) if row.id else None
-        if member and reaches(member.unit) and not member.is_hidden:
+        if member and reaches(member.unit):
             members.append(member)
         else:
-            visible = [
-                (name, m) for name, m in matches.of(indexes) if reaches(m.unit) and not m.is_hidden
-            ]
+            visible = [(name, m) for name, m in matches.of(indexes) if reaches(m.unit)]
             from_setup = next((m for m in awaiting if is_first_row(vault, m, row)), None)
             members.append(_choose(tree, row, visible) or from_setup)
     return members

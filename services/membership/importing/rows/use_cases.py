@@ -9,7 +9,6 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome
-from infra.database.queries import rows_by_id
 from infra.errors import Problem, invalid
 from infra.ids import new_id
 from infra.organisation.tree import Tree
@@ -24,7 +23,6 @@ from services.membership.importing.rows.first_chair import is_first_row
 from services.membership.importing.rows.matching import Ambiguous, find_members
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_record.identities import (
-    Duplicate,
     Erased,
     ErasedPeople,
     identifying_indexes,
@@ -35,21 +33,15 @@ from services.membership.member_record.permissions import Reaches
 from services.membership.member_record.vault import Vault
 from services.membership.register.joins import JoinRules, prepare_joins, store_joins
 
-PROTECTED = "The member has a protected identity. Only their own unit can compare or change it."
-
 
 def import_joins(
     session: Session, tree: Tree, requests: Sequence[MemberRequest], vault: Vault, reaches: Reaches
 ) -> list[Outcome[Member]]:
-    """Register the new members of a file.
-
-    A protected identity of another unit is refused. The file has every member, so the import would
-    otherwise store an unprotected copy.
-    """
+    """Register the new members of a file."""
     joins = prepare_joins(session, vault, requests)
     for _, member in joins:
         member.imported_on = clock.today()
-    rules = JoinRules(session, tree, joins, reaches, include_hidden=True)
+    rules = JoinRules(session, tree, joins, reaches)
     outcomes = rules.accept_all()
     store_joins(session, vault, rules.accepted)
     return outcomes
@@ -60,12 +52,6 @@ def preview_joins(
 ) -> list[Outcome[Member]]:
     """Insert only the member rows, which later rows can match. The caller must roll back."""
     joins = prepare_joins(session, vault, requests)
-    without_id = [member for request, member in joins if request.id is None]
-    stored = rows_by_id(session, Member, [member.id for member in without_id])
-    for member in without_id:
-        if member.id in stored and stored[member.id].is_hidden:
-            # A replay would reveal the protected identity.
-            member.id = new_id()
     rules = JoinRules(session, tree, joins, reaches)
     outcomes = rules.accept_all()
     insert_ignore(session, Member, [member for _, member in rules.accepted])
@@ -76,8 +62,7 @@ def preview_joins(
 class RegisterImport:
     """Creates or updates a member for each row of a batch.
 
-    The caller must roll back a `preview`. It treats a protected identity of another unit as an
-    unknown person.
+    The caller must roll back a `preview`.
     """
 
     session: Session
@@ -112,8 +97,6 @@ class RegisterImport:
     def _appoint(
         self, outcome: Outcome[Member], member: Member, row: RegisterRow
     ) -> Outcome[Member]:
-        if member.is_hidden and not (outcome.created or outcome.changed):
-            raise invalid("protected", PROTECTED)
         if not (requests := missing_posts(self.session, self.tree, member, row)):
             return outcome
         start_posts(self.session, self.tree, self.reaches, requests)
@@ -151,9 +134,6 @@ class RegisterImport:
                 outcomes[n] = Outcome(new_id(), problem=problem)
         create = preview_joins if self.preview else import_joins
         joins = create(self.session, self.tree, [*requests.values()], self.vault, self.reaches)
-        for outcome in joins:
-            if isinstance(outcome.problem, Duplicate) and outcome.problem.protected:
-                outcome.problem.errors = {"protected": [PROTECTED]}
         return outcomes | dict(zip(requests, joins, strict=True))
 
     def _reconcile(self, member: Member, row: RegisterRow) -> Outcome[Member]:
@@ -191,8 +171,6 @@ class RegisterImport:
         fields = differences(member, personal, row)
         is_first = is_first_row(self.vault, member, row)
         if fields:
-            if member.is_hidden:
-                raise invalid("protected", PROTECTED)
             check_applicable(member, personal, row, is_identified=is_first)
             self._check_not_erased(member, row)
         return fields
@@ -201,7 +179,7 @@ class RegisterImport:
         """Raise Erased if the row would backdate the join date into an erased membership."""
         if row.joined_on and row.joined_on < member.joined_on:
             erased = ErasedPeople(self.session, [identifying_indexes(member)])
-            if erased.includes(self.tree, member, row.joined_on, include_hidden=not self.preview):
+            if erased.includes(self.tree, member, row.joined_on):
                 raise Erased
 
     def _apply(self, member: Member, row: RegisterRow) -> bool:

@@ -123,5 +123,4 @@ def _is_known_member() -> ColumnElement[bool]:
         home.code == Member.unit,
         parent.code == home.parent,
         Prospect.unit.in_((home.code, parent.code, parent.parent, ROOT)),
-        Member.is_visible(),
     )

@@ -116,17 +116,16 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer),
         sa.Column("unpublished_until", sa.Date),
         sa.Column("imported_on", sa.Date),
-        sa.Column("protected", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("identified_by", sa.String(64)),
         sa.Column("registered_by", sa.Text),
     )
     op.create_index("member_by_day", "member", ["joined_on", "id"])
-    # With the last two columns, members are counted without reading their wide rows.
-    op.create_index("member_by_unit", "member", ["unit", "status", "protected", "id"])
+    # With the last column, members are counted without reading their wide rows.
+    op.create_index("member_by_unit", "member", ["unit", "status", "id"])
     op.create_index(
         "member_by_payment",
         "member",
-        ["status", "paid_until", "id", "unit", "protected"],
+        ["status", "paid_until", "id", "unit"],
         **where("paid_until IS NOT NULL"),
     )
     op.create_index("member_by_status", "member", ["status", "joined_on", "id"])
@@ -258,7 +257,6 @@ def upgrade() -> None:
         sa.Column("mark", sa.LargeBinary, nullable=False),
         sa.Column("new_from", sa.Date, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
-        sa.Column("protected", sa.Boolean, nullable=False),
         sa.Column("identified_by", sa.String(64)),
     )
     op.create_index("erased_index_by_mark", "erased_index", ["mark"])
@@ -338,7 +336,6 @@ def upgrade() -> None:
         sa.Column("key_digest", sa.LargeBinary, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("status", sa.String(12), nullable=False),
-        sa.Column("protected", sa.Boolean, nullable=False),
         sa.Column("personal", sa.LargeBinary),
         sa.Column("mailbox_mark", sa.LargeBinary),
         sa.Column("client_mark", sa.LargeBinary),

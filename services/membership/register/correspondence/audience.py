@@ -1,6 +1,6 @@
 """Lists the members whom a message is for, without decrypting anything."""
 
-from sqlalchemy import ColumnElement, func, or_, select, true
+from sqlalchemy import ColumnElement, func, select, true
 from sqlalchemy.orm import Session
 
 from infra.correspondence.recipients import (
@@ -52,7 +52,6 @@ def _conditions(
     conditions = [
         Member.is_current(),
         _is_in_units(tree, request.units),
-        or_(~Member.protected, Member.unit == request.sender_unit),
         lists_of_current_members()[request.member_list],
         has_words(session, request.interest, request.competence),
     ]

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from hashlib import sha256
 from uuid import UUID
 
-from sqlalchemy import false, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.correspondence.languages import DEFAULT_LANGUAGE
@@ -65,7 +65,6 @@ class Person:
     is_member: bool
     id: UUID
     unit: str
-    protected: bool
     personal: bytes | None
     email_mark: bytes | None
     bounced: bool
@@ -102,7 +101,6 @@ def find_people(session: Session, ids: Collection[UUID]) -> dict[UUID, Person]:
     members = select(
         Member.id,
         Member.unit,
-        Member.protected,
         Member.personal,
         Member.email_mark,
         has_bounced(Member.id, Member.email_mark),
@@ -119,7 +117,6 @@ def find_people(session: Session, ids: Collection[UUID]) -> dict[UUID, Person]:
     prospects = select(
         Prospect.id,
         Prospect.unit,
-        false(),
         Prospect.personal,
         Prospect.email_mark,
         has_bounced(Prospect.id, Prospect.email_mark),
@@ -140,7 +137,6 @@ def _reach(
     return Recipient(
         person_id=person_id,
         unit=person.unit,
-        protected=person.protected,
         # Anyone can type a prospect's name into the public form, so no message repeats it.
         first_name=first_name(personal["name"]) if person.is_member else None,
         email=personal["email"],
@@ -170,7 +166,6 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
     recipient = Recipient(
         person_id=member.id,
         unit=member.unit,
-        protected=member.protected,
         first_name=first_name(former["name"]),
         email=former["email"],
         address_id=address_id(member.id, mark),

@@ -83,7 +83,6 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
             .select_from(Member)
             .where(is_within(Member.unit, tree, request.unit))
             .where(Member.is_current())
-            .where(or_(~Member.protected, Member.unit == request.reader_unit))
             .group_by(Member.unit)
         )
 

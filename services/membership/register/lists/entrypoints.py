@@ -135,10 +135,7 @@ class ListEntrypoints(EntrypointsBase):
     def get_member_profile(
         self, session: Session, tree: Tree, vault: Vault, member: Member, headers: RequiredPurpose
     ) -> profiles.MemberProfile:
-        """Read what the caller's scopes allow of a member. The access log records it.
-
-        Only the member's own unit can read a protected identity.
-        """
+        """Read what the caller's scopes allow of a member. The access log records it."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         return profiles.describe_member_profile(view, vault, tree, self.caller, member)
 

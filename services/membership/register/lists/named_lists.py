@@ -66,7 +66,6 @@ OTHER_COLUMNS = {
     "Utträdesdatum": Member.left_on,
     "Intressen": Member.interests,
     "Kompetenser": Member.competences,
-    "Skyddad identitet": Member.protected,
     "Vill inte bli uppringd": refuses_calls(Member.id),
 }
 EXPORT_HEADER = (*PERSONAL_COLUMNS.values(), "Enhetens namn", *OTHER_COLUMNS)
@@ -127,7 +126,6 @@ class ListedMember:
     name: str
     unit: UnitCode
     unit_name: str
-    protected: bool
     joined_on: date
     left_on: date | None
     next_step: Annotated[str | None, Word(*STEPS)]
@@ -175,9 +173,9 @@ def has_words(
 
 
 def passes_filters(session: Session, tree: Tree, filters: MemberFilters) -> ColumnElement[bool]:
-    """Build the condition for the members in the unit and below whom the caller may see."""
+    """Build the condition for the members in the unit and below."""
     words = has_words(session, filters.interest, filters.competence)
-    return is_within(Member.unit, tree, filters.unit) & Member.is_visible() & words
+    return is_within(Member.unit, tree, filters.unit) & words
 
 
 def count_lists(session: Session, tree: Tree, filters: MemberFilters) -> MemberListCounts:
@@ -228,9 +226,9 @@ def _name_keys(
 def _key_of_cursor(
     session: Session, tree: Tree, vault: Vault, unit: str, cursor: str
 ) -> tuple[str, UUID]:
-    """The member may have left the list since. A hidden one would reveal their name's place."""
+    """The member may have left the list since. One of another unit must reveal nothing."""
     if HEX_ID.match(cursor):
-        is_seen = is_within(Member.unit, tree, unit) & Member.is_visible()
+        is_seen = is_within(Member.unit, tree, unit)
         for key in _name_keys(session, vault, Member.id == UUID(cursor), is_seen):
             return key
     raise invalid("cursor", "Not a cursor of this list. Use the `next` of a page, or leave it out.")
@@ -248,7 +246,7 @@ def describe_members(
     """Describe members whom the caller may see, in the order of `ids`. The route logs it."""
     marks = has_bounced(Member.id, Member.email_mark), refuses_calls(Member.id)
     query = select(Member, _next_step(), *marks).outerjoin(Journey, Journey.member_id == Member.id)
-    query = query.where(Member.id.in_(ids), Member.is_visible())
+    query = query.where(Member.id.in_(ids))
     described = {}
     for member, next_step, email_bounced, do_not_call in session.execute(query):
         personal = vault.decrypt(member.personal)

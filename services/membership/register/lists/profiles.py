@@ -54,7 +54,7 @@ class NamedPerson:
 
 @dataclass(frozen=True, kw_only=True)
 class NamesResponse:
-    """People who are unknown, erased, protected or outside the unit are left out."""
+    """People who are unknown, erased or outside the unit are left out."""
 
     items: list[NamedPerson]
 
@@ -88,7 +88,6 @@ class MemberProfile:
     name: str | None
     unit: UnitCode
     status: Annotated[str, Word(*STATUSES)]
-    protected: bool
     merged_into: UUID | None
     joined_on: date
     source: Source
@@ -121,7 +120,6 @@ def describe_member_profile(
     view: MemberView, vault: Vault, tree: Tree, caller: Caller, member: Member
 ) -> MemberProfile:
     """Describe a member whom the caller reaches, and log the reading."""
-    member.check_visible()
     details = decrypt_member(vault, member)
     has_contacts = CONTACTS_SCOPE in caller.scopes
     assignments = [
@@ -139,7 +137,7 @@ def describe_member_profile(
         reason=member.reason if has_contacts else None,
         paid_until=member.paid_until if has_contacts else None,
         to_call=_read_contacts(view, tree, caller, member),
-        personal={**details, "protected": member.protected} if view.whole else None,
+        personal=details if view.whole else None,
     )
 
 
@@ -148,7 +146,7 @@ def describe_prospect_profile(
 ) -> ProspectProfile:
     """Describe a prospect whom the caller reaches, and log the reading."""
     member = view.session.get(Member, prospect.member_id) if prospect.member_id else None
-    is_seen = member is not None and not member.is_hidden and caller.reaches(tree, member.unit)
+    is_seen = member is not None and caller.reaches(tree, member.unit)
     return from_attributes(
         ProspectProfile,
         prospect,

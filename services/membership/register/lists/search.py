@@ -93,7 +93,7 @@ def search_members(
     session: Session, tree: Tree, vault: Vault, unit: str, request: SearchRequest
 ) -> list[Member]:
     """Return matching members in the unit's subtree, current members first."""
-    conditions = [is_within(Member.unit, tree, unit), Member.is_visible()]
+    conditions = [is_within(Member.unit, tree, unit)]
     if request.personal_number:
         number = vault.index("personal_number", request.personal_number)
         conditions.append(Member.personal_number_mark == number)

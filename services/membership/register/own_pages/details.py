@@ -72,7 +72,7 @@ class LeftResponse:
 def acting_for_self(session: Session) -> Iterator[Member]:
     """Lock the member who has signed in, and act from their own unit without any post's rights.
 
-    A protected identity is visible only from there. No error can reveal a member of another unit.
+    No error can then reveal a member of another unit.
     """
     member = get_own_member(session, lock=True)
     with context.working_on(replace(context.current(), unit=member.unit, scopes=("me",))):

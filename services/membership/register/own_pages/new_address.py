@@ -99,7 +99,6 @@ def get_address_code(session: Session, vault: Vault, request_id: UUID) -> Addres
     recipient = Recipient(
         person_id=member.id,
         unit=member.unit,
-        protected=member.protected,
         # The address may be mistyped, so the message tells nothing about the member.
         first_name=None,
         email=vault.decrypt(request.wanted or b"")["email"],

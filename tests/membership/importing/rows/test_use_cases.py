@@ -48,7 +48,6 @@ DIFFERENCES: list[Row] = [
     {"competences": ["ekonomi"]},
     {"recruited_by": "m-7"},
     {"paid_until": "2030-12-31"},
-    {"protected": True},
     {"unit": "0180"},
     {"joined_on": "2021-02-02"},
     {"source": "union"},
@@ -205,7 +204,6 @@ def test_outdated_row_is_rejected_after_member_rejoins(register: Register, row: 
         ({**LEAVE, "reason": "death"}, {"joined_on": TODAY}, "joined_on"),
         ({"birth_date": "1990-01-01"}, {"joined_on": "1980-01-01"}, "joined_on"),
         ({}, {"name": "Eva Annan"}, "name"),
-        ({"protected": True}, {"protected": False}, "protected"),
         (
             {"personal_number": personal_number_of("19600101")},
             {"personal_number": personal_number_of("19700101"), "name": "Eva Annan"},

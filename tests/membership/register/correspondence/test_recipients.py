@@ -36,13 +36,6 @@ def test_audience_has_current_members_of_units_and_list(database: Database, vaul
     assert audience(database, units=[]).reachable == []
 
 
-def test_only_own_unit_writes_to_protected_member(database: Database, vault: Vault) -> None:
-    member_id = seed_member(database, vault, protected=True)
-
-    assert audience(database, units=["1280"], sender_unit="skane").reachable == []
-    assert audience(database, units=["1280"], sender_unit="1280").reachable == [member_id]
-
-
 def test_audience_pages_contain_each_member_once(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:

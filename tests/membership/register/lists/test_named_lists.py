@@ -77,7 +77,7 @@ def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) 
         counts = count_lists(session, tree, MemberFilters(unit=BRANCH))
         assert vars(counts) == {name: len(ids) for name, ids in expected.items()}
         for name in get_args(MemberList):
-            request = AudienceRequest(units=[BRANCH], sender_unit=BRANCH, member_list=name)
+            request = AudienceRequest(units=[BRANCH], member_list=name)
             reachable, without = expected[name] - {unpaid}, expected[name] & {unpaid}
             assert set(list_audience(session, tree, request).reachable) == reachable, name
             assert count_audience(session, tree, request) == AudienceCounts(

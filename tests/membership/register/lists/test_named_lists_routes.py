@@ -27,7 +27,7 @@ def people(membership: Client) -> dict[str, str]:
     people = {
         "Åsa": membership.post_member(name="Åsa Provgren", phone=PHONE, **address),
         "Bo": membership.post_member(name="Bo Provgren"),
-        "Vera": membership.post_member(name="Vera Provgren", protected=True),
+        "Vera": membership.post_member(name="Vera Provgren"),
         "Nils": membership.post_member(name="Nils Provgren"),
     }
     leaving = {"left_on": str(clock.today()), "reason": "death"}
@@ -36,9 +36,9 @@ def people(membership: Client) -> dict[str, str]:
 
 
 @pytest.mark.parametrize(
-    ("unit", "expected"), [("1280", {"Bo", "Vera"}), ("skane", {"Bo"}), ("0180", set())]
+    ("unit", "expected"), [("1280", {"Bo", "Vera"}), ("skane", {"Bo", "Vera"}), ("0180", set())]
 )
-def test_names_by_id_leave_out_protected_and_foreign_members(
+def test_names_by_id_leave_out_foreign_members(
     membership: Client, people: dict[str, str], unit: str, expected: set[str]
 ) -> None:
     body = {"members": [people["Bo"], people["Vera"], str(uuid4())]}
@@ -46,10 +46,9 @@ def test_names_by_id_leave_out_protected_and_foreign_members(
     assert set(names(response)) == {f"{name} Provgren" for name in expected}
 
 
-@pytest.mark.parametrize(("unit", "count"), [("1280", 3), ("skane", 2), ("SE", 2)])
-def test_protected_member_appears_only_in_own_unit(
-    membership: Client, people: dict[str, str], unit: str, count: int
-) -> None:
+@pytest.mark.usefixtures("people")
+@pytest.mark.parametrize("unit", ["1280", "SE"])
+def test_list_search_count_and_export_agree(membership: Client, unit: str) -> None:
     listed = membership.with_purpose(
         "/member-list?unit=1280&order=name", token=membership.token(NAMES, unit)
     )
@@ -63,13 +62,8 @@ def test_protected_member_appears_only_in_own_unit(
         "/member-list.xlsx?unit=1280", token=membership.token("membership:export", unit)
     )
     _, *sheet = cells(export.content)
-    after = membership.with_purpose(
-        f"/member-list?unit=1280&order=name&cursor={people['Vera']}",
-        token=membership.token(NAMES, unit),
-    )
 
-    assert len(names(listed)) == len(names(search)) == counts["all"] == len(sheet) == count
-    assert after.status_code == (200 if unit == "1280" else 422)
+    assert len(names(listed)) == len(names(search)) == counts["all"] == len(sheet) == 3
 
 
 @pytest.mark.usefixtures("people")

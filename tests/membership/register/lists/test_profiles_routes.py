@@ -63,20 +63,13 @@ def test_older_routes_show_no_more_than_the_profile(
         assert (secret in membership.send("GET", path, None, token).text) == sees
 
 
-def test_protected_identity_has_a_profile_only_in_own_unit(membership: Client) -> None:
-    mentee, mentor = membership.post_member(), membership.post_member(name="Dold Persson")
+def test_profile_shows_roles_and_mentor(membership: Client) -> None:
+    mentee, mentor = membership.post_member(), membership.post_member(name="Moa Persson")
     term = {"unit": "1280", "started_on": "2025-01-02"}
     role = {**term, "member_id": mentor["id"], "role": "mentor"}
     assert membership.post("/assignments", role)[0] == 201
     pair = {**term, "mentor_id": mentor["id"], "mentee_id": mentee["id"]}
     assert membership.post("/mentorships", pair)[0] == 201
-    assert membership.send(
-        "PATCH",
-        f"/members/{mentor['id']}",
-        {"protected": True},
-        token_of_role("registrar"),
-        PURPOSE,
-    ).ok
     of_mentor, of_mentee = (f"/members/{each['id']}/profile" for each in (mentor, mentee))
 
     assert (
@@ -85,14 +78,7 @@ def test_protected_identity_has_a_profile_only_in_own_unit(membership: Client) -
     )
     assert (
         membership.get(of_mentee, token_of_role("union_leader"), PURPOSE)["mentor"]["name"]
-        == "Dold Persson"
-    )
-    assert (
-        membership.with_purpose(of_mentor, token=token_of_role("chair", "skane")).status_code == 403
-    )
-    assert (
-        membership.with_purpose(of_mentee, token=token_of_role("chair", "skane")).json()["mentor"]
-        is None
+        == "Moa Persson"
     )
 
 
@@ -105,15 +91,11 @@ def test_prospect_profile_has_contact_details_only_with_scope(membership: Client
     assert contact["email"] == "nora@example.se"
 
 
-def test_joined_prospect_leads_to_visible_member_and_is_frozen(membership: Client) -> None:
+def test_joined_prospect_leads_to_member_and_is_frozen(membership: Client) -> None:
     prospect = post_prospect(membership, name="Vera Värvad")
-    member = membership.post_member(prospect_id=prospect["id"], protected=True)
+    member = membership.post_member(prospect_id=prospect["id"])
     path = f"/prospects/{prospect['id']}/profile"
     assert membership.get(path, token_of_role("chair"), PURPOSE)["member_id"] == member["id"]
-    assert (
-        membership.with_purpose(path, token=token_of_role("chair", "skane")).json()["member_id"]
-        is None
-    )
     assert change(membership, prospect, name="Vera Igen").status_code == 409
 
 

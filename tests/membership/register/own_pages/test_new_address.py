@@ -32,7 +32,7 @@ def new_address() -> str:
 
 
 def test_only_the_latest_code_changes_the_address(embedded: System) -> None:
-    mover, other, email = Mover(embedded, protected=True), Mover(embedded), new_address()
+    mover, other, email = Mover(embedded), Mover(embedded), new_address()
     earlier, code = mover.ask(new_address()), mover.ask(email)
 
     assert other.post("/confirm", code=code).status_code == 422

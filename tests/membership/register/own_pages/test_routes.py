@@ -34,14 +34,14 @@ def add_task(membership: Client, unit: str = BRANCH, **fields: Any) -> str:
     return str(membership.post("/tasks", {"unit": unit, "title": "Fika", **fields})[1]["id"])
 
 
-def test_protected_member_changes_own_details_but_not_name(membership: Client) -> None:
-    own = Own(membership, protected=True, city="Umeå")
+def test_member_changes_own_details_but_not_name(membership: Client) -> None:
+    own = Own(membership, city="Umeå")
     status, me = own.call("PATCH", "", {"phone": "070-174 06 11", "interests": ["vård"]})
 
     assert (status, me["phone"], me["city"]) == (200, "+46701740611", "Umeå")
     assert own.call("GET", "")[1] == me
     assert me["interests"] == ["vård"]
-    for name, value in {"name": "Eva", "email": "e@example.se", "protected": False}.items():
+    for name, value in {"name": "Eva", "email": "e@example.se"}.items():
         status, problem = own.call("PATCH", "", {"city": "Lund", name: value})
         assert (status, list(problem["errors"])) == (422, [name])
 
@@ -55,12 +55,10 @@ def test_own_change_reveals_no_namesake_in_another_unit(membership: Client) -> N
 def test_member_takes_only_tasks_of_own_units(membership: Client) -> None:
     local, other = add_task(membership), add_task(membership, OTHER_BRANCH)
     above = add_task(membership, DISTRICT, interests=["vård"])
-    own, protected = Own(membership, interests=["vård"]), Own(membership, protected=True)
+    own = Own(membership, interests=["vård"])
 
     assert [each for each in own.open_ids() if each in (local, other, above)] == [above, local]
-    assert above not in protected.open_ids()
-    assert [own.take(other)[0], protected.take(above)[0]] == [404, 404]
-    assert [own.take(above)[0], protected.take(local)[0]] == [200, 200]
+    assert [own.take(each)[0] for each in (other, above, local)] == [404, 200, 200]
 
 
 def test_task_goes_to_one_member_until_handed_back(membership: Client) -> None:
@@ -106,7 +104,7 @@ def test_willingness_reaches_the_officers_list(membership: Client) -> None:
 
 
 def test_leaver_can_do_nothing_more(membership: Client) -> None:
-    own, task = Own(membership, protected=True), add_task(membership)
+    own, task = Own(membership), add_task(membership)
     assert own.call("POST", "/leave", {}) == (200, {"left_on": str(clock.today())})
 
     member = membership.get(f"/members/{own.member['id']}", token=membership.token(unit=BRANCH))

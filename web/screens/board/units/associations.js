@@ -61,7 +61,6 @@ const explainMembers = ({ unit, name, members }) =>
     t("associations.not_empty", { name }),
     (close) => html`
       <p>${t("associations.members", { count: members })} ${t("associations.remedy")}</p>
-      <p class="soft">${t("associations.protected")}</p>
       <div class="buttons">
         ${button(t("associations.show_members"), addressOf("/members", { unit }), { variant: "primary" })}
         ${button(t("action.cancel"), () => close())}

@@ -42,7 +42,7 @@ function who({ applicant }) {
   const known = applicant?.known;
   const match =
     known && html`<a href=${addressOf(`/members/${known.member_id}`)}>${t(`applications.${known.relation}`)}</a>`;
-  return html`<b>${applicant?.name}</b> ${applicant?.protected ? tag(t("applications.protected"), "warning") : nothing}
+  return html`<b>${applicant?.name}</b>
     ${match ? html`<small class="detail">${match}</small>` : nothing}`;
 }
 

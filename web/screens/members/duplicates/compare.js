@@ -67,7 +67,7 @@ function warnings(kept, dropped) {
 function obstacle(members) {
   if (members[0]?.id === members[1]?.id) return t("duplicates.same_record");
   if (members.some((each) => !["member", "left"].includes(each.status))) return t("duplicates.gone");
-  return members.every((each) => each.personal) ? null : t("duplicates.protected");
+  return null;
 }
 
 /**

@@ -13,38 +13,8 @@ import { erasePerson, exportPerson } from "../../../subjects/members/rights.js";
 import { t } from "../../../texts/app/index.js";
 import { compareAndMerge } from "../duplicates/compare.js";
 import { explain } from "./changes.js";
-import { patcherOf } from "./details.js";
 import { nameOf, PURPOSES } from "./layout.js";
 import { correct, end, move, rejoin } from "./membership.js";
-
-/** @type {(member: Member, session: Session) => Promise<unknown>} */
-function protect(member, session) {
-  const send = patcherOf(member);
-  const isOwnUnit = session.unit.code === member.unit;
-  const values = { name: nameOf(member), unit: unitName(member.unit) };
-  const consequence = t(isOwnUnit ? "person.protect_consequence" : "person.protect_and_lose", values);
-  const change = async () => {
-    const { revision } = await send({ protected: true, revision: member.revision });
-    const done = t("person.protected_done");
-    return isOwnUnit
-      ? { done, undo: () => send({ protected: false, revision }) }
-      : leaveFor(addressOf("/members"), done);
-  };
-  const action = t("person.protect");
-  return askAndAct({ title: action, consequence, action, isDestructive: !isOwnUnit }, change, explain);
-}
-
-/** @param {Member} member */
-function unprotect(member) {
-  const send = patcherOf(member);
-  const change = async () => {
-    const { revision } = await send({ protected: false, revision: member.revision });
-    return { done: t("person.unprotected"), undo: () => send({ protected: true, revision }) };
-  };
-  const action = t("person.unprotect");
-  const consequence = t("person.unprotect_consequence", { name: nameOf(member) });
-  return askAndAct({ title: action, consequence, action }, change, explain);
-}
 
 /** @param {Member} member */
 async function merge(member) {
@@ -80,7 +50,7 @@ async function endBeforeErasing(member) {
   if (await confirm({ ...question, isDestructive: false })) await end(member);
 }
 
-/** @type {(name: "move" | "end" | "rejoin" | "correct" | "protect" | "unprotect" | "merge" | "export" | "erase", run: () => unknown) => Action} */
+/** @type {(name: "move" | "end" | "rejoin" | "correct" | "merge" | "export" | "erase", run: () => unknown) => Action} */
 const action = (name, run) => ({ label: t(`person.${name}`), about: t(`person.about.${name}`), run });
 
 /**
@@ -113,7 +83,6 @@ export function memberActions(member, session) {
   return [
     ...actions,
     action("correct", () => correct(member)),
-    member.protected ? action("unprotect", () => unprotect(member)) : action("protect", () => protect(member, session)),
     action("merge", () => merge(member)),
     ...rightsActions(
       { kind: "member", id, name: nameOf(member) },

@@ -32,7 +32,7 @@ const TEXTS = /** @type {const} */ ([
 let isNumberShown = false;
 
 /** @type {(member: Member) => (body: Patch) => Promise<{revision: string}>} */
-export const patcherOf = (member) => (body) =>
+const patcherOf = (member) => (body) =>
   patch("/membership/members/{member_id}", { path: { member_id: member.id }, body, purpose: PURPOSES.change });
 
 /** The number stays off the screen until it is asked for, since others may be looking. @param {string} number */

@@ -86,15 +86,12 @@ export async function move(member, session) {
     explain,
     fields: (fields) => html`
       ${dayField(fields, "on", t("person.moved_on"), today(), member.moved_on ?? member.joined_on)}
-      ${endingBanner(ending)} ${ending.length ? html`<p>${t("person.move_ends")}</p>` : nothing}
-      ${member.protected ? banner("warning", t("person.move_protected", { unit: home.name })) : nothing}`,
+      ${endingBanner(ending)} ${ending.length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
     save: async (values) => {
       const on = values.text("on");
       const { revision } = await send({ unit: home.code, on, revision: member.revision });
       const done = t("person.moved", { unit: home.name });
-      return ending.length || member.protected
-        ? { done }
-        : { done, undo: () => send({ unit: member.unit, on, revision }) };
+      return ending.length ? { done } : { done, undo: () => send({ unit: member.unit, on, revision }) };
     },
   });
 }
@@ -143,7 +140,7 @@ export function rejoin(member, session, leftOn) {
     explain,
     fields: (fields) => html`
       ${member.reason === "exclusion" ? banner("warning", t("person.was_excluded")) : nothing}
-      <div class="heading"><b>${unitName(unit)}</b>${member.protected ? nothing : button(t("person.other_home"), choose)}</div>
+      <div class="heading"><b>${unitName(unit)}</b>${button(t("person.other_home"), choose)}</div>
       ${dayField(fields, "joined_on", t("person.joined"), today(), leftOn)} ${sourceField(fields, "recruiter")}
       ${banner("warning", t("person.rejoin_consequence"))}`,
     save: async (values) => {

@@ -21,7 +21,7 @@ import { restore } from "./membership.js";
 /** @type {(member: Member, canWrite: boolean) => Content} */
 function banners(member, canWrite) {
   const { left_on: leftOn, reason } = member;
-  const all = member.protected ? [banner("warning", t("person.is_protected"))] : [];
+  const all = [];
   if (leftOn) {
     const text = t(`person.left.${reason ?? "unknown"}`, { day: formatDay(leftOn) });
     all.push(banner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing));

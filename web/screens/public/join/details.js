@@ -51,7 +51,7 @@ export class Details {
       ${fields.input("email", t("meet.email"), { value: sent?.email, type: "email", autocomplete: "email", invalid: t("form.email") })}
       ${fields.input("phone", t("meet.phone"), { value: sent?.phone, type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid") })}
       ${fields.select("unit", t("join.municipality"), [{ value: "", label: "" }, ...choices], { value: this.unit, onChange })}
-      ${fields.checkbox("protected", t("join.protected"), { value: sent?.protected, hint: t("join.protected_hint") })}
+      <p class="soft">${t("join.protected")}</p>
       ${fields.checkbox("consent", t("join.consent"), { value: sent?.consent, hint: t("join.consent_hint") })}`;
   }
 
@@ -64,7 +64,6 @@ export class Details {
       name: values.text("name"),
       email: values.text("email"),
       phone: values.optional("phone"),
-      protected: values.isTicked("protected"),
       consent: true,
       language,
       source: idInLink("c") ? "conversation" : "digital",

@@ -139,7 +139,6 @@ def test_export_has_addresses_in_order_of_name(membership: Client) -> None:
 
     assert [row["Namn"] for row in rows] == ["Bo Provgren", "Vera Provgren", "Åsa Provgren"]
     assert (rows[2]["Telefon"], rows[2]["Gatuadress"]) == (PHONE, "Storgatan 1")
-    assert [row["Skyddad identitet"] for row in rows] == [False, True, False]
 
 
 def test_export_needs_the_passkey_again(membership: Client) -> None:

@@ -181,7 +181,9 @@ services:
       - {source: campaign_amqp_uri, target: /run/secrets/amqp_uri}
       - {source: campaign_database_url, target: /run/secrets/database_url}
       - {source: campaign_service_token, target: /run/secrets/service_token}
-    environment: {<<: *environment, SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8002"}
+      - data_key
+    # It encrypts the sums of open consultations.
+    environment: {<<: *environment, SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8002", SAMTAL_DATA_KEY_FILE: /run/secrets/data_key}
     depends_on: *needs
 
   training:

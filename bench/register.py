@@ -103,6 +103,7 @@ def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str
         "id": uuid4(),
         "unit": unit,
         "joined_unit": unit,
+        "confirmed_at": clock.now(),
         "status": "member",
         "source": "import",
         "joined_on": clock.today() - timedelta(days=random.randrange(7000)),

@@ -225,23 +225,6 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  campaign.consultation_answered.v1:
-    address: consultation_answered
-    title: campaign.consultation_answered.v1
-    description: Exchange `campaign.events`, routing key `consultation_answered`.
-    messages:
-      event:
-        $ref: '#/components/messages/campaign.consultation_answered.v1'
-    bindings:
-      amqp:
-        is: routingKey
-        exchange:
-          name: campaign.events
-          type: topic
-          durable: true
-          autoDelete: false
-          vhost: /
-        bindingVersion: 0.3.0
   campaign.consultation_closed.v1:
     address: consultation_closed
     title: campaign.consultation_closed.v1
@@ -674,6 +657,23 @@ channels:
     messages:
       event:
         $ref: '#/components/messages/membership.commitment_reopened.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.member_confirmed.v1:
+    address: member_confirmed
+    title: membership.member_confirmed.v1
+    description: Exchange `membership.events`, routing key `member_confirmed`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.member_confirmed.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1538,19 +1538,6 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  campaign.publishes.campaign.consultation_answered.v1:
-    action: send
-    channel:
-      $ref: '#/channels/campaign.consultation_answered.v1'
-    messages:
-    - $ref: '#/channels/campaign.consultation_answered.v1/messages/event'
-    tags:
-    - name: campaign
-    bindings:
-      amqp:
-        deliveryMode: 2
-        mandatory: true
-        bindingVersion: 0.3.0
   campaign.publishes.campaign.consultation_closed.v1:
     action: send
     channel:
@@ -1882,6 +1869,19 @@ operations:
       $ref: '#/channels/membership.commitment_reopened.v1'
     messages:
     - $ref: '#/channels/membership.commitment_reopened.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.member_confirmed.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.member_confirmed.v1'
+    messages:
+    - $ref: '#/channels/membership.member_confirmed.v1/messages/event'
     tags:
     - name: membership
     bindings:
@@ -2820,6 +2820,15 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `key`, `reopened_on`.
+  campaign.confirm_members.membership.member_confirmed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.member_confirmed.v1'
+    messages:
+    - $ref: '#/channels/membership.member_confirmed.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `member_id`, `confirmed_at`.
   access.sync_posts.membership.member_erased.v1:
     action: receive
     channel:
@@ -2864,7 +2873,8 @@ operations:
     - $ref: '#/channels/membership.member_joined.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `prospect_id`.
+    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `confirmed_at`,
+      `prospect_id`.
   mail.welcome_members.membership.member_joined.v1:
     action: receive
     channel:
@@ -3984,42 +3994,6 @@ components:
             held_on: '2026-05-01'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    campaign.consultation_answered.v1:
-      name: campaign.consultation_answered.v1
-      title: consultation_answered
-      summary: A member of the unit answered a consultation.
-      contentType: application/json
-      payload:
-        allOf:
-        - $ref: '#/components/schemas/envelope'
-        - type: object
-          properties:
-            source:
-              const: /campaign
-            type:
-              const: campaign.consultation_answered.v1
-            dataschema:
-              const: urn:samtal:campaign.consultation_answered.v1
-            data:
-              $ref: '#/components/schemas/campaign.consultation_answered.v1'
-      examples:
-      - payload:
-          specversion: '1.0'
-          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          source: /campaign
-          type: campaign.consultation_answered.v1
-          subject: consultation/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-          time: '2026-05-01T16:20:31.482913Z'
-          datacontenttype: application/json
-          dataschema: urn:samtal:campaign.consultation_answered.v1
-          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
-          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
-          data:
-            consultation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            unit: '1280'
-          position: 9007199254740991
-          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.consultation_closed.v1:
       name: campaign.consultation_closed.v1
       title: consultation_closed
@@ -5022,6 +4996,42 @@ components:
             reopened_on: '2026-05-01'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.member_confirmed.v1:
+      name: membership.member_confirmed.v1
+      title: member_confirmed
+      summary: A payment, a welcome call or an officer confirmed a member who joined by themselves.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.member_confirmed.v1
+            dataschema:
+              const: urn:samtal:membership.member_confirmed.v1
+            data:
+              $ref: '#/components/schemas/membership.member_confirmed.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.member_confirmed.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.member_confirmed.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            confirmed_at: '2026-05-01T16:20:31.482913Z'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.member_erased.v1:
       name: membership.member_erased.v1
       title: member_erased
@@ -5099,6 +5109,7 @@ components:
             revision: 1
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             imported: false
+            confirmed_at: '2026-05-01T16:20:31.482913Z'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.member_left.v1:
@@ -7235,30 +7246,6 @@ components:
       - activity_id
       - unit
       - held_on
-    campaign.consultation_answered.v1:
-      title: campaign.consultation_answered.v1
-      description: A member of the unit answered a consultation. The event reveals neither the member
-        nor the answer.
-      x-subject: consultation/{consultation_id}
-      type: object
-      properties:
-        consultation_id:
-          type: string
-          format: uuid
-        unit:
-          type: string
-          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
-          minLength: 1
-          maxLength: 64
-          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
-          examples:
-          - '1280'
-          - SE
-          - stockholms-lan
-          - 1280-rosengard
-      required:
-      - consultation_id
-      - unit
     campaign.consultation_closed.v1:
       title: campaign.consultation_closed.v1
       description: A consultation has closed. `results` covers the whole party and each district. Units
@@ -8164,6 +8151,21 @@ components:
       - unit
       - key
       - reopened_on
+    membership.member_confirmed.v1:
+      title: membership.member_confirmed.v1
+      description: A payment, a welcome call or an officer confirmed a member who joined by themselves.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        member_id:
+          type: string
+          format: uuid
+        confirmed_at:
+          type: string
+          format: date-time
+      required:
+      - member_id
+      - confirmed_at
     membership.member_erased.v1:
       title: membership.member_erased.v1
       description: A former member was erased. Subscribers erase their data about the member, but keep
@@ -8181,7 +8183,7 @@ components:
       description: A person joined or rejoined the party. `rejoined` is true for a former member. `was_prospect`
         is true if the person was a prospect before joining. `prospect_id` is omitted when a correction
         republishes this event. `imported` is true if the membership came from a file. Such a member gets
-        no welcome by mail.
+        no welcome by mail. `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8228,6 +8230,9 @@ components:
           format: uuid
         imported:
           type: boolean
+        confirmed_at:
+          type: string
+          format: date-time
       required:
       - member_id
       - unit

@@ -1,25 +1,27 @@
 import click
 from cryptography.fernet import InvalidToken
-from sqlalchemy import select
+from sqlalchemy import inspect, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from infra import config
 from infra.config import Config
 from infra.database import Database
+from infra.errors import Unavailable
 from infra.security.encryption import Cipher
 from samtal.migrate import first_line, open_database
 from samtal.terminal import progress
 from samtal.webhook import store
 from samtal.webhook.store import Webhook
+from services.campaign.consultations.ballots import BallotBox, rotate_sums
 from services.membership.privacy.key_rotation import count_encrypted_rows, rotate_rows
 
 
 @click.command("rotate-keys")
 def command() -> None:
-    """Encrypt personal data and webhook secrets with the first key of SAMTAL_DATA_KEY.
+    """Encrypt personal data, ballots and webhook secrets with the first key of SAMTAL_DATA_KEY.
 
     \b
-    1. Set SAMTAL_DATA_KEY=new,old for membership and `samtal webhook run`. Restart them.
+    1. Set SAMTAL_DATA_KEY=new,old for membership, campaign and `samtal webhook run`. Restart them.
     2. Run this command with the same keys. The services keep running.
     3. Remove the old key.
 
@@ -35,6 +37,7 @@ def command() -> None:
             "Membership still encrypts with an older key. Restart it with the new key first in "
             "SAMTAL_DATA_KEY, then run this command again."
         )
+    count += _rotate_ballots(settings, cipher)
     count += _rotate_webhooks(settings, cipher)
     click.echo(f"{count} values encrypted again. All use the first key: remove the others.")
 
@@ -54,6 +57,16 @@ def _rotate_members(database: Database, cipher: Cipher, title: str) -> int:
             f"No key decrypts {unreadable} rows. Do not remove any key, and add the missing one."
         )
     return count
+
+
+def _rotate_ballots(settings: Config, cipher: Cipher) -> int:
+    with open_database(settings, "campaign") as database, database.transaction() as session:
+        if not inspect(session.connection()).has_table(BallotBox.__tablename__):
+            return 0
+        try:
+            return rotate_sums(session, cipher)
+        except Unavailable as error:
+            raise click.ClickException(f"{error} Do not remove any key.") from error
 
 
 def _rotate_webhooks(settings: Config, cipher: Cipher) -> int:

@@ -22,7 +22,7 @@ def command(services: tuple[str, ...]) -> None:
     services still run, and the exit status is 1.
     """
     names = services or SERVICES
-    settings = config.load(decrypts="membership" in names or "mail" in names)
+    settings = config.load(decrypts=not {"membership", "campaign", "mail"}.isdisjoint(names))
     preflight.check(settings, names)
     # Import the runner before the services, because it monkey-patches the standard library for
     # eventlet.

@@ -36,11 +36,13 @@ class AudienceRequest(Selection):
     """Selects the current members in `units` and below who match all other fields.
 
     `draw_id` selects the members of a panel sample. `after` is the previous page's `next`.
+    `confirmed_by` leaves out the members who were not confirmed at that instant.
     """
 
     units: list[UnitCode]
     member_ids: Ids | None = None
     draw_id: UUID | None = None
+    confirmed_by: datetime | None = None
     after: UUID | None = None
 
 

@@ -44,6 +44,7 @@ class Identity:
     address_id: UUID | None
     name: str | None
     unit: str
+    is_confirmed: bool
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -19,6 +19,10 @@ class Cipher:
         """Encrypt a JSON object."""
         return self._fernet.encrypt(orjson.dumps(data))
 
+    def encrypt_undated(self, data: dict[str, Any]) -> bytes:
+        """As `encrypt`, but without the time, which Fernet stores in the clear."""
+        return self._fernet.encrypt_at_time(orjson.dumps(data), 0)
+
     def decrypt(self, encrypted: bytes) -> dict[str, Any]:
         """Decrypt a JSON object. Raises InvalidToken if no key can decrypt it."""
         data: dict[str, Any] = orjson.loads(self._fernet.decrypt(encrypted))

@@ -23,8 +23,8 @@ FILE = "secrets.json"
 class Secrets:
     """The keys for signing and verifying tokens, and for encrypting personal data.
 
-    Only the operator has `signing_key`. Only processes that read personal data or webhook secrets
-    have `data_keys`.
+    Only the operator has `signing_key`. Only processes that read personal data, ballots or webhook
+    secrets have `data_keys`.
 
     A token is always rejected if its subject is listed in `revoked_subjects`.
     """

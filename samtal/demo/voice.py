@@ -8,8 +8,8 @@ from infra.organisation.posts import CHAIR
 from infra.organisation.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
-from samtal.client import TOKEN_LIFE_SECONDS
-from samtal.demo.facts import Fact, Request
+from samtal.client import TOKEN_LIFE_SECONDS, Client
+from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.meetings import Meeting
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
@@ -67,22 +67,26 @@ def consultations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         unit, consultation_id = plan.demo.path[level], plan.id("consultation", number)
         body = {"id": consultation_id, "unit": unit, "question": question, "options": options}
         term = {"opens_at": f"{plan.day(-7)}T08:00:00Z", "closes_at": f"{plan.day(90)}T20:00:00Z"}
-        steps = [Request("campaign", "/consultations", {**body, **term})]
+        steps: list[Step] = [Request("campaign", "/consultations", {**body, **term})]
         rng, path = plan.random("consultation", number), f"/consultations/{consultation_id}"
         asked = [member for member in staying if unit in member.path]
         for member in rng.sample(asked, min(len(asked) // 2, plan.scaled(answers))):
             (option,) = rng.choices(range(len(options)), range(len(options) + 1, 1, -1))
-            answer = {"id": plan.id("answer", number, member.id), "option": option}
-            token = partial(_answer_token, member.id, consultation_id)
-            steps.append(Request("campaign", f"{path}/answers", answer, token=token))
+            steps.append(partial(_answer, member.id, consultation_id, option))
         if number == 0:
             steps.append(Request("campaign", f"{path}/close", {}))
         yield Fact(plan.started_on, steps)
 
 
-def _answer_token(member_id: str, consultation_id: str, tokens: Tokens) -> str:
-    scope = "campaign:answer"
-    return tokens.sign(member_id, scope, ROOT, TOKEN_LIFE_SECONDS, resource=consultation_id)
+def _answer(member_id: str, consultation_id: str, option: int, client: Client) -> None:
+    """Answer, unless an interrupted run already has. A repeat would be refused."""
+    token = Tokens(client.settings.secrets).sign(
+        member_id, "campaign:answer", ROOT, TOKEN_LIFE_SECONDS, resource=consultation_id
+    )
+    path, headers = f"/consultations/{consultation_id}", {"Authorization": f"Bearer {token}"}
+    question = client.call("campaign", "GET", f"{path}/question", None, headers)
+    if question["status"] == "open" and not question["has_answered"]:
+        client.call("campaign", "POST", f"{path}/answers", {"option": option}, headers)
 
 
 def policy_inputs(plan: Plan) -> Iterator[Fact]:

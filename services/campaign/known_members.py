@@ -4,14 +4,14 @@ Membership's events can arrive in any order, and phones send former ids long aft
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from datetime import date
+from datetime import date, datetime
 from typing import NamedTuple, TypeVar
 from uuid import UUID
 
-from sqlalchemy import String, delete, select
+from sqlalchemy import String, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, advisory_lock, insert_ignore, upsert_all
+from infra.database import Base, Instant, advisory_lock, insert_ignore, upsert_all
 from infra.errors import Conflict, Forbidden, Invalid
 from infra.events.event import Event
 from infra.organisation.departures import (
@@ -45,6 +45,15 @@ class MemberUnit(Base):
     since: Mapped[date]
     revision: Mapped[int] = mapped_column(server_default="0")
     unit: Mapped[str] = mapped_column(String(64))
+
+
+class MemberConfirmation(Base):
+    """When a member was confirmed. Each rejoin adds a row, and the latest counts."""
+
+    __tablename__ = "member_confirmation"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    confirmed_at: Mapped[datetime] = mapped_column(Instant, primary_key=True)
 
 
 class FormerMember(Base):
@@ -184,8 +193,18 @@ def store_units(
     insert_ignore(session, MemberUnit, rows, "event_id")
 
 
+def store_confirmations(session: Session, times: Iterable[tuple[UUID, datetime | None]]) -> None:
+    rows = [{"member_id": member_id, "confirmed_at": at} for member_id, at in set(times) if at]
+    insert_ignore(session, MemberConfirmation, rows, "member_id")
+
+
+def confirmation_time(session: Session, member_id: UUID) -> datetime | None:
+    latest = select(func.max(MemberConfirmation.confirmed_at))
+    return session.scalar(latest.where(MemberConfirmation.member_id == member_id))
+
+
 def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:
-    for model in (MemberUnit, MemberDeparture):
+    for model in (MemberUnit, MemberConfirmation, MemberDeparture):
         session.execute(delete(model).where(model.member_id.in_(member_ids)))
 
 
@@ -221,11 +240,18 @@ class SignedInMember(NamedTuple):
 
     id: UUID
     unit: str | None
+    confirmed_at: datetime | None
 
     def require_unit(self) -> str:
         if self.unit is None:
             raise Conflict("Your membership is not known here yet. Try again in a few seconds.")
         return self.unit
+
+    def require_confirmed_unit(self) -> str:
+        unit = self.require_unit()
+        if self.confirmed_at is None:
+            raise Forbidden("Your membership is not confirmed yet. Ask your branch to confirm it.")
+        return unit
 
 
 def signed_in_member(session: Session, caller: Caller) -> SignedInMember:
@@ -234,4 +260,5 @@ def signed_in_member(session: Session, caller: Caller) -> SignedInMember:
     current_id = resolve_member_ids(session, [member_id])[member_id]
     if current_id is None or has_left(session, current_id):
         raise Forbidden("You have left the party. Join again to use these pages.")
-    return SignedInMember(current_id, units_of_members(session, [current_id]).get(current_id))
+    unit = units_of_members(session, [current_id]).get(current_id)
+    return SignedInMember(current_id, unit, confirmation_time(session, current_id))

@@ -1,24 +1,21 @@
 """A consultation link only allows reading and answering that one consultation."""
 
-from uuid import uuid4
-
 from tests.contract.api import Api
 from tests.contract.given import Given
 from tests.support.answer_links import consultation_key
 
 
-def token_of_a_link(given: Given, consultation_id: str) -> str:
-    """Create a member and a consultation link, and return the link's token."""
-    key = consultation_key(
-        given.api.system.running["access"], consultation_id, given.membership.known_member()
-    )
+def token_of_a_link(given: Given, consultation_id: str, member_id: str) -> str:
+    """Create a consultation link, and return the link's token."""
+    key = consultation_key(given.api.system.running["access"], consultation_id, member_id)
     call = given.api.system.call
     return str(call("POST", "access", "/consultation-links/token", {"key": key}).json()["token"])
 
 
 def test_consultation_link_token_is_refused_on_other_routes(given: Given, api: Api) -> None:
+    member_id = given.membership.known_member()
     consultation_id = given.campaign.consultation()
-    token = token_of_a_link(given, consultation_id)
+    token = token_of_a_link(given, consultation_id, member_id)
     for op in api.operations:
         if op.scope is not None:
             # The generated path refers to a different consultation than the link does.
@@ -30,5 +27,5 @@ def test_consultation_link_token_is_refused_on_other_routes(given: Given, api: A
     allowed = [op.path for op in reads if api.send(op, own, query=given.query(op), token=token).ok]
     assert allowed == ["/consultations/{consultation_id}/question"]
     answers = api.operation("campaign POST /consultations/{consultation_id}/answers")
-    body = {"id": str(uuid4()), "option": 0}
+    body = {"option": 0}
     assert api.send(answers, own, body, token=token).status_code == 201

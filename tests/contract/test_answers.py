@@ -12,7 +12,6 @@ from tests.contract.api import WHY, Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import IN_BOTH_MODES, Unchanged
 from tests.contract.given import EXAMPLES, Given, example_of
-from tests.support.process import answer_token
 
 FORMATS = FormatChecker(formats=("date", "uuid"))
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z")
@@ -173,8 +172,6 @@ def test_request_can_be_replayed_only_with_same_body(given: Given, api: Api, nam
     assert other.headers["Content-Type"] == "application/problem+json"
     if "id" in body and op.scope != "me":
         another = api.system.token(subject="another")
-        if op.scope == "campaign:answer":
-            another = answer_token(given.membership.mentor_id, path["consultation_id"])
         of_another = api.send(op, path, body, token=another)
         assert of_another.status_code == 409, of_another.text
         of_another_unit = api.send(op, path, body, token=api.system.token(unit="skane"))

@@ -191,7 +191,9 @@ EVENTS: dict[str, Body] = {
         "prospect_id?": "id",
         "revision?": int,
         "imported?": bool,
+        "confirmed_at?": "instant",
     },
+    "membership.member_confirmed.v1": {"member_id": "id", "confirmed_at": "instant"},
     "membership.membership_voided.v1": {**MEMBERSHIP, "was_prospect?": bool, "revision": int},
     "membership.merge_voided.v1": {"member_id": "id", "into_id": "id", "revision": int},
     "membership.member_left.v1": {
@@ -282,7 +284,6 @@ EVENTS: dict[str, Body] = {
     "membership.commitment_reopened.v1": {"unit": "unit", "key": "text", "reopened_on": "day"},
     "campaign.conversation_logged.v1": CONVERSATION,
     "campaign.consultation_opened.v1": {"consultation_id": "id", "unit": "unit"},
-    "campaign.consultation_answered.v1": {"consultation_id": "id", "unit": "unit"},
     "campaign.topic_added.v1": {"word": "text"},
     "campaign.consultation_withdrawn.v1": {"consultation_id": "id", "unit": "unit"},
     "campaign.consultation_closed.v1": {
@@ -521,8 +522,8 @@ def drive(given: Given) -> None:
             {"activity_id": given.campaign.activity()},
         ),
         (
-            "campaign POST /consultations/{consultation_id}/answers",
-            {"consultation_id": given.campaign.consultation()},
+            "membership POST /members/{member_id}/confirm",
+            {"member_id": given.membership.unconfirmed_member()},
         ),
         (
             "campaign POST /consultations/{consultation_id}/withdraw",

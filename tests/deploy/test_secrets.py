@@ -30,7 +30,7 @@ from tests.support.process import PROJECT
 
 COMPOSE = yaml.safe_load((PROJECT / "docker-compose.yml").read_text(encoding="utf-8"))["services"]
 DATABASES = (*SERVICES, "webhooks")
-WITH_DATA_KEY = {"membership", "mail", "webhooks", "migrate", "organisation"}
+WITH_DATA_KEY = {"membership", "campaign", "mail", "webhooks", "migrate", "organisation"}
 WITH_SIGNING_KEY = {"access", "migrate", "organisation"}
 HBA = f"host all {SUPERUSER} all trust\nhost all all all scram-sha-256"
 

@@ -16,11 +16,12 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
 from tests.support.process import eventually
-from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
+from tests.support.secret_mail import code_sent_to, joining_code_sent_to, texts_sent_to
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 from tests.web.phone import ALL_SENT
 from tests.web.test_meetings import click, field, save
 from tests.web.test_mot_oss import plan_meeting, prospects, send
+from tests.web.test_sign_in import ask_for_code, enter
 
 EDA, TORSBY = "1730", "1737"
 """Branches that no other test uses."""
@@ -78,6 +79,26 @@ def scan_code_at_door(browser: Browser, system: System, link_key: str) -> str:
         return str(code.text)
 
 
+def confirm_newcomer(officer: Page, browser: Browser, system: System, address: str) -> None:
+    with new_page(browser, system) as phone:
+        phone.goto("/")
+        ask_for_code(phone, address)
+        enter(phone, code_sent_to(system, address))
+        expect(phone.get_by_text("Ditt medlemskap bekräftas när")).to_be_visible()
+        phone.goto("/me/help")
+        expect(phone.get_by_text("Ditt medlemskap bekräftas när")).to_be_visible()
+        check(phone)
+
+        officer.goto(f"/members?unit={EDA}&list=unconfirmed")
+        officer.get_by_role("link", name="Bo Ström").click()
+        officer.get_by_role("button", name="Bekräfta medlemmen").click()
+        officer.get_by_role("dialog").get_by_role("button", name="Bekräfta medlemmen").click()
+        expect(officer.get_by_text("Medlemmen är bekräftad.")).to_be_visible()
+        phone.goto("/me")
+        expect(phone.locator("h1")).to_have_text("Hej Bo")
+        expect(phone.get_by_text("Ditt medlemskap bekräftas när")).to_have_count(0)
+
+
 @pytest.mark.story(3)
 def test_curious_person_comes_to_a_meeting_and_joins(
     page: Page, browser: Browser, embedded: System, new_link: Callable[..., dict[str, Any]]
@@ -121,6 +142,7 @@ def test_curious_person_comes_to_a_meeting_and_joins(
     expect_on_board(
         page, embedded, f"unit={EDA}", members_recruited=1, members_total=1, local_activities=1
     )
+    confirm_newcomer(page, browser, embedded, address)
 
 
 @pytest.fixture

@@ -77,7 +77,7 @@ def test_confirmed_answer_survives_lost_response_and_counts_once(
         answer(page, "A")
         expect(page.get_by_text("Stäng inte sidan.")).to_be_visible()
         page.evaluate("dispatchEvent(new Event('online')), null")
-        expect(page.get_by_text("Tack. Ditt svar är sparat.")).to_be_focused()
+        expect(page.get_by_text("Du har redan svarat.")).to_be_focused()
         assert sent == [sent[0], sent[0]]
         assert '"option":0' in str(sent[0])
         assert asked.read()["has_answered"] is True

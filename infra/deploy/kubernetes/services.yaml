@@ -34,7 +34,7 @@ items:
             prometheus.io/scrape: "true"
             prometheus.io/path: /prometheus
             prometheus.io/port: "8000"
-        spec:
+        spec: &pod_with_key
           automountServiceAccountToken: false
           enableServiceLinks: false
           # Longer than a service gives the requests it has in hand.
@@ -121,6 +121,24 @@ items:
       strategy: *strategy
       template:
         metadata: {labels: {app: campaign, tier: service}, annotations: *scraped}
+        spec: *pod_with_key
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: campaign}
+    spec: {selector: {app: campaign}, ports: [{port: 8002, targetPort: http}]}
+  - apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: campaign}
+    spec: {maxUnavailable: 1, selector: {matchLabels: {app: campaign}}}
+
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: training}
+    spec:
+      selector: {matchLabels: {app: training}}
+      strategy: *strategy
+      template:
+        metadata: {labels: {app: training, tier: service}, annotations: *scraped}
         spec: &pod
           automountServiceAccountToken: false
           enableServiceLinks: false
@@ -142,24 +160,6 @@ items:
               readinessProbe: *ready
               lifecycle: *lifecycle
           volumes: *volumes
-  - apiVersion: v1
-    kind: Service
-    metadata: {name: campaign}
-    spec: {selector: {app: campaign}, ports: [{port: 8002, targetPort: http}]}
-  - apiVersion: policy/v1
-    kind: PodDisruptionBudget
-    metadata: {name: campaign}
-    spec: {maxUnavailable: 1, selector: {matchLabels: {app: campaign}}}
-
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: training}
-    spec:
-      selector: {matchLabels: {app: training}}
-      strategy: *strategy
-      template:
-        metadata: {labels: {app: training, tier: service}, annotations: *scraped}
-        spec: *pod
   - apiVersion: v1
     kind: Service
     metadata: {name: training}

@@ -5,6 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.correspondence.recipients import AnswerLinks, AnswerLinksRequest
+from infra.correspondence.sign_in import Identity
 from infra.database.paging import Page
 from infra.errors import Forbidden, NotFound
 from infra.http import Created, Raw, route
@@ -69,12 +70,16 @@ class LinkEntrypoints(AccessBase):
     @route("GET", "/me/evenings", "me")
     def list_own_evenings(self) -> Page[OwnEvening]:
         """List the ongoing evenings in the caller's branch, newest first."""
-        unit = self._unit_of_caller()
+        member = self._identify_caller()
+        if not member.is_confirmed:
+            return Page([], None)
         with self.database.read_only() as session:
             check_caller(session, self.caller)
             tree = self.units.tree(session)
             links = session.scalars(
-                evenings.select_evenings(tree, unit).order_by(Link.created_at.desc(), Link.id)
+                evenings.select_evenings(tree, member.unit).order_by(
+                    Link.created_at.desc(), Link.id
+                )
             )
             return Page([evenings.describe_evening(tree, link) for link in links], None)
 
@@ -84,11 +89,13 @@ class LinkEntrypoints(AccessBase):
 
         The session does not name the member. A member can add three phones in twelve hours.
         """
-        unit = self._unit_of_caller()
+        member = self._identify_caller()
+        if not member.is_confirmed:
+            raise Forbidden("Your membership is not confirmed yet. Ask your branch to confirm it.")
         with self.database.transaction() as session:
             check_caller(session, self.caller)
             tree = self.units.tree(session)
-            chosen = evenings.select_evenings(tree, unit).where(Link.id == body.link_id)
+            chosen = evenings.select_evenings(tree, member.unit).where(Link.id == body.link_id)
             link = session.scalar(chosen.with_for_update())
             if link is None:
                 raise NotFound("Your branch has no such evening. It may have ended.")
@@ -217,11 +224,11 @@ class LinkEntrypoints(AccessBase):
             self.authorise_unit(session, ROOT)
             return consultations.create_links(session, body)
 
-    def _unit_of_caller(self) -> str:
+    def _identify_caller(self) -> Identity:
         identities = self.get_identities([self.caller.require_person().member_id])
         if not identities:
             raise Forbidden("You have left the party. Join again to use these pages.")
-        return identities[0].unit
+        return identities[0]
 
     def _phone_secret(self, headers: BrowserHeaders) -> str:
         headers.check_site()

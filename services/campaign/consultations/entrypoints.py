@@ -11,6 +11,7 @@ from infra.http import Created, Raw, exports, route
 from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
+from infra.security.encryption import Cipher
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.query_strings import UnitQuery
@@ -90,7 +91,7 @@ class ConsultationEntrypoints(Service):
         body: schemas.CloseConsultationRequest,
     ) -> Consultation:
         """Close a consultation before its time, and publish its results."""
-        close_early(session, tree, consultation)
+        close_early(session, tree, self._cipher(), consultation)
         return consultation
 
     @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
@@ -110,6 +111,7 @@ class ConsultationEntrypoints(Service):
         "/consultations/<uuid:consultation_id>/answers",
         "campaign:answer",
         checks_itself=("consultation_id",),
+        anonymous=True,
     )
     def answer_consultation(
         self,
@@ -120,7 +122,7 @@ class ConsultationEntrypoints(Service):
     ) -> Created[schemas.ConsultationAnswerResponse]:
         """Answer an open consultation, using the token from the member's personal link.
 
-        Each member can answer only once.
+        An answer is final. A repeat gets status 409.
         """
         return self._answer(session, tree, consultation_id, body, self._member_with_link())
 
@@ -130,9 +132,9 @@ class ConsultationEntrypoints(Service):
     ) -> Page[schemas.OwnQuestionResponse]:
         """List the consultations that ask the caller: open, or closed in the last 30 days."""
         member = signed_in_member(session, self.caller)
-        return Page(list_own_questions(session, tree, member.id, member.unit or ROOT), None)
+        return Page(list_own_questions(session, tree, member), None)
 
-    @route("POST", "/me/consultation-answers", "me")
+    @route("POST", "/me/consultation-answers", "me", anonymous=True)
     def answer_own_consultation(
         self, session: Session, tree: Tree, body: schemas.OwnAnswerRequest
     ) -> Created[schemas.ConsultationAnswerResponse]:
@@ -175,12 +177,14 @@ class ConsultationEntrypoints(Service):
             self.authorise_unit(session, ROOT)
             row = get_row(session, Consultation, body.id)
         is_over = row.status in ("closed", "withdrawn")
-        return from_attributes(Question, row, title=row.question, is_over=is_over)
+        return from_attributes(
+            Question, row, title=row.question, opens_at=row.opening, is_over=is_over
+        )
 
     @job(5)
     def open_and_close(self) -> bool:
         with self.database.transaction() as session:
-            return open_or_close_one(session, self.units.tree(session))
+            return open_or_close_one(session, self.units.tree(session), self._cipher())
 
     def _answer(
         self,
@@ -190,11 +194,13 @@ class ConsultationEntrypoints(Service):
         body: schemas.ConsultationAnswerRequest,
         member_id: UUID,
     ) -> Created[schemas.ConsultationAnswerResponse]:
-        answer, is_new = use_cases.answer_consultation(
-            session, tree, consultation_id, body, member_id
+        use_cases.answer_consultation(
+            session, tree, self._cipher(), consultation_id, body.option, member_id
         )
-        reply = from_attributes(schemas.ConsultationAnswerResponse, answer, id=body.id)
-        return Created(reply, is_new)
+        return Created(schemas.ConsultationAnswerResponse(), new=True)
+
+    def _cipher(self) -> Cipher:
+        return Cipher(self.settings.secrets.data_keys)
 
     def _member_with_link(self) -> UUID:
         if self.caller.resource is None:

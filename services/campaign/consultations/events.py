@@ -20,17 +20,6 @@ class ConsultationOpened(CampaignFact, subject="consultation/{consultation_id}")
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConsultationAnswered(CampaignFact, subject="consultation/{consultation_id}"):
-    """A member of the unit answered a consultation.
-
-    The event reveals neither the member nor the answer.
-    """
-
-    consultation_id: UUID
-    unit: UnitCode
-
-
-@dataclass(frozen=True, kw_only=True)
 class ConsultationWithdrawn(CampaignFact, subject="consultation/{consultation_id}"):
     """A consultation was withdrawn before it closed.
 

@@ -25,9 +25,8 @@ class Consultation(Replayable):
     `unit` is the unit that asks the question. `units` lists the units whose members can answer, and
     implies their descendants.
 
-    `opens_at` and `closes_at` are the scheduled times. `opened_at` and `closed_at` record when a
-    background job published the corresponding events. The job stores the final `results` when the
-    consultation closes.
+    `opens_at` and `closes_at` are the scheduled times. `opened_at` and `closed_at` are set when the
+    corresponding events are published. The final `results` are stored at the close.
 
     A withdrawn consultation has a `withdrawal_reason` and no results.
     """
@@ -54,6 +53,14 @@ class Consultation(Replayable):
         if self.closed_at is not None or self.closes_at <= now:
             return "closed"
         return "open" if self.opens_at <= now else "planned"
+
+    @property
+    def opening(self) -> datetime:
+        """`opens_at`, or the time of planning if that was later."""
+        return self.opened_at or self.opens_at
+
+    def admits(self, confirmed_at: datetime | None) -> bool:
+        return confirmed_at is not None and confirmed_at <= self.opening
 
     def withdraw(self, reason: str) -> bool:
         """Withdraw the consultation. Return False if this repeats an earlier withdrawal."""
@@ -87,16 +94,3 @@ class AskedUnit(Base):
 
     consultation_id: Mapped[UUID] = mapped_column(ForeignKey("consultation.id"), primary_key=True)
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
-
-
-class Answer(Base):
-    """A member's answer. `member_id` is None once the member is erased."""
-
-    __tablename__ = "consultation_answer"
-
-    id: Mapped[UUID] = mapped_column(primary_key=True)
-    consultation_id: Mapped[UUID] = mapped_column(ForeignKey("consultation.id"))
-    member_id: Mapped[UUID | None]
-    unit: Mapped[str] = mapped_column(String(64))
-    option: Mapped[int]
-    answered_at: Mapped[datetime] = mapped_column(Instant)

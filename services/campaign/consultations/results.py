@@ -6,15 +6,17 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_related
 from infra.organisation.tree import ROOT, Node, Tree
+from infra.security.encryption import Cipher
 from infra.validation.schema import from_attributes
-from services.campaign.consultations.models import Answer, AskedUnit, Consultation, Results
+from services.campaign.consultations.ballots import BallotBox, has_answered
+from services.campaign.consultations.models import AskedUnit, Consultation, Results
 from services.campaign.consultations.schemas import (
     ConsultationsQuery,
     OwnQuestionResponse,
@@ -23,7 +25,7 @@ from services.campaign.consultations.schemas import (
     UnitResult,
 )
 from services.campaign.consultations.suppression import units_to_show
-from services.campaign.consultations.use_cases import has_answered
+from services.campaign.known_members import SignedInMember
 
 VISIBLE_AFTER_CLOSE = timedelta(days=30)
 
@@ -52,12 +54,14 @@ def list_consultations(
     return page(session, statement, (Consultation.opens_at, Consultation.id), query)
 
 
-def final_results(session: Session, tree: Tree, consultation: Consultation) -> Results:
+def final_results(
+    session: Session, tree: Tree, cipher: Cipher, consultation: Consultation
+) -> Results:
     """Compute the results to store when the consultation closes.
 
     Units hidden by small-cell suppression get a total but no counts per option.
     """
-    counts = _count_answers(session, tree, consultation)
+    counts = _count_answers(session, tree, cipher, consultation)
     answers = {unit: sum(of_unit) for unit, of_unit in counts.items()}
     shown = units_to_show(tree, answers)
     suppressed = [None] * len(consultation.options)
@@ -102,25 +106,23 @@ def show_results(
 
 def _count_by_unit(session: Session, tree: Tree, consultation: Consultation) -> Counter[str]:
     """Count the answers per unit. Each unit's count includes its descendants."""
-    query = select(Answer.unit, func.count()).where(Answer.consultation_id == consultation.id)
+    query = select(BallotBox.unit, BallotBox.answers).filter_by(consultation_id=consultation.id)
     totals: Counter[str] = Counter()
-    for unit, count in session.execute(query.group_by(Answer.unit)):
+    for unit, count in session.execute(query):
         for ancestor in {*tree.path(unit), ROOT}:
             totals[ancestor] += count
     return totals
 
 
 def _count_answers(
-    session: Session, tree: Tree, consultation: Consultation
+    session: Session, tree: Tree, cipher: Cipher, consultation: Consultation
 ) -> dict[str, list[int]]:
     """Count the answers per unit and option, including each unit's descendants."""
     counts: dict[str, list[int]] = defaultdict(lambda: [0] * len(consultation.options))
-    query = select(Answer.unit, Answer.option, func.count()).group_by(Answer.unit, Answer.option)
-    for unit, option, count in session.execute(
-        query.where(Answer.consultation_id == consultation.id)
-    ):
-        for ancestor in {*tree.path(unit), ROOT}:
-            counts[ancestor][option] += count
+    for box in session.scalars(select(BallotBox).filter_by(consultation_id=consultation.id)):
+        for option, count in enumerate(box.read(cipher)):
+            for ancestor in {*tree.path(box.unit), ROOT}:
+                counts[ancestor][option] += count
     return counts
 
 
@@ -139,12 +141,13 @@ def results_table(results: ResultsResponse) -> list[Sequence[Any]]:
 
 
 def list_own_questions(
-    session: Session, tree: Tree, member_id: UUID, unit: str
+    session: Session, tree: Tree, member: SignedInMember
 ) -> list[OwnQuestionResponse]:
-    """Return the open and recently closed consultations that ask a unit, last to close first."""
+    """Return the open and recently closed consultations that ask a member, last to close first."""
     now = clock.now()
     is_asked = exists().where(
-        AskedUnit.consultation_id == Consultation.id, AskedUnit.unit.in_(tree.path(unit))
+        AskedUnit.consultation_id == Consultation.id,
+        AskedUnit.unit.in_(tree.path(member.unit or ROOT)),
     )
     query = select(Consultation).where(
         is_asked,
@@ -153,8 +156,9 @@ def list_own_questions(
         Consultation.closes_at > now - VISIBLE_AFTER_CLOSE,
     )
     return [
-        OwnQuestionResponse(id=each.id, **vars(show_question(session, tree, each, member_id)))
+        OwnQuestionResponse(id=each.id, **vars(show_question(session, tree, each, member.id)))
         for each in session.scalars(query.order_by(Consultation.closes_at.desc(), Consultation.id))
+        if each.admits(member.confirmed_at)
     ]
 
 

@@ -10,19 +10,21 @@ from infra import clock
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.organisation.tree import ROOT, Tree
+from infra.security.encryption import Cipher
+from services.campaign.consultations.ballots import delete_ballots
 from services.campaign.consultations.events import ConsultationClosed, OptionCount
 from services.campaign.consultations.models import Consultation, Results
 from services.campaign.consultations.results import final_results
 from services.campaign.consultations.use_cases import publish_opened
 
 
-def open_or_close_one(session: Session, tree: Tree) -> bool:
+def open_or_close_one(session: Session, tree: Tree, cipher: Cipher) -> bool:
     """Open or close the next consultation that is due. Return False if none was due."""
     now = clock.now()
-    return _open_one(session, now) or _close_one(session, tree, now)
+    return _open_one(session, now) or _close_one(session, tree, cipher, now)
 
 
-def close_early(session: Session, tree: Tree, consultation: Consultation) -> None:
+def close_early(session: Session, tree: Tree, cipher: Cipher, consultation: Consultation) -> None:
     """Close an open consultation now, and publish its results. A closed one stays as it is.
 
     The caller must hold the consultation's row lock.
@@ -32,7 +34,7 @@ def close_early(session: Session, tree: Tree, consultation: Consultation) -> Non
     if consultation.status == "open":
         publish_opened(session, consultation)
         consultation.closes_at = clock.now()
-        _close(session, tree, consultation, consultation.closes_at)
+        _close(session, tree, cipher, consultation, consultation.closes_at)
 
 
 def _open_one(session: Session, now: datetime) -> bool:
@@ -48,7 +50,7 @@ def _open_one(session: Session, now: datetime) -> bool:
     return True
 
 
-def _close_one(session: Session, tree: Tree, now: datetime) -> bool:
+def _close_one(session: Session, tree: Tree, cipher: Cipher, now: datetime) -> bool:
     due = select(Consultation).where(
         Consultation.closed_at.is_(None),
         Consultation.withdrawal_reason.is_(None),
@@ -58,13 +60,16 @@ def _close_one(session: Session, tree: Tree, now: datetime) -> bool:
     consultation = _lock_first(session, due.order_by(Consultation.closes_at, Consultation.id))
     if consultation is None:
         return False
-    _close(session, tree, consultation, now)
+    _close(session, tree, cipher, consultation, now)
     return True
 
 
-def _close(session: Session, tree: Tree, consultation: Consultation, now: datetime) -> None:
-    consultation.results = final_results(session, tree, consultation)
+def _close(
+    session: Session, tree: Tree, cipher: Cipher, consultation: Consultation, now: datetime
+) -> None:
+    consultation.results = final_results(session, tree, cipher, consultation)
     consultation.closed_at = now
+    delete_ballots(session, consultation.id)
     outbox.append(session, _closed_event(tree, consultation, consultation.results))
 
 

@@ -71,14 +71,12 @@ class ConsultationResponse(ConsultationRequest):
 class ConsultationAnswerRequest:
     """A member's answer. The token identifies the member."""
 
-    id: NewId = field(default_factory=new_id)
     option: Annotated[int, Count(0, MAX_OPTIONS - 1)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConsultationAnswerResponse(ConsultationAnswerRequest):
-    consultation_id: UUID
-    answered_at: datetime
+class ConsultationAnswerResponse:
+    """An empty object. No receipt shows the answer."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -89,7 +87,7 @@ class QuestionResponse:
 
     `answers` is the total number of answers, and `counts` holds the number for each option. Both
     are null until the results are published. If there are fewer than 5 answers, every item in
-    `counts` is null.
+    `counts` is null. `has_answered` is false after the close, when that is no longer stored.
     """
 
     question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]

@@ -1,35 +1,34 @@
-from collections.abc import Collection
 from datetime import UTC
 from operator import attrgetter
-from uuid import UUID, uuid5
+from uuid import UUID
 
-from sqlalchemy import delete, func, select, update
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, invalid
 from infra.events import outbox
 from infra.organisation.tree import ROOT, Tree
+from infra.security.encryption import Cipher
+from services.campaign.consultations.ballots import add_ballot, add_respondent, delete_ballots
 from services.campaign.consultations.events import (
-    ConsultationAnswered,
     ConsultationOpened,
     ConsultationWithdrawn,
 )
-from services.campaign.consultations.models import MAX_DURATION, Answer, AskedUnit, Consultation
-from services.campaign.consultations.schemas import ConsultationAnswerRequest, ConsultationRequest
+from services.campaign.consultations.models import MAX_DURATION, AskedUnit, Consultation
+from services.campaign.consultations.schemas import ConsultationRequest
 from services.campaign.known_members import (
+    confirmation_time,
     has_left,
     lock_merges,
     resolve_known_members,
     units_of_members,
-    with_merged_ids,
 )
 
 consultation_values = attrgetter("unit", "question", "options", "units", "opens_at")
-answer_values = attrgetter("consultation_id", "option")
 
 FORMER_MEMBER = "The owner of this link is no longer a member."
 
@@ -91,7 +90,7 @@ def publish_opened(session: Session, consultation: Consultation) -> None:
     The caller must hold the consultation's row lock.
     """
     if consultation.opened_at is None:
-        consultation.opened_at = clock.now()
+        consultation.opened_at = consultation.opens_at
         outbox.append(
             session, ConsultationOpened(consultation_id=consultation.id, unit=consultation.unit)
         )
@@ -103,7 +102,7 @@ def withdraw_consultation(session: Session, consultation: Consultation, reason: 
     The caller must hold the consultation's row lock.
     """
     if consultation.withdraw(reason):
-        session.execute(delete(Answer).where(Answer.consultation_id == consultation.id))
+        delete_ballots(session, consultation.id)
         outbox.append(
             session, ConsultationWithdrawn(consultation_id=consultation.id, unit=consultation.unit)
         )
@@ -112,45 +111,33 @@ def withdraw_consultation(session: Session, consultation: Consultation, reason: 
 def answer_consultation(
     session: Session,
     tree: Tree,
+    cipher: Cipher,
     consultation_id: UUID,
-    request: ConsultationAnswerRequest,
+    option: int,
     member_id: UUID,
-) -> tuple[Answer, bool]:
-    """Store a member's answer, and return the answer and whether it is new.
+) -> None:
+    """Count a member's only answer towards their current unit.
 
-    A member can answer only once. The answer counts towards the member's current unit.
-
-    The answer's id depends on the caller as well as on the request id. Someone else who sends the
-    same request id therefore learns nothing about the stored answer.
+    A repeat raises Conflict whatever its option, so it cannot confirm a guess.
     """
     lock_merges(session)
-    consultation = _lock_open(session, consultation_id)
+    consultation = get_row(session, Consultation, consultation_id)
+    # The shared lock delays the close until this answer is committed.
+    query = select(Consultation).filter_by(id=consultation_id).with_for_update(read=True)
+    session.scalars(query.execution_options(populate_existing=True)).one()
     current_id = resolve_respondent(session, member_id)
-    units = units_of_members(session, [current_id, member_id])
-    answer = Answer(
-        id=uuid5(request.id, context.current().sender or ""),
-        consultation_id=consultation_id,
-        member_id=current_id,
-        # After a merge, the surviving member's unit may still be unknown. Fall back to the merged
-        # member's unit.
-        unit=units.get(current_id) or units.get(member_id, ROOT),
-        option=request.option,
-        answered_at=clock.now(),
-    )
-    stored, is_new = create_one(
-        session,
-        answer,
-        check=lambda: _check_answer(session, tree, consultation, answer, current_id),
-        is_replay=lambda stored: (
-            answer_values(stored) == answer_values(answer)
-            and stored.member_id in with_merged_ids(session, [current_id])
-        ),
-    )
-    if is_new:
-        outbox.append(
-            session, ConsultationAnswered(consultation_id=consultation_id, unit=stored.unit)
-        )
-    return stored, is_new
+    if consultation.status != "open":
+        raise Conflict(f"The consultation is {consultation.status}, and accepts no answers.")
+    if not consultation.admits(confirmation_time(session, current_id)):
+        raise Forbidden("The consultation asks only those who were confirmed when it opened.")
+    unit = units_of_members(session, [current_id]).get(current_id, ROOT)
+    tree.check_active_on(unit, clock.today())
+    if not consultation.asks(tree, unit):
+        raise Forbidden("The consultation does not ask the members of your unit.")
+    if option >= len(consultation.options):
+        raise invalid("option", "There is no such option.")
+    add_respondent(session, consultation.id, current_id)
+    add_ballot(session, cipher, consultation, unit, option)
 
 
 def resolve_respondent(session: Session, member_id: UUID) -> UUID:
@@ -159,67 +146,3 @@ def resolve_respondent(session: Session, member_id: UUID) -> UUID:
     if current_id is None or has_left(session, current_id):
         raise Forbidden(FORMER_MEMBER)
     return current_id
-
-
-def _lock_open(session: Session, consultation_id: UUID) -> Consultation:
-    """Take a shared lock on the consultation's row, and return the consultation.
-
-    The consultation cannot be closed until this transaction ends.
-    """
-    consultation = get_row(session, Consultation, consultation_id)
-    if consultation.status == "open" and consultation.opened_at is None:
-        # ConsultationOpened must be published before the first answer, even if the job is late.
-        publish_opened(session, get_row(session, Consultation, consultation_id, lock=True))
-    query = select(Consultation).where(Consultation.id == consultation_id)
-    query = query.with_for_update(read=True).execution_options(populate_existing=True)
-    return session.scalars(query).one()
-
-
-def _check_answer(
-    session: Session, tree: Tree, consultation: Consultation, answer: Answer, member_id: UUID
-) -> None:
-    if consultation.status != "open":
-        raise Conflict(f"The consultation is {consultation.status}, and accepts no answers.")
-    tree.check_active_on(answer.unit, clock.today())
-    if not consultation.asks(tree, answer.unit):
-        raise Forbidden("The consultation does not ask the members of your unit.")
-    if answer.option >= len(consultation.options):
-        raise invalid("option", "There is no such option.")
-    if has_answered(session, consultation.id, member_id):
-        raise Conflict("The member has already answered. The first answer counts.")
-
-
-def has_answered(session: Session, consultation_id: UUID, member_id: UUID) -> bool:
-    """Whether the member has answered, under their own id or that of a merged duplicate."""
-    query = select(Answer.id).where(
-        Answer.consultation_id == consultation_id,
-        Answer.member_id.in_(with_merged_ids(session, [member_id])),
-    )
-    return session.scalar(query) is not None
-
-
-def erase_respondents(session: Session, member_ids: Collection[UUID]) -> None:
-    """Anonymise these members' answers by clearing the member id."""
-    of_members = update(Answer).where(Answer.member_id.in_(member_ids))
-    session.execute(of_members.values(member_id=None))
-
-
-def drop_double_answers(session: Session, into_id: UUID) -> None:
-    """Keep one answer to each consultation after a merge, by preference the surviving member's.
-
-    In an open consultation, a duplicate is deleted. In a closed one it is only anonymised, because
-    the results are already published. The other answers keep their member's id, so that a merge
-    that is undone shows nobody another member's answer.
-    """
-    is_theirs = Answer.member_id.in_(with_merged_ids(session, [into_id]))
-    doubles = select(Answer.consultation_id).where(is_theirs).group_by(Answer.consultation_id)
-    query = select(Consultation).where(Consultation.id.in_(doubles.having(func.count() > 1)))
-    query = query.order_by(Consultation.id).with_for_update(read=True)
-    for consultation in session.scalars(query).all():
-        answers = select(Answer.id).where(is_theirs, Answer.consultation_id == consultation.id)
-        answers = answers.order_by(Answer.member_id != into_id, Answer.answered_at, Answer.id)
-        is_duplicate = Answer.id.in_(session.scalars(answers).all()[1:])
-        if consultation.status == "closed":
-            session.execute(update(Answer).where(is_duplicate).values(member_id=None))
-        else:
-            session.execute(delete(Answer).where(is_duplicate))

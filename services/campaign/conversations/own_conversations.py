@@ -63,7 +63,7 @@ def log_conversation(
 ) -> tuple[OwnConversation, bool]:
     """Log a report in the member's unit, within the limits of a member."""
     report = ConversationRequest(
-        **vars(request), unit=member.require_unit(), logged_by=str(member.id)
+        **vars(request), unit=member.require_confirmed_unit(), logged_by=str(member.id)
     )
     lock_phone(session, str(member.id))
     [outcome] = log_conversations(

@@ -80,7 +80,7 @@ def sign_up(
     if session.get(Activity, request.activity_id) is None:
         raise NotFound(NO_MEETING)
     activity = get_activity(session, request.activity_id, lock=True)
-    if not activity.open and activity.unit not in units:
+    if not activity.open and not (member.confirmed_at and activity.unit in units):
         raise NotFound(NO_MEETING)
     earlier = select(Signup).where(Signup.activity_id == activity.id, is_own(member.id))
     if signup := session.scalars(earlier).first():
@@ -110,7 +110,7 @@ def list_meetings(
     """Return the upcoming activities of the member's units, and those they have signed up for.
 
     The open activities of the branch's associations count too. A cancelled activity stays listed
-    for those who had signed up.
+    for those who had signed up. An unconfirmed member is offered only open activities.
     """
     if member.unit is None:
         return Page([], None)
@@ -118,6 +118,8 @@ def list_meetings(
     is_near = (Activity.unit.in_(tree.path(member.unit)) | is_in_branch) & (
         Activity.status == "planned"
     )
+    if member.confirmed_at is None:
+        is_near &= Activity.open
     is_signed_up = Activity.id.in_(select(Signup.activity_id).where(is_own(member.id)))
     statement = select(Activity).where(
         is_near | is_signed_up, Activity.status != "held", Activity.ends_at > clock.now()

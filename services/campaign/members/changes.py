@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -11,7 +11,7 @@ from infra.events.event import Event
 from infra.organisation.departures import JoinedData, LeftData, MemberData
 from infra.validation.fields import UnitCode
 from services.campaign.areas.assignments import erase_assignees, reassign_areas, release_areas_of
-from services.campaign.consultations.use_cases import drop_double_answers, erase_respondents
+from services.campaign.consultations.ballots import erase_respondents
 from services.campaign.conversations.use_cases import (
     erase_volunteers,
     reassign_conversations,
@@ -47,12 +47,19 @@ class ErasedData:
 
 
 @dataclass(frozen=True, kw_only=True)
+class ConfirmedData:
+    member_id: UUID
+    confirmed_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class WithdrawnData:
     prospect_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
 class JoinedProspectData(JoinedData):
+    confirmed_at: datetime | None = None
     prospect_id: UUID | None = None
 
 
@@ -126,7 +133,6 @@ def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: in
         return
     reassign_areas(session, member_id, current_id)
     reassign_attendance(session, member_id, current_id)
-    drop_double_answers(session, current_id)
     reassign_conversations(session, member_id, current_id)
     reassign_signups(session, member_id, current_id)
     replace_creators(session, {member_id}, current_id)

@@ -7,8 +7,9 @@ from infra.privacy.schemas import History, PersonExport, PersonRequest
 from infra.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import Service, subscribe
-from services.campaign.known_members import store_units, void_merge
+from services.campaign.known_members import store_confirmations, store_units, void_merge
 from services.campaign.members.changes import (
+    ConfirmedData,
     ErasedData,
     JoinedProspectData,
     TransferredData,
@@ -37,6 +38,15 @@ class MemberEntrypoints(Service):
     def store_joins(self, session: Session, events: list[Event[JoinedProspectData]]) -> None:
         follow_memberships(session, events)
         store_units(session, events, lambda data: (data.joined_on, data.unit))
+        store_confirmations(
+            session, [(each.data.member_id, each.data.confirmed_at) for each in events]
+        )
+
+    @subscribe("membership.member_confirmed.v1")
+    def confirm_members(self, session: Session, events: list[Event[ConfirmedData]]) -> None:
+        store_confirmations(
+            session, [(each.data.member_id, each.data.confirmed_at) for each in events]
+        )
 
     @subscribe("membership.member_left.v1")
     def store_leaves(self, session: Session, events: list[Event[LeftData]]) -> None:

@@ -10,9 +10,10 @@ from infra.privacy.schemas import HistoryEntry
 from infra.privacy.sections import Section
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
-from services.campaign.consultations.models import Answer, Consultation
+from services.campaign.consultations.ballots import Respondent
+from services.campaign.consultations.models import Consultation
 from services.campaign.conversations.models import Conversation, Participation
-from services.campaign.known_members import MemberDeparture, MemberUnit
+from services.campaign.known_members import MemberConfirmation, MemberDeparture, MemberUnit
 from services.campaign.meetings.attendance import Attendance, ProspectAttendance
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.meetings.own_meetings import MemberCalendar
@@ -60,15 +61,9 @@ SECTIONS = {
         ),
         AreaAssignment.assignee,
     ),
-    "consultation_answers": Section(
-        select(
-            Answer.answered_at,
-            Consultation.question,
-            Consultation.options,
-            Answer.option,
-            Answer.unit,
-        ).join_from(Answer, Consultation),
-        Answer.member_id,
+    "answered_consultations": Section(
+        select(Consultation.question).join_from(Respondent, Consultation),
+        Respondent.member_id,
         is_secret=True,
     ),
     # Officers read the texts, but never who proposed them.
@@ -82,6 +77,7 @@ SECTIONS = {
     ),
     "own_calendar": Section(select(MemberCalendar.made_at), MemberCalendar.member_id),
     "units": Section(select(MemberUnit.since, MemberUnit.unit), MemberUnit.member_id),
+    "confirmations": Section(select(MemberConfirmation.confirmed_at), MemberConfirmation.member_id),
     "departures": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
 }
 

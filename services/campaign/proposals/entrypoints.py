@@ -101,7 +101,7 @@ class ProposalEntrypoints(Service):
         lock_merges(session)
         member = signed_in_member(session, self.caller)
         stored, is_new = policy_inputs.receive_own_input(
-            session, tree, body, member.id, member.require_unit()
+            session, tree, body, member.id, member.require_confirmed_unit()
         )
         return Created(describe_input(tree, stored), is_new)
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from sqlalchemy import select
 
+from infra import clock
 from infra.chunks import in_chunks
 from infra.correspondence.recipients import MAX_IDS, AudienceRequest
 from infra.database import Database
@@ -21,6 +22,7 @@ def audience_of(addressees: Addressees) -> AudienceRequest:
         interest=addressees.interest,
         competence=addressees.competence,
         member_ids=addressees.member_ids,
+        confirmed_by=clock.now(),
     )
 
 
@@ -34,7 +36,7 @@ def check_audience(lookups: Lookups, audience: AudienceRequest) -> None:
         # One error for all causes, so that it reveals nothing about other units' members.
         raise invalid(
             "member_ids",
-            f"{missing} of them are not current members of the unit and list. Leave them out.",
+            f"{missing} of them are not confirmed members of the unit and list. Leave them out.",
         )
 
 

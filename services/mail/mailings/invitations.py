@@ -1,6 +1,7 @@
 """Checks an invitation against the service that knows its occasion or question."""
 
 from dataclasses import replace
+from datetime import datetime
 from typing import NamedTuple
 
 from infra import clock
@@ -25,6 +26,7 @@ LISTS = {
 class Topic(NamedTuple):
     title: str
     units: list[str]
+    confirmed_by: datetime | None
 
 
 def new_invitation(
@@ -39,7 +41,7 @@ def new_invitation(
         raise invalid(
             "about_id", f"It is unknown. Use an id from GET {LISTS[request.kind]}."
         ) from None
-    audience = replace(audience_of(request), units=topic.units)
+    audience = replace(audience_of(request), units=topic.units, confirmed_by=topic.confirmed_by)
     check_audience(lookups, audience)
     return new_message(
         audience,
@@ -62,7 +64,8 @@ def _check_occasion(
         caller.must_reach(tree, occasion.unit)
     if occasion.is_over or occasion.is_cancelled:
         raise Conflict(f"The {request.kind} is over or cancelled. Choose another one.")
-    return Topic(occasion.title, [request.unit])
+    is_for_all = occasion.open or request.kind == "course"
+    return Topic(occasion.title, [request.unit], None if is_for_all else clock.now())
 
 
 def _check_consultation(
@@ -77,4 +80,4 @@ def _check_consultation(
         units = [request.unit]
     if not units:
         raise invalid("unit", "The consultation does not ask this unit. Use one that it asks.")
-    return Topic(question.title, units)
+    return Topic(question.title, units, question.opens_at)

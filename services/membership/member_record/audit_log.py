@@ -29,6 +29,7 @@ AUDIT_KINDS = (
     "setup_link_issued",
     "passkey_registered",
     "list_exported",
+    "member_confirmed",
     "member_exported",
     "member_erased",
     "prospect_exported",

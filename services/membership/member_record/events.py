@@ -1,5 +1,5 @@
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -24,6 +24,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     `rejoined` is true for a former member. `was_prospect` is true if the person was a prospect
     before joining. `prospect_id` is omitted when a correction republishes this event.
     `imported` is true if the membership came from a file. Such a member gets no welcome by mail.
+    `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
     """
 
     member_id: UUID
@@ -36,6 +37,15 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     revision: Revision | None = None
     prospect_id: UUID | None = None
     imported: bool | None = None
+    confirmed_at: datetime | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberConfirmed(MembershipFact, subject="member/{member_id}"):
+    """A payment, a welcome call or an officer confirmed a member who joined by themselves."""
+
+    member_id: UUID
+    confirmed_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)

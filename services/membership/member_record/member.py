@@ -12,17 +12,18 @@ from uuid import UUID
 import orjson
 from marshmallow import ValidationError
 from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, types
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
 from infra.correspondence.languages import LANGUAGES
-from infra.database import Base, BigKey
+from infra.database import Base, BigKey, Instant
 from infra.errors import Conflict, invalid
+from infra.events import outbox
 from infra.organisation.tree import Tree, check_open_unit
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Text, UnitCode, Word, check_distinct
 from infra.validation.schema import UNSET, from_attributes, provided_fields
-from services.membership.member_record.events import LEAVE_REASONS, SOURCES
+from services.membership.member_record.events import LEAVE_REASONS, SOURCES, MemberConfirmed
 from services.membership.member_record.formats import (
     CONSENT_PERIOD,
     Email,
@@ -68,6 +69,8 @@ class Member(Base):
     `revision` increases with each correction. Memberships that ended on or before
     `unpublished_until` were imported from another register, and have no published events.
     `imported_on` is the day when an import created the record.
+
+    `confirmed_at` is None while nobody has confirmed a member who joined by themselves.
     """
 
     __tablename__ = "member"
@@ -91,6 +94,7 @@ class Member(Base):
     revision: Mapped[int | None]
     unpublished_until: Mapped[date | None]
     imported_on: Mapped[date | None]
+    confirmed_at: Mapped[datetime | None] = mapped_column(Instant)
     interests: Mapped[list[str]] = mapped_column(JSON)
     competences: Mapped[list[str]] = mapped_column(JSON)
     personal: Mapped[bytes] = mapped_column(LargeBinary)
@@ -151,6 +155,7 @@ class Member(Base):
         self.status, self.previous_left_on = "member", self.left_on
         self.unit = self.joined_unit = unit
         self.joined_on, self.source = joined_on, source
+        self.confirmed_at = clock.now()
         self.moved_on = self.left_on = self.leave_reason = self.paid_until = None
 
     def check_home(self, tree: Tree) -> None:
@@ -168,6 +173,15 @@ class Member(Base):
         check_not_before(field, day, self.joined_on, "the member joined")
         if self.moved_on is not None:
             check_not_before(field, day, self.moved_on, "the member's last transfer")
+
+
+def confirm_member(session: Session, member: Member) -> bool:
+    """Confirm a current member, who must be locked. Return whether that changed anything."""
+    if member.confirmed_at is not None or member.status != "member":
+        return False
+    member.confirmed_at = clock.now()
+    outbox.append(session, MemberConfirmed(member_id=member.id, confirmed_at=member.confirmed_at))
+    return True
 
 
 class PastMembership(Base):
@@ -284,6 +298,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "revision": Column(),
     "unpublished_until": Column(),
     "imported_on": Column(),
+    "confirmed_at": Column(),
     # `identities.py` derives the blind indexes from the encrypted fields, and erases them.
     "personal_number_mark": Column(exported=False),
     "name_email_mark": Column(exported=False),

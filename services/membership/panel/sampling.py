@@ -103,6 +103,7 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
     is_drawn = exists().where(Drawn.wave_id == wave.id, Drawn.member_id == Member.id)
     query = select(Member.id, Member.unit).where(
         Member.status == "member",
+        Member.confirmed_at.is_not(None),
         ~is_drawn,
         Member.email_mark.is_not(None),
         ~has_bounced(Member.id, Member.email_mark),

@@ -26,6 +26,7 @@ from infra.validation.schema import UNSET, from_attributes
 from infra.validation.text_fields import Label
 from services.membership.commitment_queue import EVER, note_changes
 from services.membership.member_record.audit_log import record_posts
+from services.membership.member_record.member import Member, confirm_member
 from services.membership.member_record.queries import lock_eligible_member
 from services.membership.member_record.vault import Vault
 from services.membership.member_record.views import ContactResponse
@@ -225,6 +226,7 @@ def start_assignment(
         )
         outbox.append(session, event)
         record_posts(session, "post_started", assignment)
+        confirm_member(session, session.get_one(Member, assignment.member_id))
         note_changes(session, [(assignment.unit, EVER)])
     return assignment, new
 

@@ -116,7 +116,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     def export_me(self, vault: Vault) -> Mapping[str, object]:
         """Export everything that all services store about the member who has signed in.
 
-        Only this export has their answers to consultations. It is logged.
+        Only this export has their proposals and grades. It is logged.
         """
         with self.database.read_only() as session:
             member_id = get_own_member(session).id
@@ -253,9 +253,10 @@ class PrivacyEntrypoints(EntrypointsBase):
         """Show to whom the caller can report harassment. The names need a purpose.
 
         The access log names the service as the reader, so that the contacts cannot see who asked.
+        An unconfirmed member gets no names.
         """
         member, tree = self._get_reporter(session), self.unit_tree(session)
-        shown = vault if headers.purpose else None
+        shown = vault if headers.purpose and member.confirmed_at else None
         view = MemberView(session, f"service:{self.name}", CONTACTS_PURPOSE, shown, whole=False)
         units = [
             harassment.OwnContacts(

@@ -65,11 +65,13 @@ def confirm_form(
     if known.relation == "member" if known else not must_wait:
         # Somebody who was erased today can join from tomorrow on.
         with suppress(Erased):
-            approve(session, tree, vault, application)
+            approve(session, tree, vault, application, by_officer=False)
     return application, 0
 
 
-def approve(session: Session, tree: Tree, vault: Vault, application: Application) -> None:
+def approve(
+    session: Session, tree: Tree, vault: Vault, application: Application, *, by_officer: bool = True
+) -> None:
     """Make the applicant a member from today. A former member rejoins with their old record."""
     if application.status == "joined":
         return
@@ -78,16 +80,21 @@ def approve(session: Session, tree: Tree, vault: Vault, application: Application
     details = details_of(vault, application)
     known = find_member(session, tree, vault, details)
     if known is None or known.relation == "same_address":
-        _admit(session, tree, vault, _member_request(session, vault, application, details))
+        request = _member_request(session, vault, application, details)
+        _admit(session, tree, vault, request, is_confirmed=by_officer)
     elif known.relation == "former_member":
         _readmit(session, tree, vault, application, known.member_id)
     application.set_status("joined")
 
 
-def _admit(session: Session, tree: Tree, vault: Vault, request: MemberRequest) -> None:
+def _admit(
+    session: Session, tree: Tree, vault: Vault, request: MemberRequest, *, is_confirmed: bool
+) -> None:
     [new] = prepare_joins(session, vault, [request])
     # Anybody can put a stranger's name and phone into an application, so those identify nobody.
     new.member.name_phone_mark = None
+    if not is_confirmed:
+        new.member.confirmed_at = None
     _, created = JoinRules(session, tree, [new]).accept(new)
     if created:
         store_joins(session, vault, [new])

@@ -306,14 +306,16 @@ def corrected(session: Session, member: Member) -> Iterator[None]:
     with publish_welcomes(session, member):
         yield
         session.flush()
-        publish_memberships(session, _present_memberships(session, member))
+        publish_memberships(session, member, _present_memberships(session, member))
 
 
-def publish_memberships(session: Session, memberships: list[MembershipVoided]) -> None:
+def publish_memberships(
+    session: Session, member: Member, memberships: list[MembershipVoided]
+) -> None:
     """Publish the events for each of a member's membership periods, oldest first."""
     for each in memberships:
         has_rejoined = each is not memberships[-1]
-        outbox.append(session, *_membership_events(each, has_rejoined=has_rejoined))
+        outbox.append(session, *_membership_events(member, each, has_rejoined=has_rejoined))
 
 
 def published_memberships(
@@ -374,7 +376,9 @@ def _memberships(session: Session, member: Member) -> list[PastMembership]:
     return [*session.scalars(query.order_by(PastMembership.number)), latest]
 
 
-def _membership_events(membership: MembershipVoided, *, has_rejoined: bool) -> Iterator[Fact]:
+def _membership_events(
+    member: Member, membership: MembershipVoided, *, has_rejoined: bool
+) -> Iterator[Fact]:
     """Yield the MemberJoined, MemberTransferred and MemberLeft events of a membership."""
     member_id, revision = membership.member_id, membership.revision
     yield from_attributes(
@@ -383,6 +387,7 @@ def _membership_events(membership: MembershipVoided, *, has_rejoined: bool) -> I
         rejoined=membership.previous_left_on is not None,
         prospect_id=None,
         imported=None,
+        confirmed_at=member.confirmed_at,
     )
     for each in membership.transfers:
         yield MemberTransferred(

@@ -21,6 +21,7 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_record.access_log import log_access
+from services.membership.member_record.audit_log import record
 from services.membership.member_record.identities import Duplicate, lock_identities
 from services.membership.member_record.member import (
     Member,
@@ -29,6 +30,7 @@ from services.membership.member_record.member import (
     RevisedMemberPatch,
     changed_fields,
     check_revision,
+    confirm_member,
     describe_member,
     scope_to_update,
 )
@@ -69,6 +71,7 @@ from services.membership.register.memberships import (
     transfer_member,
 )
 from services.membership.register.merges import MergeRequest, delete_old_details, void_merge
+from services.membership.register.own_pages.details import EmptyRequest
 from services.membership.register.segments.counting import (
     Tally,
     abandon_run,
@@ -172,6 +175,15 @@ class RegisterEntrypoints(EntrypointsBase):
             return outcomes
 
         return store_items(MemberRequest, body.items, store)
+
+    @route("POST", "/members/<uuid:member_id>/confirm", "membership:welcome")
+    def confirm_member(
+        self, session: Session, member: Member, body: EmptyRequest
+    ) -> MemberResponse:
+        """Confirm a member who joined by themselves. A payment or a welcome call does the same."""
+        if confirm_member(session, member):
+            record(session, "member_confirmed", member.unit, [member.id])
+        return describe_member(MemberResponse, member)
 
     @route("POST", "/members/<uuid:member_id>/leave", "membership:write", public=True)
     def leave(self, session: Session, member: Member, body: LeaveRequest) -> MemberResponse:

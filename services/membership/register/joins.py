@@ -243,6 +243,7 @@ def _new_member(vault: Vault, request: MemberRequest) -> Member:
         prospect_id=request.prospect_id,
         identified_by=caller_unit(),
         registered_by=context.current().caller,
+        confirmed_at=clock.now(),
         status="member" if request.left_on is None else "left",
         left_on=request.left_on,
         leave_reason=request.reason,

@@ -245,7 +245,7 @@ def void_merge(
         session, MergeVoided(member_id=member_id, into_id=into_id, revision=member.revision)
     )
     memberships = published_memberships(session, member, MembershipVoided, was_prospect=None)
-    publish_memberships(session, memberships)
+    publish_memberships(session, member, memberships)
     with publish_welcomes(session, member, target):
         _return_references(session, member, target, details)
     _correct_assignments(session, tree, member, target)

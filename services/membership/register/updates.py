@@ -15,6 +15,7 @@ from services.membership.member_record.member import (
     MemberPatch,
     PastMembership,
     check_personal_dates,
+    confirm_member,
     personal_part,
 )
 from services.membership.member_record.vault import PersonalData, Vault
@@ -54,6 +55,8 @@ def update_member(
     for name, value in provided.items():
         if name in UPDATABLE_COLUMNS:
             setattr(member, name, value)
+    if changes.paid_until:
+        confirm_member(session, member)
     if (personal := stored | personal_part(changes)) != stored:
         update_identity_indexes(session, vault, member.id, personal)
         replace_name(session, vault, member.id, personal["name"])

@@ -35,7 +35,7 @@ from infra.validation.fields import NewId, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.member_record.access_log import Acted, acting_now
-from services.membership.member_record.member import Member, PastMembership
+from services.membership.member_record.member import Member, PastMembership, confirm_member
 from services.membership.member_record.permissions import CheckReach
 from services.membership.member_record.vault import Vault
 
@@ -153,7 +153,10 @@ def record_call(
         return stored.member_id == member.id and matches_request(stored, request)
 
     with publish_welcomes(session, member):
-        return create_one(session, call, check=check, is_replay=is_replay)
+        stored, is_new = create_one(session, call, check=check, is_replay=is_replay)
+    if is_new and request.answer in TALKED_ANSWERS:
+        confirm_member(session, member)
+    return stored, is_new
 
 
 def void_call(session: Session, call_id: UUID, must_reach: CheckReach) -> MemberCall:

@@ -3,7 +3,6 @@
 import json
 from datetime import timedelta
 from pathlib import Path
-from uuid import uuid4
 
 import pytest
 
@@ -23,11 +22,7 @@ def respondent(embedded: System) -> Respondent:
 
 def test_member_can_answer_only_once(respondent: Respondent) -> None:
     assert respondent.read()["has_answered"] is False
-    sent = {"option": 0, "id": str(uuid4())}
-    # Send the request twice, as a phone does when the first response is lost.
-    assert [respondent.answer(**sent).status_code for _ in range(2)] == [201, 200]
-    for other in ({"option": 0}, {"option": 1}, {**sent, "option": 1}):
-        assert respondent.answer(**other).status_code == 409
+    assert [respondent.answer(option).status_code for option in (0, 0, 1)] == [201, 409, 409]
     respondent.key = respondent.new_link()
     assert respondent.answer(1).status_code == 409
     assert respondent.read()["has_answered"] is True
@@ -122,12 +117,12 @@ def test_link_remains_valid_when_rejoined_member_is_corrected(respondent: Respon
         assert response.ok, response.text
     system.settle()
     respondent.key = respondent.new_link()
-    assert respondent.answer().status_code == 201
+    assert "confirmed when it opened" in respondent.answer().text
 
     response = system.call("POST", "membership", f"{path}/correct", {"source": "recruiter"})
     assert response.ok, response.text
     system.settle()
-    assert respondent.read()["has_answered"] is True
+    assert respondent.read()["status"] == "open"
 
 
 def test_truncated_link_returns_404(respondent: Respondent) -> None:
@@ -154,7 +149,6 @@ def test_logs_and_events_do_not_reveal_who_answered(respondent: Respondent) -> N
     respondent.system.settle()
     events = respondent.system.call("GET", "campaign", "/events?limit=5000").json()["items"]
     log = Path(respondent.system.running["access"].log).read_text(encoding="utf-8")
-    lines = [json.loads(line) for line in log.splitlines() if respondent.consultation_id in line]
-    assert "/consultations/<uuid:consultation_id>/answers" in {line.get("route") for line in lines}
+    assert "/consultations/<uuid:consultation_id>/answers" not in log
     assert respondent.member_id not in log + json.dumps(events)
     assert respondent.key not in log

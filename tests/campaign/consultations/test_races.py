@@ -13,17 +13,17 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict
 from infra.organisation import units
-from services.campaign.consultations.models import Answer
+from services.campaign.consultations.ballots import BallotBox
 from services.campaign.consultations.schedule import open_or_close_one
-from services.campaign.consultations.use_cases import answer_consultation
 from services.campaign.meetings.use_cases import plan_activity
 from services.campaign.members.changes import merge_members
 from tests.campaign.factories.activities import activity_request
 from tests.campaign.factories.consultations import (
+    CIPHER,
     HOUR,
     NOW,
     add_two_districts,
-    answer_request,
+    make_answer,
     make_consultation,
     next_member,
 )
@@ -41,17 +41,17 @@ def commit_consultation(database: Database, **changes: Any) -> UUID:
 
 def answer_action(consultation_id: UUID, **changes: Any) -> Callable[[Session], Any]:
     """Return a function that submits an answer, as the service does."""
-    request = answer_request(**changes)
+    return lambda session: make_answer(session, consultation_id, **changes)
 
-    def answer(session: Session) -> Any:
-        return answer_consultation(session, units.load_tree(session), consultation_id, *request)
 
-    return answer
+def sums(database: Database) -> list[int]:
+    with database.read_only() as session:
+        return session.scalars(select(BallotBox)).one().read(CIPHER)
 
 
 def advance_next(session: Session) -> bool:
     """Open or close the next consultation that is due, like the scheduled job."""
-    return open_or_close_one(session, units.load_tree(session))
+    return open_or_close_one(session, units.load_tree(session), CIPHER)
 
 
 def test_second_concurrent_answer_from_same_member_conflicts(postgresql: Database) -> None:
@@ -61,30 +61,14 @@ def test_second_concurrent_answer_from_same_member_conflicts(postgresql: Databas
     )
 
     assert isinstance(during(postgresql, one, other).exception(), Conflict)
-    assert published_names(postgresql) == ["consultation_opened", "consultation_answered"]
+    assert sums(postgresql) == [1, 0, 0]
 
 
-def test_concurrent_replay_of_answer_is_stored_once(postgresql: Database) -> None:
-    same = answer_action(commit_consultation(postgresql), member_id=next_member())
-
-    assert during(postgresql, same, same).result()[1] is False
-    assert published_names(postgresql) == ["consultation_opened", "consultation_answered"]
-
-
-def test_consultation_is_opened_only_once_when_answers_arrive_concurrently(
-    postgresql: Database, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    consultation_id = commit_consultation(postgresql, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
-    monkeypatch.setattr(clock, "now", lambda: NOW + HOUR)
-
-    assert (
-        during(
-            postgresql, answer_action(consultation_id), answer_action(consultation_id)
-        ).exception()
-        is None
-    )
-    answered = ["consultation_answered"] * 2
-    assert published_names(postgresql) == ["consultation_opened", *answered]
+def test_concurrent_answers_in_one_unit_all_count(postgresql: Database) -> None:
+    answer = answer_action(commit_consultation(postgresql))
+    for total in (2, 4):
+        during(postgresql, answer, answer).result()
+        assert sums(postgresql) == [total, 0, 0]
 
 
 def test_consultation_is_not_closed_until_pending_answer_is_committed(
@@ -101,7 +85,7 @@ def test_consultation_is_not_closed_until_pending_answer_is_committed(
         with postgresql.transaction() as other:
             assert not advance_next(other)
 
-    assert published_names(postgresql)[1:] == ["consultation_answered", "consultation_closed"]
+    assert published_names(postgresql)[1:] == ["consultation_closed"]
 
 
 def test_answer_is_refused_if_consultation_closes_concurrently(
@@ -144,7 +128,6 @@ def test_answer_during_merge_counts_once(postgresql: Database) -> None:
     def merge(session: Session) -> None:
         merge_members(session, member_id, into_id)
 
-    during(postgresql, answer_action(consultation_id, member_id=member_id), merge).result()
-    with postgresql.read_only() as session:
-        answers = select(Answer.member_id).filter_by(consultation_id=consultation_id)
-        assert session.scalars(answers).all() == [into_id]
+    second = during(postgresql, merge, answer_action(consultation_id, member_id=member_id))
+    assert isinstance(second.exception(), Conflict)
+    assert sums(postgresql) == [1, 0, 0]

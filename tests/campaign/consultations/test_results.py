@@ -17,6 +17,7 @@ from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.consultations.schemas import ConsultationsQuery
 from services.campaign.members.changes import erase_members
 from tests.campaign.factories.consultations import (
+    CIPHER,
     HOUR,
     NOW,
     add_two_districts,
@@ -61,7 +62,7 @@ def list_ids(session: Session, unit: str, status: str | None = None) -> list[Any
 def close(session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch) -> None:
     """Move the clock to `closes_at` and close the consultation, as the scheduled job does."""
     monkeypatch.setattr(clock, "now", lambda: asked.closes_at)
-    assert open_or_close_one(session, units.load_tree(session))
+    assert open_or_close_one(session, units.load_tree(session), CIPHER)
 
 
 def test_open_consultation_shows_only_answer_totals(

@@ -50,18 +50,15 @@ def events(campaign: Client, path: str) -> list[str]:
 
 def test_consultation_can_be_created_answered_and_counted(campaign: Client) -> None:
     path = ask(campaign)
-    member_id, answer_id = next_member(), str(uuid4())
-    replies = [answer(campaign, path, member_id, id=answer_id) for _ in range(2)]
-    other = answer(campaign, path, member_id, id=answer_id, option=1)
+    member_id = next_member()
+    statuses = [answer(campaign, path, member_id, option=option)[0] for option in (0, 0, 1)]
     for option in (0, 0, 0, 0, 1, 1, 1, 1, 1):
         answer(campaign, path, option=option)
     _, result = campaign.get(f"{path}/results?unit=norr")
     table = campaign.send("GET", f"{path}/results.xlsx?unit=norr")
     _, listed = campaign.get("/consultations?unit=0001-by&status=open")
 
-    assert ([status for status, _ in replies], other[0]) == ([201, 200], 409)
-    assert replies[0][1] == replies[1][1]
-    assert replies[0][1]["id"] == answer_id
+    assert statuses == [201, 409, 409]
     assert (result["answers"], result["counts"], result["status"]) == (10, [None, None], "open")
     assert [(row["unit"], row["counts"]) for row in result["children"]] == [
         ("0001", [None, None]),
@@ -98,7 +95,7 @@ def test_answer_is_refused_after_consultation_is_closed_automatically(campaign: 
     soon = clock.rfc3339(clock.now() + timedelta(seconds=1))
     path = ask(campaign, closes_at=soon)
     assert answer(campaign, path)[0] == 201
-    expected = ["consultation_opened", "consultation_answered", "consultation_closed"]
+    expected = ["consultation_opened", "consultation_closed"]
     eventually(lambda: events(campaign, path) == expected, "its closing is told")
 
     status, refused = answer(campaign, path)
@@ -107,19 +104,19 @@ def test_answer_is_refused_after_consultation_is_closed_automatically(campaign: 
     assert (results["answers"], results["counts"]) == (1, [None, None])
 
 
-def test_respondent_id_never_appears_in_events_or_logs(campaign: Client) -> None:
+def test_answer_leaves_no_event_or_log_line(campaign: Client) -> None:
     member_id = str(next_member())
     assert answer(campaign, ask(campaign), UUID(member_id))[0] == 201
     feed = campaign.events()
     log = Path(campaign.process.log).read_text(encoding="utf-8")
 
-    assert "consultation_answered" in json.dumps(feed)
+    assert "/answers" not in log
     assert member_id not in json.dumps(feed) + log
-    # As a control, check that the member id was stored in the answers table.
+    # As a control, check that the member id was stored.
     with closing(
         sqlite3.connect(Path(campaign.process.env["SAMTAL_HOME"]) / "campaign.db")
     ) as database:
-        result = database.execute("SELECT lower(member_id) FROM consultation_answer").fetchall()
+        result = database.execute("SELECT lower(member_id) FROM consultation_respondent").fetchall()
     assert (member_id.replace("-", ""),) in result
 
 

@@ -12,6 +12,7 @@ from services.campaign.consultations.results import list_consultations
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.consultations.schemas import ConsultationsQuery
 from tests.campaign.factories.consultations import (
+    CIPHER,
     HOUR,
     NOW,
     add_two_districts,
@@ -26,7 +27,7 @@ pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_
 def advance_all(session: Session) -> int:
     """Open or close all due consultations, and return the number of state changes."""
     tree, count = units.load_tree(session), 0
-    while open_or_close_one(session, tree):
+    while open_or_close_one(session, tree, CIPHER):
         count += 1
     return count
 
@@ -105,7 +106,7 @@ def test_early_close_publishes_once_and_ends_answering(session: Session) -> None
     consultation, tree = make_consultation(session), units.load_tree(session)
     make_answers(session, consultation.id, "0001", [4, 2])
     for _ in range(2):
-        close_early(session, tree, consultation)
+        close_early(session, tree, CIPHER, consultation)
 
     assert (consultation.status, consultation.closes_at) == ("closed", NOW)
     assert advance_all(session) == 0
@@ -121,7 +122,7 @@ def test_planned_or_withdrawn_consultation_cannot_close_early(session: Session) 
     withdrawn.withdraw("Fel vecka.")
     for consultation in (planned, withdrawn):
         with pytest.raises(Conflict, match="Only an open one"):
-            close_early(session, units.load_tree(session), consultation)
+            close_early(session, units.load_tree(session), CIPHER, consultation)
 
 
 def test_local_flag_separates_consultations_of_units_below(session: Session) -> None:

@@ -21,7 +21,10 @@ from services.campaign.known_members import SignedInMember
 from tests.campaign.factories import organisation
 
 TODAY = date(2026, 6, 1)
-ANNA, BO = (SignedInMember(each, "1280") for each in (organisation.ANNA, organisation.BO))
+ANNA, BO = (
+    SignedInMember(each, "1280", organisation.CONFIRMED_AT)
+    for each in (organisation.ANNA, organisation.BO)
+)
 
 pytestmark = pytest.mark.frozen(today=TODAY)
 

@@ -10,13 +10,16 @@ from uuid import UUID, uuid4
 from sqlalchemy.orm import Session
 
 from infra.organisation import units
-from services.campaign.consultations.models import Answer, Consultation
-from services.campaign.consultations.schemas import ConsultationAnswerRequest, ConsultationRequest
+from infra.security.encryption import Cipher
+from services.campaign.consultations.models import Consultation
+from services.campaign.consultations.schemas import ConsultationRequest
 from services.campaign.consultations.use_cases import answer_consultation, plan_consultation
 from tests.campaign.factories.organisation import add_members, unit_registered
+from tests.support.process import DATA_KEY
 
 Row = dict[str, Any]
 NOW = datetime(2026, 6, 1, 12, 0, tzinfo=UTC)
+CIPHER = Cipher([DATA_KEY])
 HOUR = timedelta(hours=1)
 UNITS = (
     ("SE", "party", None),
@@ -72,26 +75,20 @@ def make_consultation(session: Session, **changes: Any) -> Consultation:
     return session.get_one(Consultation, created.id)
 
 
-def answer_request(
-    unit: str = "0001", member_id: UUID | None = None, **changes: Any
-) -> tuple[ConsultationAnswerRequest, UUID]:
-    """Return an answer request and the id of the answering member."""
-    request = ConsultationAnswerRequest(id=uuid4(), option=0)
-    return replace(request, **changes), member_id or next_member(unit)
-
-
-def make_answer(session: Session, consultation_id: UUID, **changes: Any) -> Answer:
-    """Answer the consultation and return the stored answer."""
-    tree = units.load_tree(session)
-    created, _ = answer_consultation(session, tree, consultation_id, *answer_request(**changes))
-    return session.get_one(Answer, created.id)
+def make_answer(
+    session: Session,
+    consultation_id: UUID,
+    unit: str = "0001",
+    option: int = 0,
+    member_id: UUID | None = None,
+) -> None:
+    """Answer as the member, by default the unit's next sample member."""
+    tree, member_id = units.load_tree(session), member_id or next_member(unit)
+    answer_consultation(session, tree, CIPHER, consultation_id, option, member_id)
 
 
 def make_answers(session: Session, consultation_id: UUID, unit: str, counts: Sequence[int]) -> None:
     """Submit answers from members of the unit. `counts[i]` members choose option `i`."""
-    tree = units.load_tree(session)
     for option, count in enumerate(counts):
         for _ in range(count):
-            answer_consultation(
-                session, tree, consultation_id, *answer_request(unit, option=option)
-            )
+            make_answer(session, consultation_id, unit, option)

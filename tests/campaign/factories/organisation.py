@@ -1,7 +1,7 @@
 """The sample units and members."""
 
 from dataclasses import replace
-from datetime import date
+from datetime import UTC, date, datetime
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -11,8 +11,9 @@ from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.organisation import units
 from infra.organisation.units import UnitData
-from services.campaign.known_members import MemberUnit
+from services.campaign.known_members import MemberUnit, store_confirmations
 
+CONFIRMED_AT = datetime(2020, 1, 1, tzinfo=UTC)
 ANNA = UUID("11111111-1111-4111-8111-111111111111")
 BO = UUID("22222222-2222-4222-8222-222222222222")
 CILLA = UUID("33333333-3333-4333-8333-333333333333")
@@ -60,3 +61,4 @@ def add_members(session: Session, *members: UUID, unit: str = "1280") -> None:
         for each in members
     ]
     insert_ignore(session, MemberUnit, rows, "event_id")
+    store_confirmations(session, [(each, CONFIRMED_AT) for each in members])

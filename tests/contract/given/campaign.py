@@ -279,7 +279,7 @@ def _consultation(given: Given) -> Body:
 
 
 def _consultation_answer(_: Given) -> Body:
-    return {"id": str(uuid4()), "option": 0}
+    return {"option": 0}
 
 
 def _own_policy_input(_: Given) -> Body:
@@ -480,7 +480,7 @@ EXAMPLES = {
         _consultation, conflict={"question": "Vad är minst viktigt?"}
     ),
     "campaign POST /consultations/{consultation_id}/answers": Example(
-        _consultation_answer, conflict={"option": 1}
+        _consultation_answer, replay="differs"
     ),
     "campaign POST /consultations/{consultation_id}/close": Example(empty, replay="harmless"),
     "campaign POST /consultations/{consultation_id}/withdraw": Example(
@@ -524,7 +524,7 @@ EXAMPLES = {
             **_consultation_answer(given),
             "consultation_id": given.campaign.consultation(),
         },
-        conflict={"option": 1},
+        replay="differs",
     ),
     "campaign POST /me/conversations": Example(_own_conversation, conflict={"count": 4}),
     "campaign POST /me/conversations/{conversation_id}/void": Example(

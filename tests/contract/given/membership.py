@@ -115,6 +115,14 @@ class MembershipFactory(Factory):
         assert self.api.system.call("POST", "membership", "/joining", form).ok
         return {"key": form["key"], "code": joining_code_sent_to(self.api.system, form["email"])}
 
+    def unconfirmed_member(self, **changes: Any) -> str:
+        """Join with the public form, and return the member's id."""
+        head = self.api.head("membership")
+        self.write("POST", "/joining/confirm", self.joining_code(**changes))
+        events = self.api.feed("membership", head)
+        [joined] = (each for each in events if each["type"] == "membership.member_joined.v1")
+        return str(joined["data"]["member_id"])
+
     def application(self) -> str:
         """Apply with a member's address, so that a registrar must decide. Return the id."""
         address = f"{uuid4().hex}@example.se"
@@ -562,6 +570,7 @@ EXAMPLES = {
     "membership POST /members/{member_id}/calls": Example(
         _member_call, conflict={"answer": "later"}
     ),
+    "membership POST /members/{member_id}/confirm": Example(empty, replay="harmless"),
     "membership POST /members/{member_id}/correct": Example(
         lambda given: {
             "unit": given.home,

@@ -85,7 +85,7 @@ def test_export_has_all_services_and_is_logged(site: System) -> None:
     assert export["access_log"][-1]["what"] == "export"
 
 
-def test_only_own_export_has_consultation_answers(site: System) -> None:
+def test_only_own_export_says_that_member_answered(site: System) -> None:
     member = new_member(site)
     opens_at, closes_at = (clock.rfc3339(clock.now() + timedelta(days=n)) for n in (-1, 9))
     question = {"unit": "1280", "question": "Vad är viktigast?", "options": ["Skolan", "Vården"]}
@@ -97,10 +97,9 @@ def test_only_own_export_has_consultation_answers(site: System) -> None:
     own = fetch(site, "/me/export", Client.of(site.running["membership"]).sign_in(member))
     officers = fetch(site, f"/members/{member['id']}/export", site.token(unit="1280"))
 
-    (answer,) = own["campaign"]["consultation_answers"]
-    assert answer["options"][answer["option"]] == "Vården"
+    assert own["campaign"]["answered_consultations"] == [{"question": "Vad är viktigast?"}]
     assert "viktigast" not in str(officers)
-    assert "consultation_answers" not in officers["campaign"]
+    assert "answered_consultations" not in officers["campaign"]
 
 
 def test_export_fails_and_history_says_so_without_other_services(membership: Client) -> None:

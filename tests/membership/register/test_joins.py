@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
+from unittest.mock import ANY
 from uuid import uuid4
 
 import pytest
@@ -56,6 +57,7 @@ def test_registration_stores_member_and_publishes_member_joined(
                 "joined_on": "2024-05-06",
                 "source": "digital",
                 "rejoined": False,
+                "confirmed_at": ANY,
             },
         )
     ]

@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from itertools import pairwise
 from typing import Any
+from unittest.mock import ANY
 from uuid import uuid4
 
 import pytest
@@ -79,6 +80,7 @@ def test_rejoin_event_includes_previous_leaving_date(
                 "joined_on": "2025-02-03",
                 "source": "recruiter",
                 "rejoined": True,
+                "confirmed_at": ANY,
                 "previous_left_on": "2024-09-01",
             },
         )

@@ -174,6 +174,7 @@ def test_former_member_can_rejoin(membership: Client) -> None:
         "member_id": member["id"],
         **BACK,
         "rejoined": True,
+        "confirmed_at": ANY,
         "previous_left_on": "2024-09-01",
     }
 

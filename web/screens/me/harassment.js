@@ -13,6 +13,7 @@ const PURPOSE = "Mottagare av anmälningar";
 
 /** @param {Membership["OwnContacts"]} contacts */
 function choiceOf({ unit, unit_name, names }) {
+  if (!names.length) return { value: unit, label: unit_name };
   const [first = t("posts.hidden_name"), second = t("posts.hidden_name")] = names;
   return { value: unit, label: t("harassment.two", { first, second }), hint: unit_name };
 }

@@ -2,19 +2,28 @@
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Card } from "./cards.js" */
+import { get } from "../../api/client.js";
 import { page } from "../../parts/layout.js";
+import { load } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
 import { eveningCard } from "./evening.js";
 import { proposalsCard } from "./proposals.js";
 import { tasksCard, willingnessCard } from "./tasks.js";
+import { unconfirmedNotice } from "./unconfirmed.js";
 
 /** @type {Screen} */
 export default function help() {
+  const own = load(() => get("/membership/me", {}));
+  const willingness = willingnessCard();
   /** @type {Card[]} */
-  const first = [tasksCard(), willingnessCard()];
+  const first = [tasksCard(), willingness];
   /** @type {Card[]} */
   const second = [eveningCard(), conversationsCard(), proposalsCard()];
-  return () => page({ title: t("me.help"), subtitle: t("me.help_about") }, columns(first, second));
+  return () =>
+    page(
+      { title: t("me.help"), subtitle: t("me.help_about") },
+      own.value?.confirmed_at === null ? [unconfirmedNotice(), willingness()] : columns(first, second),
+    );
 }

@@ -3,7 +3,7 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Card } from "./cards.js" */
 import { get } from "../../api/client.js";
-import { html } from "../../parts/html.js";
+import { html, nothing } from "../../parts/html.js";
 import { page } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { lockedPosts } from "../../subjects/posts/own_posts.js";
@@ -12,6 +12,7 @@ import { columns } from "./cards.js";
 import { nearCard } from "./meetings.js";
 import { nextStepCard } from "./next_step.js";
 import { questionsCard } from "./questions.js";
+import { unconfirmedNotice } from "./unconfirmed.js";
 
 /** @type {Screen} */
 export default function home({ session }) {
@@ -22,9 +23,10 @@ export default function home({ session }) {
   const second = [questionsCard()];
   return () => {
     const name = own.value?.name?.split(" ")[0];
+    const notice = own.value?.confirmed_at === null ? unconfirmedNotice() : nothing;
     return page(
       { title: name ? t("me.hello", { name }) : t("me.title"), tabTitle: t("me.title") },
-      html`${lockedPosts(session)}${columns(first, second)}`,
+      html`${lockedPosts(session)}${notice}${columns(first, second)}`,
     );
   };
 }

@@ -1,7 +1,6 @@
 /** The consultations that ask the member, and their results. */
 
 import { get, post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
 import { openDialog } from "../../parts/dialog.js";
 import { openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
@@ -15,7 +14,6 @@ import { formatLongDay } from "../../texts/formats.js";
 
 /** @param {Question} question */
 function answer({ id: consultation_id, question, options }) {
-  const id = newId();
   const choices = options.map((label, index) => ({ value: String(index), label }));
   return openForm({
     title: question,
@@ -27,7 +25,7 @@ function answer({ id: consultation_id, question, options }) {
     explain: ({ status }) => (status === 409 ? t("questions.too_late") : undefined),
     save: async (values) => {
       await post("/campaign/me/consultation-answers", {
-        body: { id, consultation_id, option: values.number("option") },
+        body: { consultation_id, option: values.number("option") },
       });
       return { done: t("answer.saved") };
     },

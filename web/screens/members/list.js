@@ -36,7 +36,7 @@ export class MemberList {
     this.unit = unit;
     this.names = [
       ...MAIL_LISTS,
-      ...(this.may("membership:contacts") ? /** @type {const} */ (["no_email", "left"]) : []),
+      ...(this.may("membership:contacts") ? /** @type {const} */ (["unconfirmed", "no_email", "left"]) : []),
     ];
     this.name = this.names.find((name) => name === query.get("list")) ?? "all";
     this.canSortByName = !["party", "district"].includes(unit.kind);

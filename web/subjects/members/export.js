@@ -62,12 +62,11 @@ const pairs = (reader, row) =>
     return text ? [[labelFor(field, reader.language), text]] : [];
   });
 
-/** Puts a person's details first, and an answer's text in place of its number. @param {Row} row @returns {Row} */
-function simplified({ personal, options, option, ...others }) {
-  const answer = Array.isArray(options) ? { option: options[Number(option)] } : {};
+/** Puts a person's details first. @param {Row} row @returns {Row} */
+function simplified({ personal, ...others }) {
   // Mail states its purpose for operators, in English.
   const purpose = others.what === "mail" ? { purpose: null } : {};
-  return { ...(isRow(personal) ? personal : {}), ...others, ...answer, ...purpose };
+  return { ...(isRow(personal) ? personal : {}), ...others, ...purpose };
 }
 
 /** @type {(reader: Reader, row: Row) => string} */

@@ -1214,6 +1214,7 @@ export default {
   "log.about": "Posts, invitations, passkeys and exports in {unit}",
   "log.kind.invitation_issued": "{name} got an invitation to {unit}.",
   "log.kind.list_exported": "A list of members in {unit} was exported.",
+  "log.kind.member_confirmed": "{name} was confirmed as a member in {unit}.",
   "log.kind.member_erased": "The data of {name} in {unit} was erased.",
   "log.kind.member_exported": "The data of {name} in {unit} was exported.",
   "log.kind.passkey_registered": "{name} created a passkey for {unit}.",
@@ -1419,6 +1420,8 @@ export default {
   "me.step.introduction": "Get to know the party, and see what you can do. It takes a few minutes.",
   "me.step.see_tasks": "See open tasks",
   "me.step.talk": "Talk politics with somebody you know, or join an evening at the doors.",
+  "me.unconfirmed":
+    "Your membership is confirmed once you have paid or we have talked with you. Until then you see open meetings and courses. After that you can also take tasks, knock on doors and answer new consultations.",
   "me.step.task": "Take a task, such as “{title}”.",
   "me.system": "Another system",
   "me.take_task": "I'll take it",
@@ -1630,6 +1633,7 @@ export default {
   "members.list.wants_task": "Wants a task",
   "members.list.has_task": "Has a task",
   "members.list.no_email": "No e-mail",
+  "members.list.unconfirmed": "Unconfirmed",
   "members.list.left": "Left",
   "members.none.all": "There are no members yet. A registrar can import the register or add a member.",
   "members.none.new": "Nobody has joined in the last six months. Those who join appear here.",
@@ -1639,6 +1643,8 @@ export default {
   "members.none.wants_task": "Nobody has said that they want a task. Ask when you call.",
   "members.none.has_task": "Nobody has a task right now. Those who get one appear here.",
   "members.none.no_email": "No member lacks an email address.",
+  "members.none.unconfirmed":
+    "This lists those who joined by themselves and are not yet confirmed. There are none now.",
   "members.none.left": "Nobody has left. Those whose membership ends appear here.",
   "members.none_filtered": "Nobody on the list fits the filters.",
   "members.clear_filters": "Clear the filters",
@@ -1991,6 +1997,12 @@ export default {
   "person.restore_consequence":
     "{name} is a member without a break, as if the membership had never ended on {day}. Assignments that ended then are restored.",
   "person.restored": "The membership applies again.",
+  "person.confirm": "Confirm the member",
+  "person.confirm_consequence":
+    "Confirm only if you know who {name} is. The member then sees closed meetings and can answer new consultations. This cannot be undone.",
+  "person.confirmed": "The member is confirmed.",
+  "person.unconfirmed":
+    "Joined by themselves and is not confirmed. Sees only open meetings and courses, and gets no mailings. A payment or a welcome call also confirms.",
   "person.restored_partly":
     "The membership applies again. Assignments or mentorships that could not be restored: {count}.",
   "person.rejoin": "Register a return",

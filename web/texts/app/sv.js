@@ -1203,6 +1203,7 @@ export default {
   "log.about": "Uppdrag, inbjudningar, nycklar och exporter i {unit}",
   "log.kind.invitation_issued": "{name} fick en inbjudan till {unit}.",
   "log.kind.list_exported": "En lista över medlemmar i {unit} exporterades.",
+  "log.kind.member_confirmed": "{name} bekräftades som medlem i {unit}.",
   "log.kind.member_erased": "Uppgifterna om {name} i {unit} raderades.",
   "log.kind.member_exported": "Uppgifterna om {name} i {unit} exporterades.",
   "log.kind.passkey_registered": "{name} skapade en nyckel för {unit}.",
@@ -1408,6 +1409,8 @@ export default {
   "me.step.introduction": "Lär känna partiet och se vad du kan göra. Det tar några minuter.",
   "me.step.see_tasks": "Se lediga uppdrag",
   "me.step.talk": "Prata politik med någon du känner, eller följ med en kväll vid dörrarna.",
+  "me.unconfirmed":
+    "Ditt medlemskap bekräftas när du har betalat eller vi har pratat med dig. Tills dess ser du öppna möten och kurser. Sedan kan du också ta uppdrag, knacka dörr och svara i nya rådslag.",
   "me.step.task": "Ta ett uppdrag, till exempel ”{title}”.",
   "me.system": "Ett annat system",
   "me.take_task": "Jag tar det",
@@ -1619,6 +1622,7 @@ export default {
   "members.list.wants_task": "Vill ta uppdrag",
   "members.list.has_task": "Har uppdrag",
   "members.list.no_email": "Utan e-post",
+  "members.list.unconfirmed": "Obekräftade",
   "members.list.left": "Har lämnat",
   "members.none.all":
     "Här finns inga medlemmar än. Den som är registeransvarig kan importera registret eller lägga till en medlem.",
@@ -1628,6 +1632,7 @@ export default {
   "members.none.wants_task": "Ingen har sagt att de vill ta ett uppdrag. Fråga när ni ringer.",
   "members.none.has_task": "Ingen har ett uppdrag just nu. Den som får ett hamnar här.",
   "members.none.no_email": "Ingen medlem saknar e-postadress.",
+  "members.none.unconfirmed": "Här står de som har gått med själva och ännu inte har bekräftats. Just nu är det ingen.",
   "members.none.left": "Ingen har lämnat. Den vars medlemskap avslutas hamnar här.",
   "members.none_filtered": "Ingen på listan passar filtren.",
   "members.clear_filters": "Ta bort filtren",
@@ -1975,6 +1980,12 @@ export default {
   "person.restore_consequence":
     "{name} blir medlem utan avbrott, som om avslutet {day} aldrig hade gjorts. Uppdrag som tog slut då kommer tillbaka.",
   "person.restored": "Medlemskapet gäller igen.",
+  "person.confirm": "Bekräfta medlemmen",
+  "person.confirm_consequence":
+    "Bekräfta bara om du vet vem {name} är. Medlemmen ser sedan stängda möten och kan svara i nya rådslag. Det går inte att ångra.",
+  "person.confirmed": "Medlemmen är bekräftad.",
+  "person.unconfirmed":
+    "Har gått med själv och är inte bekräftad. Ser bara öppna möten och kurser, och får inga utskick. En betalning eller ett välkomstsamtal bekräftar också.",
   "person.restored_partly": "Medlemskapet gäller igen, men {count} uppdrag eller mentorskap gick inte att återställa.",
   "person.rejoin": "Registrera återinträde",
   "person.about.rejoin": "Personen vill bli medlem igen",

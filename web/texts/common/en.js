@@ -30,7 +30,7 @@ export default {
   "answer.privacy.numbers_only":
     "The result shows how many chose each option, wherever at least five answered. If everyone there answers alike, it shows what they answered.",
   "answer.privacy.stored":
-    "The answer is stored with your member id, so that everybody answers once. The system's operator can read it in the database.",
+    "Samtal stores that you answered, and the sums, but not what you chose. The list of who answered is deleted when the question closes.",
   "answer.results": "Results",
   "answer.results_soon": "The results are shown here in a moment.",
   "answer.saved": "Thank you. Your answer is saved.",

@@ -30,7 +30,7 @@ export default {
   "answer.privacy.numbers_only":
     "Resultatet visar hur många som valde varje alternativ, där minst fem har svarat. Om alla där svarar lika, syns det vad de svarade.",
   "answer.privacy.stored":
-    "Svaret sparas med ditt medlems-id, så att alla svarar en gång. Den som driver systemet kan läsa det i databasen.",
+    "Samtal sparar att du har svarat, och summorna, men inte vad just du svarade. När frågan stänger raderas listan över vilka som svarade.",
   "answer.results": "Resultat",
   "answer.results_soon": "Resultatet visas här om en stund.",
   "answer.saved": "Tack. Ditt svar är sparat.",

@@ -9,7 +9,8 @@ export default {
   "answer.end.incomplete_about":
     "It may have been cut on the way, or be older than a year. Copy the whole link again, or ask the sender for a new one.",
   "answer.end.not_asked": "The question is not for you",
-  "answer.end.not_asked_about": "Perhaps you have moved. Ask the person who sent the link.",
+  "answer.end.not_asked_about":
+    "Perhaps you have moved, or joined after the question opened. Ask the person who sent the link.",
   "answer.end.thanks": "Thank you for your answer",
   "answer.end.thanks_about": "The answer cannot be connected to you.",
   "answer.end.used": "The link has been used, or the survey is closed",
@@ -17,7 +18,6 @@ export default {
   "answer.from": "A question from {unit} to you as a member.",
   "answer.late": "The question has closed. Your answer came too late, and does not count.",
   "answer.planned": "The question opens {start}. Open the link again then.",
-  "answer.privacy.sender": "The sender of the link can see that you have answered, but not what.",
   "answer.results_later": "The results are shown here after {end}. Keep the link.",
   "answer.sending": "Sending the answer …",
   "answer.waiting": "Keep this page open. The answer is sent when you are online.",

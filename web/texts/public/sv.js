@@ -9,7 +9,8 @@ export default {
   "answer.end.incomplete_about":
     "Den kan ha klippts av på vägen, eller vara äldre än ett år. Kopiera hela länken på nytt, eller be avsändaren om en ny.",
   "answer.end.not_asked": "Frågan är inte till dig",
-  "answer.end.not_asked_about": "Kanske har du flyttat. Fråga den som skickade länken.",
+  "answer.end.not_asked_about":
+    "Kanske har du flyttat, eller blivit medlem efter att frågan öppnade. Fråga den som skickade länken.",
   "answer.end.thanks": "Tack för ditt svar",
   "answer.end.thanks_about": "Svaret kan inte kopplas till dig.",
   "answer.end.used": "Länken är använd, eller omgången är stängd",
@@ -17,7 +18,6 @@ export default {
   "answer.from": "En fråga från {unit} till dig som är medlem.",
   "answer.late": "Frågan hann stänga. Ditt svar kom för sent, och räknas inte.",
   "answer.planned": "Frågan öppnar {start}. Öppna länken igen då.",
-  "answer.privacy.sender": "Den som skickade länken kan se att du har svarat, men inte vad.",
   "answer.results_later": "Resultatet visas här efter {end}. Spara länken.",
   "answer.sending": "Skickar svaret …",
   "answer.waiting": "Stäng inte sidan. Svaret skickas när du har täckning.",

@@ -231,18 +231,20 @@ def upgrade() -> None:
     op.create_index("consultation_to_open", "consultation", ["opened_at", "opens_at"])
     op.create_index("consultation_to_close", "consultation", ["closed_at", "closes_at"])
     op.create_table(
-        "consultation_answer",
-        sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("consultation_id", sa.Uuid, sa.ForeignKey("consultation.id"), nullable=False),
-        sa.Column("member_id", sa.Uuid),
-        sa.Column("unit", sa.String(64), nullable=False),
-        sa.Column("option", sa.Integer, nullable=False),
-        sa.Column("answered_at", INSTANT, nullable=False),
+        "consultation_ballot_box",
+        sa.Column("consultation_id", sa.Uuid, sa.ForeignKey("consultation.id"), primary_key=True),
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("answers", sa.Integer, nullable=False),
+        sa.Column("sums", sa.LargeBinary, nullable=False),
     )
-    op.create_index(
-        "answer_by_member", "consultation_answer", ["member_id", "consultation_id"], unique=True
+    op.create_table(
+        "consultation_respondent",
+        sa.Column("consultation_id", sa.Uuid, sa.ForeignKey("consultation.id"), primary_key=True),
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        # A rowid would number the members in the order of their answers.
+        sqlite_with_rowid=False,
     )
-    op.create_index("answer_by_unit", "consultation_answer", ["consultation_id", "unit", "option"])
+    op.create_index("respondent_by_member", "consultation_respondent", ["member_id"])
     op.create_table(
         "consultation_unit",
         sa.Column("consultation_id", sa.Uuid, sa.ForeignKey("consultation.id"), primary_key=True),
@@ -364,6 +366,11 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer, nullable=False),
         sa.Column("left_on", sa.Date, nullable=False),
         sa.Column("rejoined_after", sa.Date, nullable=False),
+    )
+    op.create_table(
+        "member_confirmation",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("confirmed_at", INSTANT, primary_key=True),
     )
     op.create_table(
         "member_unit",

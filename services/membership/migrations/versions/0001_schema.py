@@ -116,6 +116,7 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer),
         sa.Column("unpublished_until", sa.Date),
         sa.Column("imported_on", sa.Date),
+        sa.Column("confirmed_at", INSTANT),
         sa.Column("identified_by", sa.String(64)),
         sa.Column("registered_by", sa.Text),
     )

@@ -57,6 +57,8 @@ def _conditions(
     ]
     if request.member_ids is not None:
         conditions.append(Member.id.in_(request.member_ids))
+    if request.confirmed_by is not None:
+        conditions.append(Member.confirmed_at <= request.confirmed_by)
     if request.draw_id is not None:
         drawn = select(Drawn.member_id).where(Drawn.draw_id == request.draw_id)
         conditions.append(Member.id.in_(drawn))

@@ -187,7 +187,7 @@ def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
 def get_identities(
     session: Session, vault: Vault, request: IdentitiesRequest, who: str
 ) -> Identities:
-    query = select(Member.id, Member.email_mark, Member.personal, Member.unit)
+    query = select(Member.id, Member.email_mark, Member.personal, Member.unit, Member.confirmed_at)
     query = query.where(Member.status == "member")
     members = [
         Identity(
@@ -195,8 +195,9 @@ def get_identities(
             address_id=address_id(member_id, mark) if mark else None,
             name=vault.decrypt(personal)["name"] if request.purpose else None,
             unit=unit,
+            is_confirmed=confirmed_at is not None,
         )
-        for member_id, mark, personal, unit in session.execute(
+        for member_id, mark, personal, unit, confirmed_at in session.execute(
             query.where(Member.id.in_(request.member_ids)).order_by(Member.id)
         )
     ]

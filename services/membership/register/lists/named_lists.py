@@ -34,8 +34,8 @@ from services.membership.posts.willingness import TaskConsent
 from services.membership.welcome.calls import has_talked
 from services.membership.welcome.onboarding import NEW_MEMBER_MONTHS, OWED_MONTHS, Journey
 
-LISTS = (*get_args(MemberList), "no_email", "left")
-"""The lists that mail can write to, and two that it cannot."""
+LISTS = (*get_args(MemberList), "unconfirmed", "no_email", "left")
+"""The lists that mail can write to, and three that it cannot."""
 
 
 STEPS = ("fee", "welcome_call", "introduction", "education", "first_activity", "first_task", "done")
@@ -103,6 +103,7 @@ class MemberListCounts:
     unpaid: int
     wants_task: int
     has_task: int
+    unconfirmed: int
     no_email: int
     left: int
 
@@ -154,6 +155,7 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
         "has_task": Member.id.in_(
             select(Assignment.member_id).where(Assignment.ended_on.is_(None), ~Assignment.voided)
         ),
+        "unconfirmed": Member.confirmed_at.is_(None),
         "no_email": Member.email_mark.is_(None),
     }
 

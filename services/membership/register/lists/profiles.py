@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence, Set
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -90,6 +90,7 @@ class MemberProfile:
     status: Annotated[str, Word(*STATUSES)]
     merged_into: UUID | None
     joined_on: date
+    confirmed_at: datetime | None
     source: Source
     moved_on: date | None
     left_on: date | None

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -39,6 +39,7 @@ class MeResponse:
     unit: str
     unit_name: str
     joined_on: date
+    confirmed_at: datetime | None
     paid_until: date | None
 
 

@@ -67,7 +67,7 @@ class TakeTaskRequest:
 
 
 def list_tasks(session: Session, tree: Tree, member: Member) -> OwnTasks:
-    units = tree.path(member.unit)
+    units = _units_of(tree, member)
     offered = [
         from_attributes(
             OfferedTask,
@@ -90,7 +90,7 @@ def list_tasks(session: Session, tree: Tree, member: Member) -> OwnTasks:
 def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> None:
     """Give the member the task, unless they have it. Raises Conflict if somebody else has it."""
     task = session.get(LocalTask, task_id)
-    if task is None or task.withdrawn or task.unit not in tree.path(member.unit):
+    if task is None or task.withdrawn or task.unit not in _units_of(tree, member):
         raise NotFound("`task_id` is no task of your units. Choose one of your open tasks.")
     if session.scalar(_held(member).filter_by(task_id=task_id)) is None:
         request = AssignmentRequest(
@@ -117,3 +117,8 @@ def hand_back(session: Session, member: Member, assignment_id: UUID) -> None:
 
 def _held(member: Member) -> Select[Assignment]:
     return select(Assignment).filter_by(member_id=member.id, role=ROLE, ended_on=None)
+
+
+def _units_of(tree: Tree, member: Member) -> list[str]:
+    """Return the units whose tasks the member can take, nearest first."""
+    return list(tree.path(member.unit)) if member.confirmed_at else []

@@ -65,6 +65,7 @@ def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) 
         "unpaid": {unpaid},
         "wants_task": {willing},
         "has_task": {busy},
+        "unconfirmed": set(),
         "no_email": {unpaid},
         "left": {former},
     }

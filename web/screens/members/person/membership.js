@@ -173,3 +173,14 @@ export function correct(member) {
     },
   });
 }
+
+/** @param {Member} member */
+export function confirmMember(member) {
+  const consequence = t("person.confirm_consequence", { name: nameOf(member) });
+  const action = t("person.confirm");
+  const change = async () => {
+    await post("/membership/members/{member_id}/confirm", { path: { member_id: member.id }, body: {} });
+    return { done: t("person.confirmed") };
+  };
+  return askAndAct({ title: action, consequence, action, isDestructive: false }, change, explain);
+}

@@ -16,7 +16,7 @@ import { memberActions, voidMerge } from "./actions.js";
 import { assignmentsCard, coursesCard, journeySteps } from "./cards.js";
 import { detailsCard } from "./details.js";
 import { banner, columns, headingButtons, nameOf, PURPOSES, personPage } from "./layout.js";
-import { restore } from "./membership.js";
+import { confirmMember, restore } from "./membership.js";
 
 /** @type {(member: Member, canWrite: boolean) => Content} */
 function banners(member, canWrite) {
@@ -27,6 +27,13 @@ function banners(member, canWrite) {
     all.push(banner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing));
   }
   return all;
+}
+
+/** @type {(member: Member, canConfirm: boolean) => Content} */
+function unconfirmedBanner(member, canConfirm) {
+  if (member.confirmed_at || member.left_on) return nothing;
+  const action = canConfirm ? button(t("person.confirm"), () => confirmMember(member)) : nothing;
+  return banner("info", t("person.unconfirmed"), action);
 }
 
 /** @type {(member: Member, canWrite: boolean) => Content} */
@@ -65,7 +72,8 @@ export default function memberScreen({ path: { id = "" }, session, unit }) {
     if (member.status === "erased") return deadEnd(t("person.gone"), t("person.gone_about"));
     const steps = part(journey, (value) => journeySteps(value, member, scopes, unit));
     const cards = [detailsCard(member, vocabulary, scopes), assignmentsCard(member, scopes), courses()];
-    return page(heading(member, session), html`${banners(member, canWrite)}${columns(steps, cards, history())}`);
+    const unconfirmed = unconfirmedBanner(member, scopes.includes("membership:welcome"));
+    return page(heading(member, session), html`${unconfirmed}${banners(member, canWrite)}${columns(steps, cards, history())}`);
   }
 
   return () => personPage(profile, t("person.member"), view);

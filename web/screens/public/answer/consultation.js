@@ -2,7 +2,7 @@
 
 /** @import { Ending } from "./ending.js" */
 import { get, post } from "../../../api/client.js";
-import { ApiError, newId, Unreachable } from "../../../api/requests.js";
+import { ApiError, Unreachable } from "../../../api/requests.js";
 import { confirm } from "../../../parts/dialog.js";
 import { redraw } from "../../../parts/drawing.js";
 import { html } from "../../../parts/html.js";
@@ -49,9 +49,9 @@ const nextTry = (seconds) =>
   });
 
 /**
- * Sends the answer until it gets a response. Its id stays the same, so it counts once.
+ * Sends the answer until it gets a response. The service counts only the first that arrives.
  * @param {string} key
- * @param {{id: string, option: number}} body
+ * @param {{option: number}} body
  */
 async function deliver(key, body) {
   for (;;) {
@@ -59,7 +59,7 @@ async function deliver(key, body) {
       await post("/campaign/consultations/{consultation_id}/answers", { ...(await authorise(key)), body });
       return "saved";
     } catch (error) {
-      // A conflict means an answer from another phone, or the close. The question then says which.
+      // A conflict means an earlier answer, or the close. The question then says which.
       if (error instanceof ApiError) return error.status === 409 ? "late" : "not_asked";
       if (!(error instanceof Unreachable)) throw error;
       progress = "waiting";
@@ -81,7 +81,7 @@ async function answer(key, label, option) {
   progress = "sending";
   redraw();
   await act(async () => {
-    progress = await deliver(key, { id: newId(), option });
+    progress = await deliver(key, { option });
   });
   /** @type {HTMLElement | null} */ (document.querySelector(".state"))?.focus();
 }
@@ -94,8 +94,8 @@ const state = (text, colour = "info") =>
   html`<p class="ds-alert state" data-color=${colour} role="status" tabindex="-1">${text}</p>`;
 
 /** @param {Question} question */
-function results({ options, answers, counts, has_answered }) {
-  const closed = t(progress === "late" && !has_answered ? "answer.late" : "answer.closed");
+function results({ options, answers, counts }) {
+  const closed = t(progress === "late" ? "answer.late" : "answer.closed");
   if (!counts) return state(`${closed} ${t("answer.results_soon")}`);
   return html`${state(`${closed} ${t("answer.total", { count: answers ?? 0 })}`)}
     ${card({ title: t("answer.results") }, resultBars(options, counts, answers))}`;
@@ -118,10 +118,10 @@ function content(key, question) {
   if (progress === "waiting") return state(t("answer.waiting"), "warning");
   if (progress) return state(t("answer.sending"));
   const options = question.options.map((label, option) => button(label, () => answer(key, label, option)));
-  const privacy = /** @type {const} */ (["numbers_only", "stored", "sender"]).map(
+  const privacy = /** @type {const} */ (["numbers_only", "stored"]).map(
     (name) => html`<p class="soft">${t(`answer.privacy.${name}`)}</p>`,
   );
-  return html`${card({ title: t("answer.by", { end }) }, html`<div class="options">${options}</div>`)}
+  return html`${card({ title: t("answer.by", { end }) }, html`<p>${t("answer.is_final")}</p><div class="options">${options}</div>`)}
     ${card({ title: t("answer.who_sees") }, privacy)}`;
 }
 

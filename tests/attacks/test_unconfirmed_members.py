@@ -1,0 +1,99 @@
+"""A stranger joins with the public form, and gets nothing that is for members only."""
+
+import re
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+
+from infra import clock
+from tests.access.client import Device, Member, ok
+from tests.attacks.officers import send
+from tests.conftest import System
+from tests.contract.given import Given
+from tests.support.secret_mail import code_sent_to, texts_sent_to
+
+DISTRICT, BRANCH = "uppsala-lan", "0305"
+"""Units that no other test uses."""
+
+TODAY = str(clock.today())
+SECRET = "Endast Medlemmar"
+PAGES = (
+    "campaign GET /me/meetings",
+    "access GET /me/evenings",
+    "membership GET /me/tasks",
+    "membership GET /me/harassment-contacts",
+)
+
+
+def create(system: System, service: str, path: str, **body: Any) -> str:
+    return str(ok(system.call("POST", service, path, {"unit": BRANCH, **body}))["id"])
+
+
+def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]]:
+    """Put something closed on each of PAGES and in mail. Return the requests that take part."""
+    start, end = (clock.rfc3339(clock.now() + timedelta(hours=n)) for n in (2, 3))
+    about = {"kind": "theme_meeting", "mode": "physical", "place": "Folkets hus", "title": SECRET}
+    closed = {"open": False, "closed_reason": "Beslut", "starts_at": start, "ends_at": end}
+    meeting = create(system, "campaign", "/activities", **about, **closed)
+    asked = given.campaign.consultation(unit=BRANCH, units=None, question=SECRET)
+    recipients = {"members": [Member(system, BRANCH, name=SECRET).member_id for _ in range(2)]}
+    ok(system.call("PUT", "membership", f"/units/{DISTRICT}/harassment-contacts", recipients))
+    create(system, "mail", "/mailings", subject="Nytt", text=SECRET)
+    for kind, about_id in (("meeting", meeting), ("consultation", asked)):
+        create(system, "mail", "/invitations", kind=kind, about_id=about_id, text=SECRET)
+    evening = create(system, "access", "/links", until=end)
+    task = create(system, "membership", "/tasks", title=SECRET)
+    own = ("campaign POST /me/conversations", "campaign POST /me/policy-inputs")
+    return {
+        "campaign POST /me/signups": {"activity_id": meeting},
+        "access POST /me/evenings/join": {"link_id": evening, "device_id": str(uuid4())},
+        "membership POST /me/tasks": {"task_id": task},
+        **{name: given.body(given.api.operation(name)) for name in own},
+        "campaign POST /me/consultation-answers": {"consultation_id": asked, "option": 0},
+    }
+
+
+def test_stranger_stays_outside_until_officer_confirms(given: Given, system: System) -> None:
+    address, phone, member = f"{uuid4().hex}@example.se", Device(system), Member(system, BRANCH)
+    path = f"/members/{given.membership.unconfirmed_member(unit=BRANCH, email=address)}"
+    # A correction publishes the join again.
+    ok(system.call("POST", "membership", f"{path}/correct", {"source": "activity"}))
+    ok(phone.request_code(address))
+    ok(phone.verify_code(code_sent_to(system, address)))
+    actions = plan_closed_things(given, system)
+    closed = re.compile(f"{SECRET}|{actions['access POST /me/evenings/join']['link_id']}")
+
+    def try_all() -> tuple[list[str], list[str]]:
+        system.settle()
+        token = ok(phone.post("/access/me/token"))["token"]
+        seen = [page for page in PAGES if closed.search(str(ok(send(system, token, page))))]
+        return seen, [name for name, body in actions.items() if send(system, token, name, body).ok]
+
+    assert try_all() == ([], [])
+    system.settle_mail()
+    for each, count in ((member.email, 3), (address, 0)):
+        assert sum(SECRET in text for text in texts_sent_to(system, each)) == count
+
+    ok(system.call("POST", "membership", f"{path}/confirm", {}))
+    # The consultation opened before the confirmation.
+    assert try_all() == (list(PAGES), list(actions)[:-1])
+
+
+@pytest.mark.parametrize(
+    ("route", "body", "confirms"),
+    [
+        ("PATCH /members/{}", {"paid_until": TODAY}, True),
+        ("PATCH /members/{}", {"city": "Visby"}, False),
+        ("POST /members/{}/calls", {"called_on": TODAY, "answer": "reached"}, True),
+        ("POST /members/{}/calls", {"called_on": TODAY, "answer": "no_reply"}, False),
+    ],
+)
+def test_payment_or_answered_call_confirms(
+    given: Given, system: System, route: str, body: dict[str, str], confirms: bool
+) -> None:
+    member_id, token = given.membership.unconfirmed_member(unit=BRANCH), system.token()
+    ok(send(system, token, f"membership {route.format(member_id)}", body))
+    waiting = f"membership GET /member-list?unit={BRANCH}&member_list=unconfirmed"
+    assert (member_id not in str(ok(send(system, token, waiting)))) == confirms

@@ -1041,6 +1041,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.recipient_alerted.v1:
+    address: recipient_alerted
+    title: membership.recipient_alerted.v1
+    description: Exchange `membership.events`, routing key `recipient_alerted`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.recipient_alerted.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.recipient_changed.v1:
     address: recipient_changed
     title: membership.recipient_changed.v1
@@ -1058,13 +1075,13 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  membership.recipients_alerted.v1:
-    address: recipients_alerted
-    title: membership.recipients_alerted.v1
-    description: Exchange `membership.events`, routing key `recipients_alerted`.
+  membership.recipient_reset.v1:
+    address: recipient_reset
+    title: membership.recipient_reset.v1
+    description: Exchange `membership.events`, routing key `recipient_reset`.
     messages:
       event:
-        $ref: '#/components/messages/membership.recipients_alerted.v1'
+        $ref: '#/components/messages/membership.recipient_reset.v1'
     bindings:
       amqp:
         is: routingKey
@@ -2162,6 +2179,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.recipient_alerted.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.recipient_alerted.v1'
+    messages:
+    - $ref: '#/channels/membership.recipient_alerted.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.recipient_changed.v1:
     action: send
     channel:
@@ -2175,12 +2205,12 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  membership.publishes.membership.recipients_alerted.v1:
+  membership.publishes.membership.recipient_reset.v1:
     action: send
     channel:
-      $ref: '#/channels/membership.recipients_alerted.v1'
+      $ref: '#/channels/membership.recipient_reset.v1'
     messages:
-    - $ref: '#/channels/membership.recipients_alerted.v1/messages/event'
+    - $ref: '#/channels/membership.recipient_reset.v1/messages/event'
     tags:
     - name: membership
     bindings:
@@ -3211,6 +3241,15 @@ operations:
     tags:
     - name: mail
     description: Reads `unit`, `day`, `chair_ids`.
+  mail.alert_recipients.membership.recipient_alerted.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.recipient_alerted.v1'
+    messages:
+    - $ref: '#/channels/membership.recipient_alerted.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `member_id`.
   access.sync_posts.membership.recipient_changed.v1:
     action: receive
     channel:
@@ -3220,15 +3259,15 @@ operations:
     tags:
     - name: access
     description: Reads `member_id`, `is_recipient`.
-  mail.alert_recipients.membership.recipients_alerted.v1:
+  mail.warn_recipients.membership.recipient_reset.v1:
     action: receive
     channel:
-      $ref: '#/channels/membership.recipients_alerted.v1'
+      $ref: '#/channels/membership.recipient_reset.v1'
     messages:
-    - $ref: '#/channels/membership.recipients_alerted.v1/messages/event'
+    - $ref: '#/channels/membership.recipient_reset.v1/messages/event'
     tags:
     - name: mail
-    description: Reads `member_ids`.
+    description: Reads `partner_ids`.
   metrics.count_segments.membership.segment_counted.v1:
     action: receive
     channel:
@@ -5847,6 +5886,41 @@ components:
             - ffffffff-ffff-ffff-ffff-ffffffffffff
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.recipient_alerted.v1:
+      name: membership.recipient_alerted.v1
+      title: recipient_alerted
+      summary: A member has new harassment reports to read. Published at 09:00, however many there are.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.recipient_alerted.v1
+            dataschema:
+              const: urn:samtal:membership.recipient_alerted.v1
+            data:
+              $ref: '#/components/schemas/membership.recipient_alerted.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.recipient_alerted.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.recipient_alerted.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.recipient_changed.v1:
       name: membership.recipient_changed.v1
       title: recipient_changed
@@ -5883,10 +5957,10 @@ components:
             is_recipient: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    membership.recipients_alerted.v1:
-      name: membership.recipients_alerted.v1
-      title: recipients_alerted
-      summary: These members have a harassment report to read. The event's time is only the day.
+    membership.recipient_reset.v1:
+      name: membership.recipient_reset.v1
+      title: recipient_reset
+      summary: A recipient of harassment reports had their passkeys reset, or their address changed.
       contentType: application/json
       payload:
         allOf:
@@ -5896,24 +5970,27 @@ components:
             source:
               const: /membership
             type:
-              const: membership.recipients_alerted.v1
+              const: membership.recipient_reset.v1
             dataschema:
-              const: urn:samtal:membership.recipients_alerted.v1
+              const: urn:samtal:membership.recipient_reset.v1
             data:
-              $ref: '#/components/schemas/membership.recipients_alerted.v1'
+              $ref: '#/components/schemas/membership.recipient_reset.v1'
       examples:
       - payload:
           specversion: '1.0'
           id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           source: /membership
-          type: membership.recipients_alerted.v1
-          subject: unit/1280
+          type: membership.recipient_reset.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           time: '2026-05-01T16:20:31.482913Z'
           datacontenttype: application/json
-          dataschema: urn:samtal:membership.recipients_alerted.v1
+          dataschema: urn:samtal:membership.recipient_reset.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
-            unit: '1280'
-            member_ids:
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            partner_ids:
             - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             - ffffffff-ffff-ffff-ffff-ffffffffffff
           position: 9007199254740991
@@ -8966,6 +9043,18 @@ components:
       - unit
       - day
       - chair_ids
+    membership.recipient_alerted.v1:
+      title: membership.recipient_alerted.v1
+      description: A member has new harassment reports to read. Published at 09:00, however many there
+        are.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        member_id:
+          type: string
+          format: uuid
+      required:
+      - member_id
     membership.recipient_changed.v1:
       title: membership.recipient_changed.v1
       description: A member was named to receive harassment reports, or can no longer read any.
@@ -8980,31 +9069,24 @@ components:
       required:
       - member_id
       - is_recipient
-    membership.recipients_alerted.v1:
-      title: membership.recipients_alerted.v1
-      description: These members have a harassment report to read. The event's time is only the day.
-      x-subject: unit/{unit}
+    membership.recipient_reset.v1:
+      title: membership.recipient_reset.v1
+      description: A recipient of harassment reports had their passkeys reset, or their address changed.
+        `partner_ids` are the members who receive reports with them, and are to be told.
+      x-subject: member/{member_id}
       type: object
       properties:
-        unit:
+        member_id:
           type: string
-          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
-          minLength: 1
-          maxLength: 64
-          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
-          examples:
-          - '1280'
-          - SE
-          - stockholms-lan
-          - 1280-rosengard
-        member_ids:
+          format: uuid
+        partner_ids:
           type: array
           items:
             type: string
             format: uuid
       required:
-      - unit
-      - member_ids
+      - member_id
+      - partner_ids
     membership.segment_counted.v1:
       title: membership.segment_counted.v1
       description: The number of members in a segment on a given day, for a district or the party. Segments

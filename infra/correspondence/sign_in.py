@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
+from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.correspondence.recipients import Ids
 from infra.validation.fields import Text, UnitCode
 
@@ -22,18 +23,22 @@ class AddressOwner:
 
 @dataclass(frozen=True, kw_only=True)
 class AddressOwners:
-    """The current members with an address. `mark` is its blind index, also if nobody has it."""
+    """The current members with an address. `mark` is its blind index, also if nobody has it.
 
+    `email` is the spelling that was compared. Another spelling could be somebody else's mailbox.
+    """
+
+    email: Annotated[str | None, Text(high=320)]
     mark: str
     owners: list[AddressOwner]
 
 
 @dataclass(frozen=True, kw_only=True)
 class IdentitiesRequest:
-    """Names are read only with a `purpose`, which the members see in their access log."""
+    """Names are only for somebody who has shown a code, invitation or passkey of these members."""
 
     member_ids: Ids
-    purpose: str | None = None
+    with_names: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,14 +63,16 @@ class Identities:
 class SecretMessage:
     """A sign-in code, or the link of an invitation to the `post` in `unit`.
 
-    It is sent only before `expires_at`, and only while `address_id` is the member's address.
-    A message without an `owner` is handled like any other but never sent, so that the time of the
-    call does not tell who is a member.
+    It is sent only before `expires_at`. An invitation goes to its `owner`, unless their address has
+    changed. A code goes to `email` in `language`, and leaves no trace with any member. A code
+    without `email` is queued but never sent, so that the call's time does not tell who is a member.
     """
 
     id: UUID
     kind: Literal["sign_in_code", "post_invitation"]
-    owner: AddressOwner | None
+    owner: AddressOwner | None = None
+    email: Annotated[str | None, Text(high=320)] = None
+    language: Language = DEFAULT_LANGUAGE
     secret: Annotated[str, Text(high=500)]
     expires_at: datetime
     post: str | None = None

@@ -1,12 +1,14 @@
 """Declares the sections of a person's export as queries."""
 
 from collections.abc import Collection, Mapping
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Select, Uuid, or_
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
+from infra import clock
 from infra.privacy.schemas import PersonRequest, Rows
 
 
@@ -38,8 +40,21 @@ class Section:
 def read_sections(
     session: Session, sections: Mapping[str, Section], request: PersonRequest
 ) -> dict[str, Rows]:
-    return {
+    rows = {
         name: section.read(session, request.ids)
         for name, section in sections.items()
         if request.is_own or not section.is_secret
     }
+    return rows if request.is_own else by_day(rows)
+
+
+def by_day(sections: Mapping[str, Rows]) -> dict[str, Rows]:
+    """Replace times with days, so that an officer cannot tell when the person was signed in."""
+    return {
+        name: [{key: _without_time(value) for key, value in row.items()} for row in rows]
+        for name, rows in sections.items()
+    }
+
+
+def _without_time(value: object) -> object:
+    return clock.day_of(value) if isinstance(value, datetime) else value

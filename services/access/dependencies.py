@@ -21,9 +21,6 @@ from infra.validation.schema import dump, schema_of
 
 Result = TypeVar("Result")
 
-SIGN_IN_PURPOSE = "Inloggning"
-"""The purpose that members see in their access log."""
-
 
 class AccessBase(Service):
     """Base class for the entry points that call membership and mail.
@@ -40,9 +37,7 @@ class AccessBase(Service):
 
     def get_identities(self, member_ids: Sequence[UUID], *, named: bool = False) -> list[Identity]:
         """Return the identities of current members. Other ids are left out."""
-        request = IdentitiesRequest(
-            member_ids=[*member_ids], purpose=SIGN_IN_PURPOSE if named else None
-        )
+        request = IdentitiesRequest(member_ids=[*member_ids], with_names=named)
         return self._call("membership", "get_identities", request, Identities).members
 
     def send_secret(self, message: SecretMessage) -> None:

@@ -30,6 +30,7 @@ from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
 from tests.mail.factories import key_sent_to, stored_delivery, stored_message
 from tests.servers import PostgresServer, RabbitServer
 from tests.support.answer_links import database_of
+from tests.support.harassment import send_morning_notices
 from tests.support.panel import answered_wave
 from tests.support.process import PROJECT, eventually
 
@@ -214,7 +215,8 @@ EVENTS: dict[str, Body] = {
     "membership.address_requested.v1": {"request_id": "id", "member_id": "id"},
     "membership.address_changed.v1": {"change_id": "id", "member_id": "id", "had_address": bool},
     "membership.recipient_changed.v1": {"member_id": "id", "is_recipient": bool},
-    "membership.recipients_alerted.v1": {"unit": "unit", "member_ids": list},
+    "membership.recipient_alerted.v1": {"member_id": "id"},
+    "membership.recipient_reset.v1": {"member_id": "id", "partner_ids": list},
     "membership.member_erased.v1": {"member_id": "id"},
     "membership.reading_limit_passed.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.member_merged.v1": {**MEMBERSHIP, "into_id": "id", "revision?": int},
@@ -378,7 +380,7 @@ ENVELOPE: Body = {
     "epoch": "text",
     "data": dict,
 }
-ANONYMOUS = {"membership.recipients_alerted.v1", "membership.panel_answered.v1"}
+ANONYMOUS = {"membership.panel_answered.v1"}
 """Event types that carry no correlation, causation or trace id, to stay anonymous."""
 
 TRACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
@@ -557,6 +559,10 @@ def drive(given: Given) -> None:
     drive_welcome(given)
     drive_seats(given)
     drive_bounce(given)
+    send_morning_notices(api.system)
+    recipient = {"member_id": given.membership.mentor_id}
+    assert api.system.call("POST", "access", "/invitations", recipient).ok
+    api.system.settle()
 
 
 def drive_welcome(given: Given) -> None:

@@ -9,8 +9,7 @@ from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.answer_links import consultation_key
-from tests.support.process import eventually
-from tests.support.secret_mail import invitation_sent_to, texts_sent_to
+from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import add_authenticator, check, new_page, share_cookies, sign_in
 from tests.web.test_calls import figures
 
@@ -143,16 +142,8 @@ def test_recipient_without_post_reads_report_with_passkey(
             outsider.goto("/harassment")
             expect(outsider.get_by_text("Du har inte fått några anmälningar.")).to_be_visible()
 
-    def mailed() -> str:
-        return "".join(texts_sent_to(embedded, second.email))
-
-    eventually(lambda: "/harassment" in mailed(), "the recipient is told")
-    assert REPORT not in mailed()
-    path = f"/members/{second.member_id}/export"
-    headers = {"Authorization": f"Bearer {embedded.token()}", "X-Purpose": "Utdrag"}
-    export = page.request.get(embedded.url("membership") + path, headers=headers)
-    assert export.ok
-    assert "report_waiting" not in export.text()
+    ok(embedded.call("POST", "access", "/invitations", reset))
+    embedded.settle()
 
     with new_page(browser, embedded) as own:
         add_authenticator(own)
@@ -167,3 +158,8 @@ def test_recipient_without_post_reads_report_with_passkey(
         own.get_by_role("dialog").get_by_role("button", name="nyckel").click()
         expect(own.locator(".letter")).to_have_text(REPORT)
         check(own)
+        expect(own.get_by_text("Li Al behöver ditt godkännande")).to_be_visible()
+        press(own, "Öppna anmälningarna")
+        own.get_by_role("dialog").get_by_role("button", name="Öppna anmälningarna").click()
+        expect(own.get_by_text("Anmälningarna är öppna igen.")).to_be_visible()
+        expect(own.get_by_text("Li Al behöver ditt godkännande")).to_have_count(0)

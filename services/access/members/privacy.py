@@ -13,7 +13,9 @@ from services.access.sign_in.passkeys import Passkey
 SECTIONS = {
     "posts": Section(select(Post.started_on, Post.ended_on, Post.role, Post.unit), Post.member_id),
     "passkeys": Section(
-        select(Passkey.created_at, Passkey.used_at, Passkey.device), Passkey.member_id
+        select(Passkey.created_at, Passkey.used_at, Passkey.device),
+        Passkey.member_id,
+        is_secret=True,
     ),
     "sign_ins": Section(
         select(
@@ -24,10 +26,12 @@ SECTIONS = {
             PersonSession.is_own_device,
         ),
         PersonSession.member_id,
+        is_secret=True,
     ),
     "invitations": Section(
         select(Invitation.created_at, Invitation.expires_at, Invitation.role, Invitation.unit),
         Invitation.member_id,
+        is_secret=True,
     ),
     "links": Section(select(Link.created_at, Link.until, Link.unit, Link.label), Link.creator),
     "consultation_links": Section(

@@ -12,7 +12,8 @@ from sqlalchemy import JSON, LargeBinary, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.correspondence.sign_in import AddressOwner, SecretMessage
+from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
+from infra.correspondence.sign_in import AddressOwners, SecretMessage
 from infra.database import Base, Instant
 from infra.security.url_keys import digest, new_key
 from infra.validation.fields import Text
@@ -45,6 +46,7 @@ class CodeRequest:
         Text(high=254, metadata={"example": "anna@example.se"}),
         Regexp(r"[^@\s]+@[^@\s]+\Z", error="Write an e-mail address, such as anna@example.se."),
     ]
+    language: Language = DEFAULT_LANGUAGE
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -86,7 +88,7 @@ ADDRESS_LIMITS = (
 
 
 def create_code(
-    session: Session, cookie: str, owners: Sequence[AddressOwner]
+    session: Session, cookie: str, address: AddressOwners, language: Language = DEFAULT_LANGUAGE
 ) -> tuple[str, SecretMessage]:
     """Return the browser's cookie, and the message with a new code.
 
@@ -98,14 +100,18 @@ def create_code(
         id=uuid4(),
         browser=digest(cookie),
         digest=digest(cookie + code),
-        owners={str(each.member_id): str(each.address_id) for each in owners},
+        owners={str(each.member_id): str(each.address_id) for each in address.owners},
         attempts=0,
         expires_at=expires_at,
     )
     session.add(stored)
-    owner = next(iter(owners), None)
     return cookie, SecretMessage(
-        id=stored.id, kind="sign_in_code", owner=owner, secret=code, expires_at=expires_at
+        id=stored.id,
+        kind="sign_in_code",
+        email=address.email,
+        language=language,
+        secret=code,
+        expires_at=expires_at,
     )
 
 

@@ -56,7 +56,7 @@ class SignInEntrypoints(AccessBase):
             for limit in codes.ADDRESS_LIMITS:
                 limit.count(session, self.settings, address.mark)
             cookie = codes.COOKIE.read(self.settings, headers)
-            cookie, message = codes.create_code(session, cookie, address.owners)
+            cookie, message = codes.create_code(session, cookie, address, body.language)
         self.send_secret(message)
         return with_cookie(
             EmptyRequest(), codes.COOKIE.header(self.settings, cookie, message.expires_at)

@@ -13,7 +13,6 @@ from infra.service.job import job
 from services.mail.automatic import schemas
 from services.mail.automatic.sign_in import queue_secret
 from services.mail.automatic.use_cases import (
-    alert_recipients,
     invite_panel,
     is_monday_mail_due,
     new_events,
@@ -140,9 +139,15 @@ class AutomaticMailEntrypoints(MailBase):
                 session, event, "passkey_registered", [event.data.member_id], unit=event.data.unit
             )
 
-    @subscribe("membership.recipients_alerted.v1")
+    @subscribe("membership.recipient_alerted.v1")
     def alert_recipients(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:
-        alert_recipients(session, events)
+        for event in new_events(session, events):
+            queue_notice(session, event, "report_waiting", [event.data.member_id])
+
+    @subscribe("membership.recipient_reset.v1")
+    def warn_recipients(self, session: Session, events: list[Event[schemas.ResetData]]) -> None:
+        for event in new_events(session, events):
+            queue_notice(session, event, "recipient_reset", event.data.partner_ids)
 
     @subscribe("membership.reading_limit_passed.v1")
     def warn_chairs(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:

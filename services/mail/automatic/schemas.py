@@ -78,7 +78,12 @@ class PasskeyData:
 
 @dataclass(frozen=True, kw_only=True)
 class AlertData:
-    member_ids: list[UUID]
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ResetData:
+    partner_ids: list[UUID]
 
 
 @dataclass(frozen=True, kw_only=True)

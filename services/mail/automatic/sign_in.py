@@ -14,10 +14,11 @@ from services.mail.messages.models import Message, new_message
 def queue_secret(session: Session, cipher: Cipher, request: SecretMessage) -> None:
     """Queue a message, unless its id is known.
 
-    Without an owner it goes to an invented id, so it takes the same steps until it is suppressed.
+    A code goes to an invented id, so that it is in no member's log or export.
     """
     owner = request.owner or AddressOwner(member_id=uuid4(), address_id=uuid4())
-    secret = cipher.encrypt({"secret": request.secret, "address_id": str(owner.address_id)})
+    to = {"address_id": str(owner.address_id), "email": request.email, "language": request.language}
+    secret = cipher.encrypt({"secret": request.secret, **to})
     message = new_message(
         id=request.id, kind=request.kind, unit=request.unit, subject=request.post, is_prepared=True
     )

@@ -12,7 +12,7 @@ from infra.correspondence.weeks import Officer
 from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
-from services.mail.automatic.schemas import AlertData, DrawData, JoinedData
+from services.mail.automatic.schemas import DrawData, JoinedData
 from services.mail.messages.deliveries import add_deliveries
 from services.mail.messages.models import (
     Message,
@@ -72,15 +72,6 @@ def queue_notice(
     happened_at = datetime.fromisoformat(event.time)
     message = new_message(id=event.id, kind=kind, created_at=happened_at, **columns)
     _queue(session, message, *person_ids)
-
-
-def alert_recipients(session: Session, events: Sequence[Event[AlertData]]) -> None:
-    """Notify the recipients of a new harassment report. The events have no time of day."""
-    first_day = clock.day_of(event_cutoff(session))
-    for event in events:
-        if clock.day_of(datetime.fromisoformat(event.time)) >= first_day:
-            message = new_message(id=event.id, kind="report_waiting")
-            _queue(session, message, *event.data.member_ids)
 
 
 def invite_panel(session: Session, event: Event[DrawData]) -> None:

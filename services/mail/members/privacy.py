@@ -11,6 +11,7 @@ from infra.privacy.schemas import HistoryEntry
 from infra.privacy.sections import Section
 from services.mail.choices.preferences import Choice
 from services.mail.messages.deliveries import Delivery
+from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
 
 _DELIVERIES = select(
@@ -23,12 +24,11 @@ _DELIVERIES = select(
     Delivery.reason,
 ).join_from(Delivery, Message)
 
+_IS_NOTICE = Message.kind.in_([name for name, kind in KINDS.items() if kind.is_security])
+
 SECTIONS = {
-    "deliveries": Section(_DELIVERIES.where(Message.kind != "report_waiting"), Delivery.person_id),
-    # Only the recipients may know that there are harassment reports.
-    "report_notices": Section(
-        _DELIVERIES.where(Message.kind == "report_waiting"), Delivery.person_id, is_secret=True
-    ),
+    "deliveries": Section(_DELIVERIES.where(~_IS_NOTICE), Delivery.person_id),
+    "notices": Section(_DELIVERIES.where(_IS_NOTICE), Delivery.person_id, is_secret=True),
     "choices": Section(
         select(Choice.changed_at, Choice.name.label("choice"), Choice.wanted), Choice.person_id
     ),

@@ -29,7 +29,9 @@ KINDS = {
     "address_code": Kind(URGENT, is_security=True, marks_address=False),
     "address_changed": Kind(URGENT, is_security=True, marks_address=False),
     "passkey_registered": Kind(URGENT, is_security=True),
-    "report_waiting": Kind(URGENT, is_security=True),
+    # Officers see marks, and must not learn that a report has arrived.
+    "report_waiting": Kind(URGENT, is_security=True, marks_address=False),
+    "recipient_reset": Kind(URGENT, is_security=True),
     "large_read": Kind(URGENT, is_security=True),
     "confirmation": Kind(URGENT),
     "waiting_list": Kind(URGENT),

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from typing import Any
 from uuid import UUID
 
 import structlog
@@ -88,20 +89,41 @@ def _screen_people(
     return screening
 
 
-def add_secret(screening: Screening, cipher: Cipher, person_id: UUID, encrypted: bytes) -> None:
-    """Put a secret into the person's letter, or drop the letter if the address has changed."""
-    recipient, content = screening.letters.pop(person_id)
+def screen_secret(
+    reader: ContentReader, cipher: Cipher, message: Message, person_id: UUID, encrypted: bytes
+) -> Screening:
+    """As `screen`, for a sign-in code or an invitation."""
     try:
         stored = cipher.decrypt(encrypted)
     except InvalidToken:
         log.error("secret_unreadable")
-        screening.dropped[Outcome("failed", "error")].append(person_id)
-        return
-    if stored["address_id"] == str(recipient.address_id):
-        values = {**content.values, "secret": stored["secret"]}
-        screening.letters[person_id] = recipient, replace(content, values=values)
-    else:
-        screening.suppress(person_id, "outdated")
+        return Screening(dropped={Outcome("failed", "error"): [person_id]})
+    if message.kind == "sign_in_code":
+        return _screen_code(reader, person_id, stored)
+    screening = _screen_people(reader, message, [person_id], set())
+    if letter := screening.letters.pop(person_id, None):
+        recipient, content = letter
+        if stored["address_id"] == str(recipient.address_id):
+            values = {**content.values, "secret": stored["secret"]}
+            screening.letters[person_id] = recipient, replace(content, values=values)
+        else:
+            screening.suppress(person_id, "outdated")
+    return screening
+
+
+def _screen_code(reader: ContentReader, person_id: UUID, stored: dict[str, Any]) -> Screening:
+    if stored["email"] is None:
+        return Screening(dropped={Outcome("suppressed", "not_member"): [person_id]})
+    recipient = Recipient(
+        person_id=person_id,
+        unit=ROOT,
+        first_name=None,
+        email=stored["email"],
+        address_id=person_id,
+        language=stored["language"],
+    )
+    values = {"site": reader.site, "party": reader.party, "secret": stored["secret"]}
+    return Screening(letters={person_id: (recipient, Content(values))})
 
 
 def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -> Screening:
@@ -120,9 +142,7 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
 
 def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> RecipientsResponse:
     if message.kind != "address_changed" or message.about_id is None:
-        # Registrars read the purpose, and must not learn that a harassment report has arrived.
-        is_vague = message.kind in ("report_waiting", "passkey_registered", "large_read")
-        purpose = f"Sending mail: {'security notice' if is_vague else message.kind}"
+        purpose = f"Sending mail: {message.kind}"
         return lookups.recipients(ids, purpose, despite_bounce=KINDS[message.kind].is_security)
     try:
         former = lookups.former_address(message.about_id).recipient

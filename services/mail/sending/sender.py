@@ -24,7 +24,7 @@ from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message, restored_at
 from services.mail.sending.composing import Composer
-from services.mail.sending.screening import add_secret, outcome_for_all, screen
+from services.mail.sending.screening import outcome_for_all, screen, screen_secret
 from services.mail.sending.smtp import (
     ConnectionExhausted,
     Outcome,
@@ -126,11 +126,12 @@ class Sender:
             self._drop([each.id for each in batch], outcome)
             return
         self._drop([e.id for e in batch if not e.person_id], Outcome("suppressed", "not_member"))
-        screening = screen(self.reader, message, [*ids], opted_out)
-        for each in batch:
-            if each.expires_at and each.person_id in screening.letters:
-                cipher = Cipher(self.settings.secrets.data_keys)
-                add_secret(screening, cipher, each.person_id, each.secret or b"")
+        # A message with a secret has only one delivery.
+        if (person_id := batch[0].person_id) and batch[0].expires_at:
+            cipher, secret = Cipher(self.settings.secrets.data_keys), batch[0].secret or b""
+            screening = screen_secret(self.reader, cipher, message, person_id, secret)
+        else:
+            screening = screen(self.reader, message, [*ids], opted_out)
         for outcome, person_ids in screening.dropped.items():
             self._drop([ids[person_id] for person_id in person_ids], outcome)
         unsent = {ids[person_id]: letter for person_id, letter in screening.letters.items()}

@@ -103,9 +103,6 @@ class ContentReader:
         return {"unit": unit, "subject": message.subject or "", "text": message.text or ""}
 
     def _security_content(self, message: Message, recipient: Recipient) -> Content:
-        if message.kind == "sign_in_code":
-            # A couple can share the address, so the message reveals nothing about either.
-            return Content({"site": self.site, "party": self.party})
         unit, subject = message.unit or recipient.unit, message.subject or ""
         values = {"site": self.site, "unit": self._unit_name(unit), "unit_code": quote(unit)}
         values["post"] = self.phrases.posts.get(subject, "")

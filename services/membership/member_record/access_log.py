@@ -58,9 +58,6 @@ def acting_now() -> dict[str, str | None]:
 def acting_as(who: str) -> dict[str, str | None]:
     """Return the columns of `Acted` for the current request, whose token has the subject `who`."""
     about = context.current()
-    if about.person is not None and who.startswith("service:"):
-        # The service acts in the person's place, so nothing may point to them.
-        return {"who": who, "who_posts": None, "who_unit": None}
     posts = None if about.person is None else " ".join(about.person.posts)
     return {"who": who, "who_posts": posts, "who_unit": about.unit or None}
 

@@ -121,9 +121,13 @@ def normalise_email(text: str) -> str:
     if simple is not None and _is_normal_domain(simple["domain"]):
         return text
     try:
-        return validate_email(text, check_deliverability=False).normalized
+        address = validate_email(text, check_deliverability=False).normalized
     except EmailNotValidError:
         raise ValueError("no e-mail address") from None
+    if address.casefold() != address.lower():
+        # Addresses are compared case-folded, so "ß" would match another mailbox's "ss".
+        raise ValueError("ambiguous letters")
+    return address
 
 
 def normalise_phone(text: str) -> str:

@@ -5,6 +5,7 @@ Every use case that changes who a member is, or their address, membership or uni
 
 A holder cannot share an address, since invitations go there. Only members whose address the caller
 could look up count. Otherwise a refusal would reveal whether an address belongs to a member.
+A record that an unrelated unit entered could be invented, so it blocks no appointment.
 """
 
 from collections.abc import Collection
@@ -113,7 +114,8 @@ class SharedAddress(Conflict):
 
 
 def is_shared(session: Session, member_id: UUID) -> bool:
-    return session.scalar(_sharers(session, member_id).limit(1)) is not None
+    is_trusted = _is_trusted(session, session.get_one(Member, member_id))
+    return session.scalar(_sharers(session, member_id).where(is_trusted).limit(1)) is not None
 
 
 def check_own_address(session: Session, member_id: UUID, field: str) -> None:
@@ -130,7 +132,10 @@ def check_holders_address(session: Session, member: Member) -> None:
     if member.status != "member" or not _reads_addresses():
         return
     session.flush()
-    if sharers := session.scalars(_sharers(session, member.id)).all():
+    if session.scalar(_sharers(session, member.id).limit(1)) is None:
+        return
+    query = _sharers(session, member.id).where(IS_HOLDER | _is_trusted(session, member))
+    if sharers := session.scalars(query).all():
         holders = select(Member.id).where(Member.id.in_([member.id, *sharers]), IS_HOLDER)
         if session.scalar(holders.limit(1)):
             raise SharedAddress
@@ -157,6 +162,12 @@ def _sharers(session: Session, member_id: UUID) -> Select[UUID]:
     mark = select(own.email_mark).where(own.id == member_id).scalar_subquery()
     query = select(Member.id).where(Member.email_mark == mark, Member.id != member_id)
     return query.where(_is_seen(session))
+
+
+def _is_trusted(session: Session, member: Member) -> ColumnElement[bool]:
+    """Build a filter for the records from a unit that is above this member, or entered them."""
+    authors = [*load_tree(session).path(member.unit), member.identified_by or ROOT]
+    return Member.identified_by.is_(None) | Member.identified_by.in_(authors)
 
 
 def _is_seen(session: Session, tree: Tree | None = None) -> ColumnElement[bool]:

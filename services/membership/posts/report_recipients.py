@@ -2,12 +2,14 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, LargeBinary, String, delete, exists, or_, select, update
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
-from infra.database import Base
+from infra.database import Base, Instant
 from infra.events import outbox
 from services.membership.events import MembershipFact
 
@@ -33,6 +35,9 @@ class HarassmentReport(Base):
     to None if that member is erased, or leaves the party and rejoins.
 
     `content` is encrypted. `digest` is a hash of the request, and does not reveal the sender.
+
+    A recipient cannot read it while they have a closure: see `close_reports`. `notice_due_at` is
+    None once the recipients have been notified.
     """
 
     __tablename__ = "harassment_report"
@@ -42,10 +47,32 @@ class HarassmentReport(Base):
     digest: Mapped[bytes] = mapped_column(LargeBinary)
     first: Mapped[UUID | None]
     second: Mapped[UUID | None]
+    first_closure: Mapped[str | None] = mapped_column(String(10))
+    second_closure: Mapped[str | None] = mapped_column(String(10))
+    notice_due_at: Mapped[datetime | None] = mapped_column(Instant)
 
     @property
     def members(self) -> list[UUID]:
         return [each for each in (self.first, self.second) if each is not None]
+
+    def closure_of(self, member_id: UUID) -> str | None:
+        return self.first_closure if member_id == self.first else self.second_closure
+
+    def set_closure(self, member_id: UUID, closure: str | None) -> None:
+        if member_id == self.first:
+            self.first_closure = closure
+        else:
+            self.second_closure = closure
+
+    def waiting_for(self, member_id: UUID) -> UUID | None:
+        """Return the other recipient, if this one can reopen the report for them.
+
+        After a mere reset, the invitation went to the recipient's own mailbox. So they can still
+        agree, and two lost passkeys do not lose the report.
+        """
+        other = self.second if member_id == self.first else self.first
+        is_trusted = self.closure_of(member_id) != "address"
+        return other if other and is_trusted and self.closure_of(other) else None
 
 
 def receives_reports(member_id: UUID | InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
@@ -64,6 +91,42 @@ class RecipientChanged(MembershipFact, subject="member/{member_id}"):
 
     member_id: UUID
     is_recipient: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecipientReset(MembershipFact, subject="member/{member_id}"):
+    """A recipient of harassment reports had their passkeys reset, or their address changed.
+
+    `partner_ids` are the members who receive reports with them, and are to be told.
+    """
+
+    member_id: UUID
+    partner_ids: list[UUID]
+
+
+def close_reports(session: Session, member_id: UUID, closure: Literal["reset", "address"]) -> None:
+    """Close a member's reports to them, since somebody else may now get into their account."""
+    if not is_recipient(session, member_id):
+        return
+    pairs = [each.members for each in session.scalars(select(HarassmentContacts))]
+    for report in _lock_reports(session, member_id):
+        pairs.append(report.members)
+        if report.closure_of(member_id) != "address":
+            report.set_closure(member_id, closure)
+    partners = {each for pair in pairs if member_id in pair for each in pair} - {member_id}
+    outbox.append(session, RecipientReset(member_id=member_id, partner_ids=sorted(partners)))
+
+
+def reopen_reports(session: Session, member_id: UUID, *, agreed_by: UUID) -> None:
+    for report in _lock_reports(session, agreed_by):
+        if report.waiting_for(agreed_by) == member_id:
+            report.set_closure(member_id, None)
+
+
+def _lock_reports(session: Session, member_id: UUID) -> Collection[HarassmentReport]:
+    is_theirs = or_(HarassmentReport.first == member_id, HarassmentReport.second == member_id)
+    query = select(HarassmentReport).where(is_theirs).order_by(HarassmentReport.id)
+    return session.scalars(query.with_for_update()).all()
 
 
 def is_recipient(session: Session, member_id: UUID) -> bool:

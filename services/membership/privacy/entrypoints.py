@@ -7,6 +7,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Forbidden, Unavailable, invalid
@@ -14,6 +15,7 @@ from infra.events.event import Event
 from infra.http import Created, route
 from infra.organisation.tree import ROOT, Tree
 from infra.privacy.schemas import History, HistoryEntry, PersonExport, PersonRequest
+from infra.security.caller import Person
 from infra.service import subscribe
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitPageQuery
@@ -41,7 +43,7 @@ from services.membership.member_record.member import Member, MemberResponse, des
 from services.membership.member_record.permissions import OptionalPurpose, RequiredPurpose
 from services.membership.member_record.queries import get_own_member
 from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import MemberView
+from services.membership.member_record.views import Names
 from services.membership.posts import report_recipients
 from services.membership.posts.holders import check_own_address
 from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport
@@ -74,7 +76,6 @@ OWN_EXPORT = "Eget registerutdrag"
 
 WITH_HISTORY = ("mail", "campaign", "training")
 
-CONTACTS_PURPOSE = "Mottagare av anmälningar"
 READING_PURPOSE = "Läsa anmälningar"
 
 
@@ -252,19 +253,20 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> harassment.OwnContactsResponse:
         """Show to whom the caller can report harassment. The names need a purpose.
 
-        The access log names the service as the reader, so that the contacts cannot see who asked.
+        Nothing is logged, so that nobody can tell when the form was opened.
         An unconfirmed member gets no names.
         """
         member, tree = self._get_reporter(session), self.unit_tree(session)
-        shown = vault if headers.purpose and member.confirmed_at else None
-        view = MemberView(session, f"service:{self.name}", CONTACTS_PURPOSE, shown, whole=False)
+        contacts = harassment.contacts_above(session, tree, member.unit)
+        ids = [one for each in contacts for one in each.members]
+        names = Names(session, vault, ids if headers.purpose and member.confirmed_at else ())
         units = [
             harassment.OwnContacts(
                 unit=each.unit,
                 unit_name=tree.check_known(each.unit).name,
-                names=[name for name in view.names(each.members, bool).values() if name],
+                names=[name for name in map(names.of, each.members) if name],
             )
-            for each in harassment.contacts_above(session, tree, member.unit)
+            for each in contacts
         ]
         is_recipient = report_recipients.is_recipient(session, member.id)
         return harassment.OwnContactsResponse(is_recipient=is_recipient, units=units)
@@ -301,21 +303,34 @@ class PrivacyEntrypoints(EntrypointsBase):
         A recipient needs a confirmation, with a passkey that opens the party's posts, since a chair
         further down can reset any other.
         """
-        person = self.caller.require_person()
-        if report_recipients.is_recipient(session, person.member_id):
-            person.require_confirmation()
-            if person.reach != ROOT:
-                raise Forbidden("Use the passkey from your invitation as a recipient.")
-        page = harassment.list_reports(session, person.member_id, query)
-        ids, who = [report.id for report in page.items], self.caller.subject
+        reader, tree = self._check_recipient(session), self.unit_tree(session)
+        page = harassment.list_reports(session, reader, query)
+        items = [harassment.describe_report(session, vault, tree, r, reader) for r in page.items]
+        ids, who = [each.id for each in items if each.content], self.caller.subject
         log_access(session, who=who, members=ids, purpose=READING_PURPOSE, what="read")
-        tree = self.unit_tree(session)
-        return Page([_describe_report(vault, tree, report) for report in page.items], page.next)
+        return Page(items, page.next)
+
+    @route("POST", "/me/harassment-reports/reopen", "me")
+    def reopen_harassment_reports(
+        self, session: Session, body: harassment.ReopeningRequest
+    ) -> harassment.ReopeningRequest:
+        """Agree that the other recipient reads the reports that a reset closed to them."""
+        reader = self._check_recipient(session)
+        report_recipients.reopen_reports(session, body.member_id, agreed_by=reader)
+        return body
+
+    @job(60)
+    def alert_recipients(self) -> bool:
+        with self.database.transaction() as session:
+            harassment.alert_recipients(session, clock.now())
+        return False
 
     @subscribe("access.invitation_issued.v1")
     def follow_invitations(self, session: Session, events: list[Event[InvitationData]]) -> None:
         for event in events:
             record_invitation(session, event)
+            if event.data.cause != "appointment":
+                report_recipients.close_reports(session, event.data.member_id, "reset")
 
     @subscribe("access.passkey_registered.v1")
     def follow_passkeys(self, session: Session, events: list[Event[PasskeyData]]) -> None:
@@ -368,10 +383,11 @@ class PrivacyEntrypoints(EntrypointsBase):
             raise Forbidden("You are no longer a member. Contact the party's office.")
         return member
 
-
-def _describe_report(
-    vault: Vault, tree: Tree, report: HarassmentReport
-) -> harassment.HarassmentReportResponse:
-    content = vault.decrypt(report.content)
-    unit_name = tree.check_known(content["unit"]).name
-    return harassment.HarassmentReportResponse(id=report.id, unit_name=unit_name, **content)
+    def _check_recipient(self, session: Session) -> UUID:
+        """Return the caller's id. A recipient must have just used a passkey for the party."""
+        person: Person = self.caller.require_person()
+        if report_recipients.is_recipient(session, person.member_id):
+            person.require_confirmation()
+            if person.reach != ROOT:
+                raise Forbidden("Use the passkey from your invitation as a recipient.")
+        return person.member_id

@@ -13,7 +13,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from infra.privacy.schemas import PersonRequest, Rows
-from infra.privacy.sections import Section, read_sections
+from infra.privacy.sections import Section, by_day, read_sections
 from infra.security.caller import Caller
 from services.membership.importing.use_cases import export_import_rows
 from services.membership.joining.prospects.asks import RecruitmentContact
@@ -38,7 +38,7 @@ from services.membership.panel.use_cases import export_panel
 from services.membership.posts.assignments import export_assignments
 from services.membership.posts.mentorships import export_mentorships
 from services.membership.posts.willingness import export_consents
-from services.membership.privacy.readers import export_accesses
+from services.membership.privacy.readers import export_accesses, is_by_officer
 from services.membership.privacy.references import SECTIONS
 from services.membership.register.addresses import export_address_changes, export_address_requests
 from services.membership.register.duplicates import merged_ids_of
@@ -136,6 +136,9 @@ def export_member(
     as_prospect = without_members(session, prospect_ids_of(session, ids))
     for name, earlier in _marks_and_log(session, vault, as_prospect).items():
         rows[name] = [*earlier, *rows[name]]
+    if not is_own:
+        readings = [each for each in rows["access_log"] if is_by_officer(each)]
+        rows = by_day({**rows, "access_log": readings, "address_requests": []})
     references = read_sections(session, SECTIONS, PersonRequest(ids=ids, is_own=is_own))
     return {"member": members[0], "merged": members[1:], **rows, "mentions": references}
 
@@ -147,7 +150,7 @@ def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mappi
     return {
         "prospect": {**fields, "personal": decrypt_prospect(vault, prospect)},
         **read_sections(session, PROSPECT_SECTIONS, PersonRequest(ids=[prospect.id])),
-        **_marks_and_log(session, vault, without_members(session, [prospect.id])),
+        **by_day(_marks_and_log(session, vault, without_members(session, [prospect.id]))),
     }
 
 

@@ -3,9 +3,9 @@
 from collections import Counter
 from collections.abc import Collection
 from dataclasses import dataclass, field
-from datetime import date, datetime
+from datetime import UTC, date, datetime, time, timedelta
 from typing import Annotated
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from marshmallow.validate import Length
 from sqlalchemy import exists, func, or_, select
@@ -17,7 +17,6 @@ from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.errors import TooManyRequests, invalid
 from infra.events import outbox
-from infra.ids import new_id
 from infra.organisation.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, Text, UnitCode, check_distinct
 from infra.validation.query_strings import Paging
@@ -25,6 +24,7 @@ from services.membership.events import MembershipFact
 from services.membership.member_record.audit_log import record
 from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import Names
 from services.membership.posts.report_recipients import (
     HarassmentContacts,
     HarassmentReport,
@@ -37,6 +37,9 @@ CONTACT_KINDS = ("party", "district")
 
 
 MAX_DAILY_REPORTS = 10
+
+NOTICE_TIME = time(9, tzinfo=clock.STOCKHOLM)
+"""Recipients are notified once a day, so that no event or mail tells when somebody reported."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -74,7 +77,7 @@ class HarassmentReportRequest:
     `unit` must be the party or the member's district, and must have harassment contacts.
     """
 
-    id: NewId = field(default_factory=new_id)
+    id: NewId = field(default_factory=uuid4)
     unit: UnitCode
     text: Annotated[str, Text(high=10_000)]
 
@@ -85,20 +88,41 @@ class ReceiptResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class HarassmentReportResponse:
-    id: UUID
+class ReportContent:
     unit: UnitCode
     unit_name: str
     text: str
-    reported_at: datetime
+    reported_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
-class RecipientsAlerted(MembershipFact, subject="unit/{unit}", anonymous=True):
-    """These members have a harassment report to read. The event's time is only the day."""
+class ReopeningRequest:
+    member_id: UUID
 
-    unit: UnitCode
-    member_ids: list[UUID]
+
+@dataclass(frozen=True, kw_only=True)
+class WaitingRecipient:
+    member_id: UUID
+    name: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class HarassmentReportResponse:
+    """`content` is null while the report is closed to the caller.
+
+    `waiting` is the other recipient, if they need the caller's agreement to read it again.
+    """
+
+    id: UUID
+    content: ReportContent | None
+    waiting: WaitingRecipient | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecipientAlerted(MembershipFact, subject="member/{member_id}"):
+    """A member has new harassment reports to read. Published at 09:00, however many there are."""
+
+    member_id: UUID
 
 
 def name_contacts(
@@ -143,8 +167,9 @@ def report_harassment(
     content = {"unit": request.unit, "text": request.text}
     report = HarassmentReport(
         id=request.id,
-        content=vault.encrypt({**content, "reported_at": clock.rfc3339(clock.now())}),
+        content=vault.encrypt({**content, "reported_on": str(clock.today())}),
         digest=vault.digest("harassment_report", content),
+        notice_due_at=_next_notice_time(),
     )
 
     def address() -> None:
@@ -157,12 +182,35 @@ def report_harassment(
             raise invalid("unit", message)
         report.first, report.second = contacts.members
 
-    stored, is_new = create_one(
+    return create_one(
         session, report, check=address, is_replay=lambda stored: stored.digest == report.digest
     )
-    if is_new:
-        outbox.append(session, RecipientsAlerted(unit=request.unit, member_ids=report.members))
-    return stored, is_new
+
+
+def _next_notice_time() -> datetime:
+    due_at = datetime.combine(clock.today(), NOTICE_TIME)
+    return (due_at if clock.now() < due_at else due_at + timedelta(days=1)).astimezone(UTC)
+
+
+def alert_recipients(session: Session, now: datetime) -> None:
+    query = select(HarassmentReport).where(HarassmentReport.notice_due_at <= now)
+    reports = session.scalars(query.order_by(HarassmentReport.id).with_for_update()).all()
+    for report in reports:
+        report.notice_due_at = None
+    for member_id in sorted({each for report in reports for each in report.members}):
+        outbox.append(session, RecipientAlerted(member_id=member_id))
+
+
+def describe_report(
+    session: Session, vault: Vault, tree: Tree, report: HarassmentReport, reader: UUID
+) -> HarassmentReportResponse:
+    content, waiting = None, None
+    if report.closure_of(reader) is None:
+        stored = vault.decrypt(report.content)
+        content = ReportContent(unit_name=tree.check_known(stored["unit"]).name, **stored)
+    if other := report.waiting_for(reader):
+        waiting = WaitingRecipient(member_id=other, name=Names(session, vault, [other]).of(other))
+    return HarassmentReportResponse(id=report.id, content=content, waiting=waiting)
 
 
 def list_reports(session: Session, reader: UUID, query: Paging) -> Page[HarassmentReport]:

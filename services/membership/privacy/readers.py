@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime
-from typing import Annotated
+from typing import Annotated, Any
 from uuid import UUID
 
 from sqlalchemy import select
@@ -48,6 +48,13 @@ def describe_accesses(
     return [
         from_attributes(AccessResponse, each, reader=names.officer(tree, each)) for each in entries
     ]
+
+
+def is_by_officer(entry: Mapping[str, Any]) -> bool:
+    """Whether another person read by right of a post, or another system did."""
+    if entry["reader"] is None:
+        return not entry["who"].startswith("service:")
+    return bool(entry["reader"]["posts"]) and entry["who"] != str(entry["member_id"])
 
 
 def export_accesses(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:

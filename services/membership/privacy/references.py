@@ -44,6 +44,7 @@ SECTIONS = {
         .where(Access.member_id.not_in(select(HarassmentReport.id)))
         .group_by(Access.what, Access.purpose),
         Access.who,
+        is_secret=True,
     ),
     "not_duplicates": Section(
         select(_COUNT).select_from(DifferentMembers).having(_COUNT > 0),

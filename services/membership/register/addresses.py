@@ -20,6 +20,7 @@ from services.membership.member_record.contact_marks import has_bounced
 from services.membership.member_record.member import Member
 from services.membership.member_record.vault import PersonalData, Vault
 from services.membership.posts.holders import is_shared
+from services.membership.posts.report_recipients import close_reports
 
 Way = Literal["edit", "import", "merge"]
 
@@ -127,6 +128,8 @@ def record_change(
         former=vault.encrypt({"name": before["name"], "email": email}) if email else None,
     )
     session.add(change)
+    if change.who != str(member_id):
+        close_reports(session, member_id, "address")
     event = AddressChanged(change_id=change.id, member_id=member_id, had_address=bool(email))
     outbox.append(session, event)
     return True

@@ -8,7 +8,7 @@ import jwt
 from sqlalchemy.orm import Session
 
 from infra.clock import today
-from infra.correspondence.sign_in import AddressOwner
+from infra.correspondence.sign_in import AddressOwner, AddressOwners
 from services.access.sign_in.codes import create_code, try_code
 from tests.access.client import Device, Member, ok, signed_in
 from tests.conftest import System
@@ -112,10 +112,12 @@ def test_member_who_leaves_is_signed_out(embedded: System) -> None:
 
 
 OWNER = AddressOwner(member_id=uuid4(), address_id=uuid4())
+KNOWN = AddressOwners(email="anna@example.se", mark="a", owners=[OWNER])
+UNKNOWN = AddressOwners(email=None, mark="b", owners=[])
 
 
 def test_code_expires_after_fifteen_minutes(session: Session, travel: Callable[..., None]) -> None:
-    cookie, message = create_code(session, "", [OWNER])
+    cookie, message = create_code(session, "", KNOWN)
     travel(minutes=14)
     assert try_code(session, cookie, message.secret)[0] is not None
     travel(minutes=1)
@@ -123,9 +125,9 @@ def test_code_expires_after_fifteen_minutes(session: Session, travel: Callable[.
 
 
 def test_correct_code_for_unknown_address_is_refused(session: Session) -> None:
-    cookie, message = create_code(session, "", [])
+    cookie, message = create_code(session, "", UNKNOWN)
     assert try_code(session, cookie, message.secret) == (None, 4)
 
 
 def test_planted_cookie_is_replaced(session: Session) -> None:
-    assert create_code(session, "planted", [OWNER])[0] != "planted"
+    assert create_code(session, "planted", KNOWN)[0] != "planted"

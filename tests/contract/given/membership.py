@@ -533,6 +533,9 @@ EXAMPLES = {
         },
         conflict={"text": "Något annat."},
     ),
+    "membership POST /me/harassment-reports/reopen": Example(
+        lambda given: {"member_id": given.membership.mentor_id}, replay="harmless"
+    ),
     "membership POST /me/leave": Example(_own_leave, replay="differs"),
     "membership POST /me/tasks": Example(
         lambda given: {"task_id": given.membership.task()}, replay="harmless"

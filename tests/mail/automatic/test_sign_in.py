@@ -32,7 +32,8 @@ def queue_sign_in_mail(
     office: Office, person: Recipient | None, key: bytes = b"", **changes: Any
 ) -> None:
     owner = person and AddressOwner(member_id=person.person_id, address_id=person.address_id)
-    values = {"id": uuid4(), "kind": "sign_in_code", "owner": owner, "secret": "48151623"}
+    values: dict[str, Any] = {"id": uuid4(), "kind": "sign_in_code", "secret": "48151623"}
+    values |= {"owner": owner} if "post" in changes else {"email": person and person.email}
     request = SecretMessage(**values | changes, expires_at=clock.now() + timedelta(minutes=10))
     cipher = Cipher([key.decode()] if key else office.settings.secrets.data_keys)
     with office.database.transaction() as session:
@@ -83,7 +84,7 @@ def test_expired_secret_is_deleted_and_never_sent(
     office: Office, smtp: SmtpServer, travel: Callable[..., None]
 ) -> None:
     person = office.person()
-    queue_sign_in_mail(office, person)
+    queue_sign_in_mail(office, person, **INVITATION)
     assert not SendingEntrypoints.delete_expired_secrets(office)
     travel(minutes=10)
     office.send()
@@ -94,7 +95,7 @@ def test_expired_secret_is_deleted_and_never_sent(
 
 def test_secret_under_lost_key_fails_its_delivery(office: Office) -> None:
     person = office.person()
-    queue_sign_in_mail(office, person, Fernet.generate_key())
+    queue_sign_in_mail(office, person, Fernet.generate_key(), **INVITATION)
     office.send()
     assert (office.state_of(person), secrets(office)) == (("failed", "error"), [])
 
@@ -127,7 +128,7 @@ def test_code_shows_in_no_count_or_event(office: Office, prefix: str | None) -> 
         state = session.scalars(select(Delivery.state)).one()
     assert state == {"": "sent", "nobody": "bounced", None: "suppressed"}[prefix]
     assert (generate_latest(SETTLED), office.published()) == (before, [])
-    assert len(office.others.read_ids) == 1
+    assert office.others.read_ids == []
 
 
 def test_code_messages_are_deleted_after_one_day(

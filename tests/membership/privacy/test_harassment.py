@@ -1,21 +1,29 @@
 """Tests that only a unit's two named contacts can read its harassment reports."""
 
 from dataclasses import replace
-from datetime import date
+from datetime import UTC, date, datetime, timedelta
+from typing import Literal
 from uuid import UUID, uuid4
 
 import pytest
 
+from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import Paging
 from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
-from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport
+from services.membership.posts.report_recipients import (
+    HarassmentContacts,
+    HarassmentReport,
+    close_reports,
+    reopen_reports,
+)
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.harassment import (
     HarassmentReportRequest,
+    alert_recipients,
     list_contacts,
     list_reports,
     name_contacts,
@@ -63,9 +71,42 @@ def test_only_original_recipients_can_read_report(database: Database, vault: Vau
 
     assert readable(database, one) == readable(database, other) == [request.id]
     assert readable(database, third) == []
-    assert [data for name, data in published_events(database) if name == "recipients_alerted"] == [
-        {"unit": "SE", "member_ids": [str(one), str(other)]}
-    ]
+
+
+def test_recipients_are_alerted_once_at_nine(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    name(database, "SE", seed_member(database, vault), seed_member(database, vault))
+    nine = datetime(2030, 3, 31, 9, tzinfo=clock.STOCKHOLM).astimezone(UTC)
+    before, counts = len(published_events(database)), []
+    for hours in (23, 1):
+        monkeypatch.setattr(clock, "now", lambda hours=hours: nine - timedelta(hours=hours))
+        report(database, vault, report_request())
+
+    for seconds in (-1, 0, 60):
+        with database.transaction() as session:
+            alert_recipients(session, nine + timedelta(seconds=seconds))
+        counts.append(len(published_events(database)) - before)
+
+    assert counts == [0, 2, 2]
+
+
+@pytest.mark.parametrize(("closure", "remaining"), [("reset", None), ("address", "address")])
+def test_two_reset_recipients_agree_only_from_unchanged_addresses(
+    database: Database, vault: Vault, closure: Literal["reset", "address"], remaining: str | None
+) -> None:
+    one, other = seed_member(database, vault), seed_member(database, vault)
+    name(database, "SE", one, other)
+    report(database, vault, request := report_request())
+
+    with database.transaction() as session:
+        for each in (one, other):
+            close_reports(session, each, closure)
+            close_reports(session, each, "reset")
+        reopen_reports(session, one, agreed_by=other)
+
+        stored = session.get_one(HarassmentReport, request.id)
+        assert (stored.closure_of(one), stored.closure_of(other)) == (remaining, closure)
 
 
 def test_former_member_cannot_read_or_receive_reports(database: Database, vault: Vault) -> None:

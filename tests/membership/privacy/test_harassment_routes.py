@@ -42,7 +42,7 @@ def test_only_recipient_with_party_passkey_reads_report(membership: Client) -> N
     assert membership.send("GET", REPORTS, token=system).status_code == 403
     assert membership.get(REPORTS, token=sign_in(membership, reporter, "SE"))["items"] == []
     (read,) = membership.get(REPORTS, token=sign_in(membership, contacts[1], "SE"))["items"]
-    assert read["text"] == report["text"]
+    assert read["content"]["text"] == report["text"]
     assert logged(membership, report["id"]) == [(contacts[1], "SE")]
 
 
@@ -68,7 +68,7 @@ def test_reports_are_limited_and_never_take_a_members_id(membership: Client) -> 
     assert membership.post(REPORTS, report, token=other)[0] == 201
 
 
-def test_access_log_hides_who_looked_up_the_contacts(membership: Client) -> None:
+def test_looking_up_the_contacts_is_not_logged(membership: Client) -> None:
     contacts = name_two(membership, "skane")
     token = sign_in(membership, membership.post_member()["id"])
     headers = {"Authorization": f"Bearer {token}", "X-Purpose": "Anmälan"}
@@ -79,4 +79,4 @@ def test_access_log_hides_who_looked_up_the_contacts(membership: Client) -> None
 
     assert (unnamed["is_recipient"], unnamed["units"][0]["names"]) == (False, [])
     assert named["units"][0]["names"] == ["Bo Ek", "Li Al"]
-    assert logged(membership, contacts[0]) == [("service:membership", None)]
+    assert logged(membership, contacts[0]) == []

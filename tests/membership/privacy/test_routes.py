@@ -80,7 +80,7 @@ def test_export_has_all_services_and_is_logged(site: System) -> None:
     assert titles(export["campaign"]["attendance"]) == ["Om vården"]
     assert "member_education" in [row["kind"] for row in export["training"]["obligations"]]
     assert [row["kind"] for row in export["mail"]["deliveries"]] == ["welcome"]
-    assert (export["access"]["passkeys"], export["metrics"]["posts"]) == ([], [])
+    assert (export["access"]["posts"], export["metrics"]["posts"]) == ([], [])
     assert export["unit_names"]["1280"].startswith("Malmö")
     assert export["access_log"][-1]["what"] == "export"
 

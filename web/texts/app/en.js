@@ -453,8 +453,7 @@ export default {
   "courses.only_remote": "Online only",
   "courses.no_session": "Nothing planned",
   "courses.own.enrol": "Enrol",
-  "courses.own.name_shown":
-    "The organiser sees your name once you have a seat.",
+  "courses.own.name_shown": "The organiser sees your name once you have a seat.",
   "courses.own.queue": "Join the waiting list",
   "courses.own.enrolled": "Enrolled",
   "courses.own.waiting": "Waiting",
@@ -924,6 +923,8 @@ export default {
   "harassment.about":
     "Have you or somebody else been badly treated in the party? Only two named people can read your report.",
   "harassment.card": "Harassment",
+  "harassment.closed":
+    "Earlier reports are closed to you, since you were given a new invitation or address. Ask the other recipient to open them.",
   "harassment.danger": "Call 112 in an emergency.",
   "harassment.gone": "These two no longer receive reports. Choose others.",
   "harassment.is_final": "The report cannot be changed or taken back, and you cannot read it here afterwards.",
@@ -931,11 +932,14 @@ export default {
     "Reports open with the passkey from your invitation as a recipient. If you lack it, ask the party's chair for a new invitation.",
   "harassment.nobody":
     "The party has not named any recipients of reports yet. Turn to somebody in the party whom you trust.",
-  "harassment.none": "You have received no reports. Recipients get an e-mail when one arrives.",
+  "harassment.none": "You have received no reports. Recipients get an e-mail at 09:00 if there are new ones.",
   "harassment.read": "Read reports",
+  "harassment.reopen": "Open the reports",
+  "harassment.reopen_about": "Whoever has the account can then read your earlier reports. This cannot be undone.",
+  "harassment.reopened": "The reports are open again.",
   "harassment.report": "Report harassment",
   "harassment.send": "Send the report",
-  "harassment.sent": "The report has been sent. The two recipients get an e-mail that it is there.",
+  "harassment.sent": "The report has been sent. The two recipients get an e-mail about it within a day.",
   "harassment.subtitle": "Only you and the other recipient can read them. Every reading is logged.",
   "harassment.text": "What has happened?",
   "harassment.text_hint":
@@ -943,6 +947,9 @@ export default {
   "harassment.to": "Who is to read the report?",
   "harassment.to_hint": "Choose people whom it does not concern.",
   "harassment.two": "{first} and {second}",
+  "harassment.waiting": "{name} needs your agreement",
+  "harassment.waiting_about":
+    "The account was given a new invitation or address, so earlier reports are closed to it. Call or meet the person first, and check that they can sign in themselves.",
 
   "history.title": "History",
   "history.none": "Meetings, courses, calls and mailings appear here when they have happened.",
@@ -2208,7 +2215,8 @@ export default {
   "recipients.consequence":
     "These two can read all new reports to the unit. They can be replaced, but keep the reports that they have received.",
   "recipients.invite": "New invitation",
-  "recipients.invite_about": "The recipient's passkeys and sessions end, and a new invitation is mailed.",
+  "recipients.invite_about":
+    "The recipient's passkeys and sessions end, and a new invitation is mailed. Earlier reports are closed to them until the other recipient agrees.",
   "recipients.passkey": "A recipient without a passkey gets an invitation by mail.",
   "recipients.nobody": "Nobody chosen",
   "recipients.none": "None. The unit accepts no reports.",

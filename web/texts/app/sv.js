@@ -449,8 +449,7 @@ export default {
   "courses.only_remote": "Bara på distans",
   "courses.no_session": "Inget planerat",
   "courses.own.enrol": "Anmäl mig",
-  "courses.own.name_shown":
-    "Arrangören ser ditt namn när du har en plats.",
+  "courses.own.name_shown": "Arrangören ser ditt namn när du har en plats.",
   "courses.own.queue": "Ställ mig i kö",
   "courses.own.enrolled": "Anmäld",
   "courses.own.waiting": "I kö",
@@ -917,6 +916,8 @@ export default {
   "harassment.about":
     "Har du eller någon annan blivit illa behandlad i partiet? Bara två utsedda personer kan läsa din anmälan.",
   "harassment.card": "Trakasserier",
+  "harassment.closed":
+    "Tidigare anmälningar är stängda för dig, eftersom du har fått en ny inbjudan eller adress. Be den andra mottagaren att öppna dem.",
   "harassment.danger": "Ring 112 vid akut fara.",
   "harassment.gone": "De två tar inte längre emot anmälningar. Välj andra.",
   "harassment.is_final": "Anmälan kan inte ändras eller tas tillbaka, och du kan inte läsa den här efteråt.",
@@ -924,17 +925,23 @@ export default {
     "Anmälningarna öppnas med nyckeln från din inbjudan som mottagare. Saknar du den, be partiets ordförande om en ny inbjudan.",
   "harassment.nobody":
     "Partiet har inte utsett några mottagare av anmälningar än. Vänd dig till någon i partiet som du litar på.",
-  "harassment.none": "Du har inte fått några anmälningar. Mottagare får ett mejl när det kommer en.",
+  "harassment.none": "Du har inte fått några anmälningar. Mottagare får ett mejl klockan 9 om det finns nya.",
   "harassment.read": "Läs anmälningar",
+  "harassment.reopen": "Öppna anmälningarna",
+  "harassment.reopen_about": "Den som har kontot kan då läsa era tidigare anmälningar. Det går inte att ångra.",
+  "harassment.reopened": "Anmälningarna är öppna igen.",
   "harassment.report": "Anmäl trakasserier",
   "harassment.send": "Skicka anmälan",
-  "harassment.sent": "Anmälan är skickad. De två mottagarna får ett mejl om att den finns.",
+  "harassment.sent": "Anmälan är skickad. De två mottagarna får ett mejl om den inom ett dygn.",
   "harassment.subtitle": "Bara du och den andra mottagaren kan läsa dem. Varje läsning loggas.",
   "harassment.text": "Vad har hänt?",
   "harassment.text_hint": "Ditt namn sparas inte. Vill du bli kontaktad, skriv vem du är och hur du nås.",
   "harassment.to": "Vem ska läsa anmälan?",
   "harassment.to_hint": "Välj personer som saken inte gäller.",
   "harassment.two": "{first} och {second}",
+  "harassment.waiting": "{name} behöver ditt godkännande",
+  "harassment.waiting_about":
+    "Kontot har fått en ny inbjudan eller adress, så tidigare anmälningar är stängda för det. Ring eller träffa personen först, och kontrollera att hen själv kan logga in.",
 
   "history.title": "Historik",
   "history.none": "Här syns möten, kurser, samtal och utskick när de har skett.",
@@ -2189,7 +2196,8 @@ export default {
   "recipients.consequence":
     "De två kan läsa alla nya anmälningar till enheten. De kan bytas ut, men behåller de anmälningar som de redan har fått.",
   "recipients.invite": "Ny inbjudan",
-  "recipients.invite_about": "Mottagarens nycklar och inloggningar slutar gälla, och en ny inbjudan mejlas.",
+  "recipients.invite_about":
+    "Mottagarens nycklar och inloggningar slutar gälla, och en ny inbjudan mejlas. Tidigare anmälningar stängs för mottagaren tills den andra godkänner.",
   "recipients.passkey": "Den som saknar en nyckel får en inbjudan med mejl.",
   "recipients.nobody": "Ingen vald",
   "recipients.none": "Inga. Enheten tar inte emot anmälningar.",

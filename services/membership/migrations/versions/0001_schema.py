@@ -314,6 +314,9 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("first", sa.Uuid),
         sa.Column("second", sa.Uuid),
+        sa.Column("first_closure", sa.String(10)),
+        sa.Column("second_closure", sa.String(10)),
+        sa.Column("notice_due_at", INSTANT),
         sa.Column("content", sa.LargeBinary, nullable=False),
         sa.Column("digest", sa.LargeBinary, nullable=False),
     )

@@ -90,11 +90,11 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:identify")
     def internal_get_identities(self, body: IdentitiesRequest) -> Identities:
-        """Tell which ids are current members, and with a purpose their names."""
+        """Tell which ids are current members, and on request their names."""
         vault = self.open_vault()
-        with self.database.transaction() as session:
+        with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            return get_identities(session, vault, body, self.caller.subject)
+            return get_identities(session, vault, body)
 
     @subscribe("mail.address_bounced.v1")
     def follow_bounces(self, session: Session, events: list[Event[BounceData]]) -> None:

@@ -9,11 +9,12 @@ from dataclasses import dataclass
 from hashlib import sha256
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.correspondence.languages import DEFAULT_LANGUAGE
 from infra.correspondence.recipients import (
+    MAX_IDS,
     FormerAddress,
     Obstacle,
     Recipient,
@@ -42,7 +43,10 @@ from services.membership.register.addresses import AddressChange, address_of
 REPORTING = "Reporting a change of address"
 
 MAX_OWNERS = 8
-"""More members than a family has share only a placeholder address, which signs nobody in."""
+"""More members than a family has share only a placeholder address, which signs nobody in.
+
+The records that each unit entered are counted apart, so that they cannot lock out another unit's.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -178,22 +182,23 @@ def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
     with suppress(ValueError):
         email = normalise_email(email)
     mark = vault.index("email", email.casefold())
-    query = select(Member.id).where(Member.email_mark == mark, Member.status == "member")
-    ids = session.scalars(query.order_by(Member.id).limit(MAX_OWNERS + 1)).all()
+    sharers = func.count().over(partition_by=Member.identified_by).label("sharers")
+    query = select(Member.id, sharers).where(Member.email_mark == mark, Member.status == "member")
+    rows = session.execute(query.order_by(sharers).limit(MAX_IDS))
+    ids = [row.id for row in rows if row.sharers <= MAX_OWNERS]
     owners = [AddressOwner(member_id=each, address_id=address_id(each, mark)) for each in ids]
-    return AddressOwners(mark=mark.hex(), owners=owners if len(ids) <= MAX_OWNERS else [])
+    return AddressOwners(email=email.casefold() if ids else None, mark=mark.hex(), owners=owners)
 
 
-def get_identities(
-    session: Session, vault: Vault, request: IdentitiesRequest, who: str
-) -> Identities:
+def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -> Identities:
+    """Nothing is logged: an entry would tell one owner of an address that there is another."""
     query = select(Member.id, Member.email_mark, Member.personal, Member.unit, Member.confirmed_at)
     query = query.where(Member.status == "member")
     members = [
         Identity(
             member_id=member_id,
             address_id=address_id(member_id, mark) if mark else None,
-            name=vault.decrypt(personal)["name"] if request.purpose else None,
+            name=vault.decrypt(personal)["name"] if request.with_names else None,
             unit=unit,
             is_confirmed=confirmed_at is not None,
         )
@@ -201,9 +206,6 @@ def get_identities(
             query.where(Member.id.in_(request.member_ids)).order_by(Member.id)
         )
     ]
-    if request.purpose:
-        ids = [member.member_id for member in members]
-        log_access(session, who=who, members=ids, purpose=request.purpose, what="read")
     return Identities(members=members)
 
 

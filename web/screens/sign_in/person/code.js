@@ -3,6 +3,7 @@
 import { IS_DEMO } from "../../../api/demo.js";
 import { send } from "../../../api/requests.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
+import { language } from "../../../texts/language.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { notice } from "../shell.js";
 import { choices, goOn, onSubmit, run, showStep } from "./steps.js";
@@ -13,7 +14,7 @@ import { choices, goOn, onSubmit, run, showStep } from "./steps.js";
 export const requestCode = (email, back) =>
   run(
     async () => {
-      await send("/access/sign-in/code", { email });
+      await send("/access/sign-in/code", { email, language });
       showCodeStep(email, back);
     },
     () => t("code.bad_email"),
@@ -32,7 +33,7 @@ export function showCodeStep(email, back) {
   };
   const sendAgain = () =>
     run(async () => {
-      await send("/access/sign-in/code", { email });
+      await send("/access/sign-in/code", { email, language });
       document.querySelector("form")?.reset();
       return { text: t("code.sent_again"), isGood: true };
     });

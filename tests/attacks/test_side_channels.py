@@ -1,0 +1,143 @@
+"""Attempts to learn from logs who is a member or who reported, and to block a member."""
+
+import re
+from collections.abc import Iterator
+from contextlib import closing
+from typing import Any
+from uuid import uuid4
+
+import pytest
+
+from tests.access.client import Device, Member, ok
+from tests.attacks.officers import BRANCH, DISTRICT, EMBEDDED, OTHER_BRANCH, Officers, send
+from tests.conftest import System
+from tests.support.harassment import send_morning_notices
+from tests.support.secret_mail import code_sent_to, texts_sent_to
+
+pytestmark = EMBEDDED
+
+REPORTS = "/me/harassment-reports"
+REPORT = {"unit": DISTRICT, "text": "Det som hände."}
+
+
+@pytest.fixture(scope="module")
+def registrar(embedded: System) -> Iterator[Member]:
+    with closing(Officers(embedded)) as officer:
+        yield officer("registrar")
+
+
+@pytest.fixture
+def recipients(system: System) -> list[Member]:
+    members = [Member(system, BRANCH), Member(system, BRANCH)]
+    named = {"members": [each.member_id for each in members]}
+    ok(system.call("PUT", "membership", f"/units/{DISTRICT}/harassment-contacts", named))
+    for each in members:
+        ok(each.accept())
+    return members
+
+
+def ask(caller: Member, request: str, body: object = None) -> Any:
+    return ok(send(caller.system, caller.session()["token"], f"membership {request}", body))
+
+
+def invent(registrar: Member, email: str, **details: str) -> str:
+    body = {**registrar.details, "id": str(uuid4()), "email": email, **details}
+    return str(ask(registrar, "POST /members", body)["id"])
+
+
+def test_invented_members_own_export_hides_other_owners(system: System, registrar: Member) -> None:
+    def traces(email: str) -> object:
+        dummy_id = invent(registrar, email, id=f"ffffffff{str(uuid4())[8:]}")
+        browser, own = Device(system), f"{uuid4().hex}@example.se"
+        ok(browser.request_code(email))
+        # The mailbox's owner happens to sign in, and is offered the names.
+        ok(browser.verify_code(code_sent_to(system, email)))
+        ask(registrar, f"PATCH /members/{dummy_id}", {"email": own})
+        system.settle_mail()
+        ok(browser.request_code(own))
+        ok(browser.verify_code(code_sent_to(system, own)))
+        token = ok(browser.post("/access/me/token"))["token"]
+        export = ok(send(system, token, "membership GET /me/export"))
+        mail = export["mail"]["deliveries"] + export["mail"]["notices"]
+        return [each["purpose"] for each in export["access_log"]], [each["kind"] for each in mail]
+
+    assert traces(Member(system, OTHER_BRANCH).email) == traces(f"{uuid4().hex}@example.se")
+
+
+def test_invented_members_block_no_code_or_appointment(system: System, registrar: Member) -> None:
+    victim = Member(system, OTHER_BRANCH)
+    ids = [invent(registrar, victim.email, name=f"Bo {each}son") for each in "ABCDEFGHI"]
+
+    assert victim.verify_code(victim.new_code(), member_id=ids[0]).status_code == 422
+    assert ok(victim.use_code())["is_signed_in"]
+    post = victim.appoint("registrar", OTHER_BRANCH)
+    ok(system.call("POST", "membership", f"/assignments/{post['id']}/void", {}))
+
+
+def test_code_never_goes_to_a_similar_mailbox(system: System, registrar: Member) -> None:
+    victim = Member(system, OTHER_BRANCH, email=f"{uuid4().hex}@jonsson.se")
+    similar = victim.email.replace("ss", "ß")
+
+    ok(Device(system).request_code(similar))
+
+    assert code_sent_to(system, victim.email)
+    body = {**registrar.details, "id": str(uuid4()), "email": similar}
+    assert registrar.call("POST", "membership", "/members", body).status_code == 422
+
+
+def test_officers_export_hides_signing_in_and_reporting(
+    system: System, registrar: Member, recipients: list[Member]
+) -> None:
+    sender, recipient = Member(system, BRANCH), recipients[0]
+
+    def exports() -> list[Any]:
+        system.settle_mail()
+        both = [ask(registrar, f"GET /members/{m.member_id}/export") for m in (sender, recipient)]
+        for export in both:
+            assert not re.search(r"\dT\d\d:", str({**export, "member": None}))
+            assert {each["who"] for each in export.pop("access_log")} == {registrar.member_id}
+            export["audit"] = [e for e in export["audit"] if e["kind"] != "member_exported"]
+        return both
+
+    before = exports()
+    ok(sender.use_code())
+    ask(sender, "GET /me/export")
+    ask(sender, "GET /me/harassment-contacts")
+    ask(sender, f"POST {REPORTS}", REPORT)
+    send_morning_notices(system)
+    ok(recipient.use_passkey())
+    ask(recipient, f"GET {REPORTS}")
+
+    assert exports() == before
+    mailed = "".join(texts_sent_to(system, recipient.email))
+    assert "/harassment" in mailed
+    assert REPORT["text"] not in mailed
+
+
+def test_reset_recipient_reads_old_report_only_after_agreement(
+    system: System, registrar: Member, recipients: list[Member]
+) -> None:
+    seized, other = recipients
+    ask(registrar, f"POST {REPORTS}", REPORT)
+    seized.email, who = f"{uuid4().hex}@example.se", {"member_id": seized.member_id}
+
+    def content() -> Any:
+        return ask(seized, f"GET {REPORTS}")["items"][0]["content"]
+
+    change = f"membership PATCH /members/{seized.member_id}"
+    ok(send(system, system.token(), change, {"email": seized.email}))
+    assert content() is None
+    system.settle()
+    ok(system.call("POST", "access", "/invitations", who))
+    ok(seized.accept())
+    system.settle_mail()
+    for impostor in (seized, registrar):
+        ask(impostor, f"POST {REPORTS}/reopen", who)
+    ok(other.use_code())
+    assert other.call("POST", "membership", f"{REPORTS}/reopen", who).status_code == 403
+
+    assert content() is None
+    assert sum("tills du godkänner" in each for each in texts_sent_to(system, other.email)) == 2
+    ok(other.use_passkey())
+    ask(other, f"POST {REPORTS}/reopen", who)
+    assert content()["text"] == REPORT["text"]

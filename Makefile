@@ -6,11 +6,11 @@ CHAOS_ARGS ?=
 MUTANTS_ARGS ?=
 # The rules of every service, one pass through RabbitMQ and PostgreSQL, and one story in a browser.
 SHORT_TESTS = tests/access tests/campaign tests/infra tests/mail tests/membership tests/metrics tests/samtal tests/training \
-	tests/scripts/published tests/e2e/test_smoke.py tests/web/test_calls.py::test_officer_calls_invites_and_gives_newcomer_a_mentor
+	tests/scripts tests/e2e/test_smoke.py tests/web/test_calls.py::test_officer_calls_invites_and_gives_newcomer_a_mentor
 # The tests start hundreds of processes: each would compile the project anew where this is set.
 export PYTHONDONTWRITEBYTECODE =
 
-.PHONY: help setup run test test-all test-host containers mutants chaos check format bench docs pictures lock clean
+.PHONY: help setup run test test-all test-host containers mutants chaos check format bench docs pictures audit lock clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
@@ -87,6 +87,9 @@ docs: setup ## build the documentation site in build/site
 
 pictures: setup ## take the pictures of every screen, while make run is running
 	@.venv/bin/python -m tests.web.pictures
+
+audit: setup ## look for known advisories in the locked dependencies; needs the internet
+	@scripts/audit
 
 lock: ## upgrade the locked dependencies
 	@scripts/lock --upgrade

@@ -28,7 +28,7 @@ COMMANDS = {
     "dead-letters": "List, retry or discard events that failed.",
     "rebuild": "Rebuild the counters from the event feeds.",
     "backup": "Save all data in one file, while the services run.",
-    "restore": "Restore a backup into an empty installation.",
+    "restore": "Restore a backup into a stopped installation.",
     "begin-epoch": "Begin a new feed epoch after restoring a database.",
     "data-key": "Put the data key into a file outside the data folder.",
     "rotate-keys": "Encrypt stored personal data with the newest key.",

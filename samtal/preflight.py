@@ -21,10 +21,9 @@ UNFINISHED_RESTORE = "unfinished-restore"
 def check(config: Config, services: Sequence[str]) -> None:
     """Raise ConfigError, with a suggested fix, if the services cannot start."""
     if os.path.exists(marker := config.home / UNFINISHED_RESTORE):  # noqa: PTH110
-        remedy = f"move {config.home} aside" if config.embedded else "create empty databases"
         raise ConfigError(
             f"a restore has not finished ({marker} exists), so data may be missing. If it was "
-            f"killed, {remedy}, and restore again."
+            "killed, restore again with --replace."
         )
     if config.embedded:
         check_home(config)

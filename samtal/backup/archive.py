@@ -1,29 +1,28 @@
-"""The backup file: a ZIP archive with a manifest, one copy per database, and the subscribers."""
+"""The backup file: an encrypted ZIP archive with a manifest, the databases and the subscribers."""
 
 import json
 import os
 import shutil
 import tempfile
 import time
-import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from importlib.metadata import version
 from pathlib import Path
-from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile
+from zipfile import ZIP_DEFLATED, ZipFile
 
 import click
 
 from infra.config import SERVICES
 from infra.database import migrate
+from infra.security.encryption import Cipher
+from samtal.backup import encryption
 from samtal.webhook import store
 
 MANIFEST = "manifest.json"
 SUBSCRIBERS = "subscribers.json"
-ZIP_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError)
-"""`zipfile` raises RuntimeError if a damaged header names a password or an unknown method."""
 
 DRAFT_PREFIX = ".unfinished-"
 MAX_DRAFT_AGE_SECONDS = 20 * 3600
@@ -44,7 +43,6 @@ class Manifest:
     files: dict[str, str]
     revisions: dict[str, dict[str, str | None]]
     key_samples: list[str]
-    key_location: str
     encrypted_token_key: str | None
 
     def write(self, archive: ZipFile) -> None:
@@ -52,18 +50,38 @@ class Manifest:
 
 
 @contextmanager
-def create(path: Path) -> Iterator[ZipFile]:
+def create(path: Path, cipher: Cipher, key_location: str) -> Iterator[ZipFile]:
     """Write an archive that only its owner can read. It appears at `path` when it is complete."""
-    _remove_old_drafts(path.parent)
-    with tempfile.TemporaryDirectory(prefix=DRAFT_PREFIX, dir=path.parent) as folder:
-        draft = Path(folder) / path.name
-        draft.touch(0o600)
+    with draft_in(path.parent) as draft:
         with draft.open("wb") as file:
-            with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=1) as archive:
+            with (
+                encryption.encrypt(file, cipher, key_location) as stream,
+                ZipFile(stream, "w", ZIP_DEFLATED, compresslevel=1) as archive,
+            ):
                 yield archive
             file.flush()
             os.fsync(file.fileno())
         move(draft, path)
+
+
+@contextmanager
+def decrypted(path: Path, cipher: Cipher, folder: Path) -> Iterator[ZipFile]:
+    """Authenticate the whole backup, and open it. Its copy in `folder` has no name."""
+    folder.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryFile(dir=folder) as copy:
+        encryption.decrypt(path, cipher, copy)
+        with ZipFile(copy) as archive:
+            yield archive
+
+
+@contextmanager
+def draft_in(folder: Path) -> Iterator[Path]:
+    """Yield an empty, private file that is deleted after the block."""
+    _remove_old_drafts(folder)
+    with tempfile.TemporaryDirectory(prefix=DRAFT_PREFIX, dir=folder) as hidden:
+        draft = Path(hidden) / "draft"
+        draft.touch(0o600)
+        yield draft
 
 
 def _remove_old_drafts(folder: Path) -> None:
@@ -84,29 +102,22 @@ def move(source: Path, target: Path) -> None:
         os.close(folder)
 
 
-def verify(path: Path) -> Manifest:
-    """Check every checksum, and return the manifest if this version can restore the backup."""
+def read_manifest(path: Path, archive: ZipFile) -> Manifest:
+    """Return the manifest, if this version can restore the backup."""
     try:
-        with ZipFile(path) as archive:
-            if archive.testzip() is not None:
-                raise BadZipFile
-            fields = json.loads(archive.read(MANIFEST))
-            # The version comes first, because a newer manifest may have other fields.
-            _check_version(path, fields["version"])
-            manifest = Manifest(**fields)
-            # A restore builds paths and database addresses from these names.
-            if set(manifest.files) - {*SERVICES, store.NAME}:
-                raise BadZipFile
-            datetime.fromisoformat(manifest.taken_at)
-            for name in {*SERVICES, *manifest.files}:
-                archive.getinfo(manifest.files[name])
-            states = {migrate.compare(manifest.revisions[name], name) for name in SERVICES}
-    except PermissionError as error:
-        raise click.ClickException(f"{path} cannot be read: run this as its owner.") from error
-    except (*ZIP_ERRORS, OSError, LookupError, TypeError, ValueError) as error:
-        raise click.ClickException(
-            f"{path} is incomplete, damaged or not a backup: copy it again, or use another backup."
-        ) from error
+        fields = json.loads(archive.read(MANIFEST))
+        # The version comes first, because a newer manifest may have other fields.
+        _check_version(path, fields["version"])
+        manifest = Manifest(**fields)
+        datetime.fromisoformat(manifest.taken_at)
+        for name in {*SERVICES, *manifest.files}:
+            archive.getinfo(manifest.files[name])
+        states = {migrate.compare(manifest.revisions[name], name) for name in SERVICES}
+    except (LookupError, TypeError, ValueError) as error:
+        raise encryption.Damaged(path) from error
+    # A restore builds paths and database addresses from these names.
+    if set(manifest.files) - {*SERVICES, store.NAME}:
+        raise encryption.Damaged(path)
     if states & {"newer", "obsolete"}:
         raise click.ClickException(
             f"{path} has a schema that this Samtal does not know: restore it with the build of "

@@ -10,7 +10,7 @@ from sqlalchemy import Connection, select
 from infra.config import DEFAULT_HOME, Config
 from infra.security import secrets
 from infra.security.encryption import Cipher
-from samtal.backup.archive import Manifest
+from samtal.backup.encryption import Header
 from samtal.data_key import is_configured
 from services.membership.member_record.vault import BlindKey
 
@@ -34,24 +34,24 @@ def opens(settings: Config, samples: list[str]) -> bool:
     return True
 
 
-def check(settings: Config, manifest: Manifest) -> None:
-    if not opens(settings, manifest.key_samples):
+def check(settings: Config, header: Header, samples: list[str]) -> None:
+    if not opens(settings, samples):
         raise click.ClickException(
             f"The data key in {location(settings)} does not decrypt this backup: keep that key, "
-            f"and {_remedy(manifest)}."
+            f"and {_remedy(header)}."
         )
 
 
-def check_exists(manifest: Manifest) -> None:
+def check_exists(header: Header) -> None:
     """Refuse before loading the settings would generate a key, which could not be the right one."""
     home = Path(os.environ.get("SAMTAL_HOME", DEFAULT_HOME))
     if not is_configured() and not os.path.exists(home / secrets.FILE):  # noqa: PTH110
-        raise click.ClickException(f"A restore needs the data key: {_remedy(manifest)}.")
+        raise click.ClickException(f"A restore needs the data key: {_remedy(header)}.")
 
 
-def _remedy(manifest: Manifest) -> str:
-    source = f"{manifest.key_location} on {manifest.taken_at[:10]}"
-    if Path(manifest.key_location).name == secrets.FILE:
+def _remedy(header: Header) -> str:
+    source = f"{header.key_location} on {header.taken_on}"
+    if Path(header.key_location).name == secrets.FILE:
         return f"restore into a new data folder with a copy of the file that was {source}"
     return f"set SAMTAL_DATA_KEY_FILE to a file with the key that was in {source}"
 

@@ -14,12 +14,15 @@ from sqlalchemy.exc import SQLAlchemyError
 from infra import config
 from infra.config import SERVICES, Config
 from infra.database import migrate
+from infra.security.encryption import Cipher
 from samtal.backup import (
     archive,
     data_key,
+    encryption,
     last_backup,
     move,
     postgres,
+    removals,
     sqlite,
     subscribers,
     target,
@@ -37,25 +40,38 @@ from samtal.preflight import UNFINISHED_RESTORE
 
 @click.command("restore")
 @click.argument("path", type=click.Path(exists=True, dir_okay=False, path_type=Path))
-def command(path: Path) -> None:
-    """Restore a backup into a stopped, empty installation that has the backup's data key.
+@click.option(
+    "--replace", is_flag=True, help="Delete the present data, and repeat its erasures and resets."
+)
+@click.option("--subscribers-only", is_flag=True, help="Restore only the broker's subscribers.")
+def command(path: Path, replace: bool, subscribers_only: bool) -> None:
+    """Restore a backup into a stopped installation that has the backup's data key.
 
     The command runs the services until they have caught up with each other, and ends with the
     doctor. Afterwards, start the services as usual.
 
     A backup of embedded mode can also be restored into PostgreSQL.
     """
-    manifest = archive.verify(path)
-    data_key.check_exists(manifest)
+    header = encryption.read_header(path)
+    data_key.check_exists(header)
     settings = config.load(decrypts=True)
     # Leave the installation empty also when a supervisor stops the command.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    data_key.check(settings, manifest)
-    _check_engine(settings, manifest)
+    data_key.check(settings, header, [header.encrypted_key])
     try:
-        target.check(settings)
-        with ZipFile(path) as file:
-            _restore_or_clear(settings, manifest, file)
+        with archive.decrypted(path, Cipher(settings.secrets.data_keys), settings.home) as file:
+            manifest = archive.read_manifest(path, file)
+            data_key.check(settings, header, manifest.key_samples)
+            _check_engine(settings, manifest)
+            if subscribers_only:
+                _restore_subscribers(settings, file)
+                click.echo(f"Restored the subscribers of {manifest.taken_at[:19]}Z.")
+                return
+            has_data = target.check(settings, replace=replace)
+            # After a killed restore, the databases hold a part of the backup.
+            if has_data and not (settings.home / UNFINISHED_RESTORE).exists():
+                removals.save(settings)
+            report = _restore_or_clear(settings, manifest, file)
     except (OSError, sqlite3.Error, SQLAlchemyError) as error:
         reason = getattr(error, "strerror", None) or first_line(error)
         raise click.ClickException(
@@ -64,8 +80,9 @@ def command(path: Path) -> None:
     except KeyboardInterrupt:
         raise click.ClickException("The restore was interrupted: restore again.") from None
     click.echo(f"Restored the data of {manifest.taken_at[:19]}Z. The services are catching up.")
+    click.echo(report)
+    click.echo("Repeat any later end of a post, change of address, revocation or rotation.")
     is_healthy = _catch_up_and_examine(config.load())  # The token key may have changed.
-    click.echo("Repeat any erasure, revocation, rotation or removal of a subscriber since then.")
     if not is_healthy:
         click.echo("The data is restored. Start the services, and solve what is not ok.")
         sys.exit(1)
@@ -81,31 +98,37 @@ def _check_engine(settings: Config, manifest: Manifest) -> None:
         postgres.check_installed("pg_restore")
 
 
-def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> None:
-    """Restore everything, or leave the installation empty."""
+def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> str:
+    """Restore everything, or leave the installation empty. Returns the report on erasures."""
     engine = sqlite if settings.embedded else postgres
     is_move = manifest.engine == "sqlite" and not settings.embedded
     load = move.load if is_move else engine.load
-    settings.home.mkdir(parents=True, exist_ok=True)
+    taken_at = datetime.fromisoformat(manifest.taken_at)
     marker = settings.home / UNFINISHED_RESTORE
     marker.touch()
     try:
-        for name, member in manifest.files.items():
+        for name in {*target.existing_databases(settings), *manifest.files}:
             engine.clear(settings, name)
+        for name, member in manifest.files.items():
             load(settings, name, file, member)
         for name in SERVICES:
             _begin_epoch(settings, name)
-        last_backup.record(settings, datetime.fromisoformat(manifest.taken_at))
+        report = removals.repeat(settings, taken_at)
+        last_backup.record(settings, taken_at)
         if settings.embedded:
             token_key.restore(settings, manifest.encrypted_token_key)
         else:
-            _restore_broker(ManagementApi(settings), file)
+            subscribers.delete_service_queues(ManagementApi(settings))
+            if not is_move:
+                _restore_subscribers(settings, file)
     except BaseException:
         for name in target.existing_databases(settings):
             engine.clear(settings, name)
         marker.unlink()
         raise
     marker.unlink()
+    (settings.home / removals.FILE).unlink(missing_ok=True)
+    return report
 
 
 def _begin_epoch(settings: Config, service: str) -> None:
@@ -115,10 +138,10 @@ def _begin_epoch(settings: Config, service: str) -> None:
             begin_epoch(session)
 
 
-def _restore_broker(management: ManagementApi, file: ZipFile) -> None:
-    subscribers.delete_service_queues(management)
-    if archive.SUBSCRIBERS in file.namelist():
-        subscribers.restore(management, json.loads(file.read(archive.SUBSCRIBERS)))
+def _restore_subscribers(settings: Config, file: ZipFile) -> None:
+    if archive.SUBSCRIBERS not in file.namelist():
+        raise click.ClickException("This backup is from embedded mode, which has no subscribers.")
+    subscribers.restore(ManagementApi(settings), json.loads(file.read(archive.SUBSCRIBERS)))
 
 
 def _catch_up_and_examine(settings: Config) -> bool:

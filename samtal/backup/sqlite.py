@@ -3,7 +3,6 @@
 import os
 import shutil
 import sqlite3
-import tempfile
 from contextlib import closing
 from pathlib import Path
 from typing import cast
@@ -12,25 +11,22 @@ from zipfile import ZipFile
 from sqlalchemy import Connection
 
 from infra.config import Config
-from samtal.backup.archive import move
+from samtal.backup.archive import draft_in, move
 
 
-def dump(snapshot: Connection, name: str, archive: ZipFile) -> str:
+def dump(settings: Config, snapshot: Connection, name: str, archive: ZipFile) -> str:
     """Add the snapshot to the archive, and return its file name there."""
     source = cast("sqlite3.Connection", snapshot.connection.driver_connection)
-    copy = Path(archive.filename or "").with_name(f"copy-of-{name}")
-    with closing(sqlite3.connect(copy)) as target:
-        source.backup(target)
-    copy.chmod(0o600)
-    archive.write(copy, f"{name}.db")
-    copy.unlink()
+    # The copy is not encrypted, so it stays off the disk for backups.
+    with draft_in(settings.home) as copy:
+        with closing(sqlite3.connect(copy)) as target:
+            source.backup(target)
+        archive.write(copy, f"{name}.db")
     return f"{name}.db"
 
 
 def load(settings: Config, name: str, archive: ZipFile, member: str) -> None:
-    with tempfile.TemporaryDirectory(prefix=".unfinished-", dir=settings.home) as folder:
-        draft = Path(folder) / name
-        draft.touch(0o600)
+    with draft_in(settings.home) as draft:
         with archive.open(member) as source, draft.open("wb") as target:
             shutil.copyfileobj(source, target)
             target.flush()

@@ -7,15 +7,14 @@ from contextlib import ExitStack
 from datetime import datetime
 from importlib.metadata import version
 from pathlib import Path
-from zipfile import ZipFile
 
 import click
-from sqlalchemy import Connection
 from sqlalchemy.exc import SQLAlchemyError
 
 from infra import clock, config
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
+from infra.security.encryption import Cipher
 from samtal.backup import archive, data_key, last_backup, postgres, sqlite, subscribers, token_key
 from samtal.backup.archive import Manifest
 from samtal.backup.snapshots import open_snapshots
@@ -29,15 +28,15 @@ from samtal.webhook import store
 def command(path: Path) -> None:
     """Save the databases, subscribers and webhooks in one file, while the services run.
 
-    PATH is a new file, or a folder in which the file is named by the time. The backup does not
-    contain the data key.
+    PATH is a new file, or a folder in which the file is named by the time. The backup is
+    encrypted with the data key, and does not contain it.
     """
     settings = config.load(decrypts=True)
     # Remove the unfinished file also when a supervisor stops the command.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         if path.is_dir():
-            path /= f"samtal-{clock.now():%Y%m%dT%H%M%SZ}.zip"
+            path /= f"samtal-{clock.now():%Y%m%dT%H%M%SZ}.backup"
         manifest = take(settings, path)
     except SQLAlchemyError as error:
         reason = first_line(getattr(error, "orig", None) or error)
@@ -46,16 +45,22 @@ def command(path: Path) -> None:
         reason = getattr(error, "strerror", None) or str(error)
         raise click.ClickException(
             f"{path} cannot be written ({reason}): choose a folder of yours with enough free space."
+            + (
+                f" {settings.home} needs room for its largest database."
+                if settings.embedded
+                else ""
+            )
         ) from error
     except KeyboardInterrupt:
         raise click.ClickException("The backup was interrupted: take it again.") from None
     last_backup.record(settings, datetime.fromisoformat(manifest.taken_at))
     click.echo(f"Saved {path} ({path.stat().st_size / 1e6:.1f} MB).")
+    location = data_key.location(settings)
     if not data_key.opens(settings, manifest.key_samples):
-        click.echo(f"A restore needs the data key, and {manifest.key_location} does not have it.")
+        click.echo(f"A restore needs the key in {location}, and the register's, which is another.")
         return
     click.echo(
-        f"A restore also needs the data key in {manifest.key_location}. "
+        f"A restore also needs the data key in {location}. "
         "Keep a copy of it, apart from the backups."
     )
 
@@ -65,7 +70,9 @@ def take(settings: Config, path: Path) -> Manifest:
         raise click.ClickException(f"{path} exists already: choose another name.")
     _check_databases(settings)
     names = [*SERVICES, *([store.NAME] if store.exists(settings) else [])]
-    with archive.create(path) as file, ExitStack() as stack:
+    engine = sqlite if settings.embedded else postgres
+    cipher = Cipher(settings.secrets.data_keys)
+    with archive.create(path, cipher, data_key.location(settings)) as file, ExitStack() as stack:
         if not settings.embedded:
             definitions = subscribers.export(ManagementApi(settings))
             file.writestr(archive.SUBSCRIBERS, json.dumps(definitions, indent=2))
@@ -79,9 +86,8 @@ def take(settings: Config, path: Path) -> Manifest:
             engine=snapshots["membership"].dialect.name,
             revisions={name: migrate.read_revisions(snapshots[name]) for name in SERVICES},
             key_samples=data_key.read_samples(settings, snapshots["membership"]),
-            key_location=data_key.location(settings),
             encrypted_token_key=token_key.export(settings),
-            files={name: _dump(settings, snapshots[name], name, file) for name in names},
+            files={name: engine.dump(settings, snapshots[name], name, file) for name in names},
         )
         manifest.write(file)
     return manifest
@@ -99,9 +105,3 @@ def _check_databases(settings: Config) -> None:
                     f"The schema of {name} is missing or from another version: take the backup "
                     "with the version of Samtal that last migrated it."
                 )
-
-
-def _dump(settings: Config, snapshot: Connection, name: str, file: ZipFile) -> str:
-    if settings.embedded:
-        return sqlite.dump(snapshot, name, file)
-    return postgres.dump(settings, snapshot, name, file)

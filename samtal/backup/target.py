@@ -1,4 +1,4 @@
-"""Checks that the installation into which a backup is restored is stopped and empty."""
+"""Checks that the installation into which a backup is restored is ready for it."""
 
 import click
 from sqlalchemy import inspect, literal, select, table
@@ -16,18 +16,19 @@ DATA_TABLES = {"feed", "outbox", "unit", "webhook"}
 """All other data belongs to a unit or begins with an event."""
 
 
-def check(settings: Config) -> None:
-    """Raise ClickException unless a restore would destroy nothing. Empty tables are allowed."""
+def check(settings: Config, *, replace: bool) -> bool:
+    """Return whether there is data to replace. Empty tables do not count.
+
+    Raises ClickException if the installation runs, or has data and `replace` is false.
+    """
     names = existing_databases(settings)
     _check_stopped(settings, names)
-    for name in names:
-        if _has_data(settings, name):
-            remedy = "create empty databases"
-            if settings.embedded:
-                remedy = f"move {settings.home} aside, or set SAMTAL_HOME to a new folder"
-            raise click.ClickException(
-                f"The database of {name} has data, and a restore overwrites nothing: {remedy}."
-            )
+    used = [name for name in names if _has_data(settings, name)]
+    if used and not replace:
+        raise click.ClickException(
+            f"The database of {used[0]} has data: add --replace, which deletes the present data, "
+            "and repeats its erasures and resets."
+        )
     if settings.plays_demo:
         raise click.ClickException(
             f"{settings.home} belongs to the demo, which anybody at this computer can sign in to: "
@@ -35,6 +36,7 @@ def check(settings: Config) -> None:
         )
     if not settings.embedded:
         ManagementApi(settings).get("users")
+    return bool(used)
 
 
 def existing_databases(settings: Config) -> list[str]:
@@ -66,7 +68,9 @@ def _has_data(settings: Config, name: str) -> bool:
     with open_database(settings, name) as database, database.read_only() as session:
         tables = set(inspect(session.connection()).get_table_names())
         if tables and not tables & DATA_TABLES:
-            return True  # The database belongs to another program.
+            raise click.ClickException(
+                f"The database of {name} has data of another program: use an empty one."
+            )
         first_rows = (
             select(literal(1)).select_from(table(t)).limit(1) for t in tables & DATA_TABLES
         )

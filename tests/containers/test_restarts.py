@@ -41,12 +41,15 @@ def test_backup_is_restored_by_the_guide(stack: Stack, caller: Caller, tmp_path:
     total = caller.counted() + 7
     caller.log(report(7))
     run = ("run", "--rm", "--no-deps", "-T", "--user", str(os.getuid()))
-    samtal = (*run, "--volume", f"{tmp_path}:/backups", "migrate", "samtal")
-    stack.compose(*samtal, "backup", "/backups/night.zip")
+    mounted = (*run, "--volume", f"{tmp_path}:/backups")
+    stack.compose(*mounted, "migrate", "samtal", "backup", "/backups/night.backup")
     caller.log(report(5))
-    stack.compose("down", "--volumes")
+    stack.compose("down")
     stack.up("postgres", "rabbitmq")
-    assert "The restore is complete" in stack.compose(*samtal, "restore", "/backups/night.zip")
+    samtal = (*mounted, "--env", "SAMTAL_HOME=/backups/restore", "migrate", "samtal")
+    output = stack.compose(*samtal, "restore", "--replace", "/backups/night.backup")
+    assert "People erased again: 0." in output
+    assert "The restore is complete" in output
     stack.up()
     caller.await_count(total)
 

@@ -147,7 +147,7 @@ def test_embedded_guide_works_and_all_data_moves_to_postgresql(
     machine.wait_until_ready()
     # The demo plays only where there are no members yet.
     machine.run(check.removesuffix("samtal setup\n"))
-    assert len(list(machine.root.glob("var/backups/samtal/*.zip"))) == 1
+    assert len(list(machine.root.glob("var/backups/samtal/*.backup"))) == 1
     assert not (home / "secrets.json").exists()
     # The demo fills most tables.
     machine.run("samtal demo --scale 0.0005 --exit")

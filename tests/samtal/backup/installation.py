@@ -11,12 +11,14 @@ from typing import Any
 from uuid import uuid4
 
 from infra.config import SERVICES
+from infra.security.encryption import Cipher
 from tests.conftest import System
 from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.support import fork_server, process
 
 BRANCH, YEAR = "1280", 2025
+CIPHER = Cipher([process.DATA_KEY])
 
 
 class Installation:

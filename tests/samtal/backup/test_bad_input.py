@@ -6,16 +6,17 @@ import resource
 import sqlite3
 import subprocess
 import sys
+import zlib
 from contextlib import closing
 from pathlib import Path
 from typing import Any
-from zipfile import ZipFile
 
 import pytest
 from cryptography.fernet import Fernet
 
 from infra.config import DEMO_FILE, SERVICES
-from tests.samtal.backup.installation import Installation
+from samtal.backup import archive
+from tests.samtal.backup.installation import CIPHER, Installation
 from tests.support import fork_server
 from tests.support.databases import copy_empty_file
 
@@ -35,7 +36,7 @@ def source(tmp_path: Path) -> Installation:
 @pytest.fixture
 def backup(source: Installation, tmp_path: Path) -> Path:
     source.samtal("backup", tmp_path)
-    [path] = tmp_path.glob("samtal-*.zip")
+    [path] = tmp_path.glob("samtal-*.backup")
     return path
 
 
@@ -52,10 +53,10 @@ def restore_refusal(backup: Path, **env: str) -> str:
 
 
 def rewrite(backup: Path, files: dict[str, bytes], /, **fields: Any) -> None:
-    with ZipFile(backup) as file:
+    with archive.decrypted(backup, CIPHER, backup.parent) as file:
         contents = {name: file.read(name) for name in file.namelist()} | files
     contents["manifest.json"] = json.dumps(json.loads(contents["manifest.json"]) | fields).encode()
-    with ZipFile(backup, "w") as file:
+    with archive.create(backup, CIPHER, "SAMTAL_DATA_KEY") as file:
         for name, content in contents.items():
             file.writestr(name, content)
 
@@ -65,12 +66,21 @@ def test_backup_is_private_and_never_overwritten(source: Installation, backup: P
     assert "exists already" in refusal(source, "backup", backup)
 
 
-def test_truncated_or_damaged_backup_is_refused(backup: Path) -> None:
+def test_backup_shows_nothing_without_the_key(backup: Path) -> None:
+    header, _, content = backup.read_bytes().split(b"\n", 2)
+    assert set(json.loads(header)) == {"taken_on", "key_location", "encrypted_key"}
+    assert b"campaign" not in content
+    assert len(zlib.compress(content)) > len(content)
+
+
+def test_damaged_backup_replaces_nothing(source: Installation, backup: Path) -> None:
     whole = backup.read_bytes()
-    middle = len(whole) // 2
-    for content in (whole[:-100], whole[:middle] + bytes(200) + whole[middle + 200 :]):
+    in_key, middle = whole.index(b"\n") - 20, len(whole) // 2
+    changed = [whole[:at] + bytes([whole[at] ^ 1]) + whole[at + 1 :] for at in (in_key, middle)]
+    for content in (b"", b"[]", whole[:-1], whole + b"\0", *changed):
         backup.write_bytes(content)
-        assert "is incomplete, damaged or not a backup" in restore_refusal(backup)
+        line = refusal(source, "restore", "--replace", backup)
+        assert "is incomplete, damaged or not a backup" in line
 
 
 def test_backup_from_newer_version_is_refused(backup: Path) -> None:
@@ -80,8 +90,10 @@ def test_backup_from_newer_version_is_refused(backup: Path) -> None:
     assert "is from Samtal 99.0.0, which is newer" in restore_refusal(backup)
 
 
-def test_wrong_data_key_is_refused(backup: Path) -> None:
-    line = restore_refusal(backup, SAMTAL_DATA_KEY=Fernet.generate_key().decode())
+def test_wrong_data_key_replaces_nothing(source: Installation, backup: Path) -> None:
+    line = refusal(
+        source, "restore", "--replace", backup, SAMTAL_DATA_KEY=Fernet.generate_key().decode()
+    )
     assert "The data key in SAMTAL_DATA_KEY does not decrypt this backup" in line
 
 
@@ -122,13 +134,6 @@ def test_backup_cannot_name_files_outside_the_folder(source: Installation, backu
     rewrite(backup, {}, files=files | {str(victim.with_suffix("")): "manifest.json"})
     assert "not a backup" in restore_refusal(backup)
     assert victim.read_bytes() == before
-
-
-def test_unknown_compression_method_counts_as_damage(backup: Path) -> None:
-    content = bytearray(backup.read_bytes())
-    content[content.rindex(b"PK\x01\x02") + 10] = 77
-    backup.write_bytes(content)
-    assert "is incomplete, damaged or not a backup" in restore_refusal(backup)
 
 
 def test_restore_without_data_key_generates_none(backup: Path) -> None:

@@ -7,17 +7,18 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
-from zipfile import ZipFile
 
 import pika
 import pytest
 
 from infra.config import SERVICES
 from infra.rabbitmq import topology
+from samtal.backup import archive
 from tests.conftest import System
 from tests.samtal.backup import mail
 from tests.samtal.backup.installation import (
     BRANCH,
+    CIPHER,
     YEAR,
     Installation,
     get,
@@ -105,7 +106,7 @@ def test_embedded_backup_under_load_restores_everything(
 ) -> None:
     # Without a configured token key, the data folder has the only copy.
     samtal = Installation(tmp_path / "var", {"SAMTAL_TOKEN_KEY": "", **smtp.env})
-    path = tmp_path / "backup.zip"
+    path = tmp_path / "night.backup"
     samtal.use_test_token_key_in_folder()
     with samtal.running() as system:
         mailing_id = mail.queue_mail(system)
@@ -121,12 +122,14 @@ def test_embedded_backup_under_load_restores_everything(
     with samtal.running():
         eventually(lambda: len(smtp.received()) == 3, "the mail leaves after the backup")
     samtal.destroy_folder()
-    assert "The restore is complete" in samtal.samtal("restore", path)
+    output = samtal.samtal("restore", path)
+    assert "on are missing" in output
+    assert "The restore is complete" in output
     with samtal.running() as system:
         check(system)
         check_webhook_continues(samtal, system, site)
         mail.check_only_new_mail_leaves(system, smtp, mailing_id)
-    with ZipFile(path) as file:
+    with archive.decrypted(path, CIPHER, tmp_path) as file:
         contents = b"".join(file.read(name) for name in file.namelist())
     assert DATA_KEY.encode() not in contents
     assert b"a key for tests alone" not in contents
@@ -154,9 +157,12 @@ def real_installation(
     manage(broker, "DELETE", "users/archive")
 
 
-def recreate_databases(server: PostgresServer) -> None:
-    server.execute(*(f"DROP DATABASE {name} WITH (FORCE)" for name in DATABASES))
-    server.create_databases(DATABASES)
+def add_prospect(system: System) -> str:
+    body = {"unit": BRANCH, "name": "Bo Ek", "email": "bo@example.se", "source": "digital"}
+    body["consent_at"] = f"{YEAR}-04-05T12:00:00Z"
+    response = system.call("POST", "membership", "/prospects", body)
+    assert response.status_code == 201, response.text
+    return response.json()["id"]
 
 
 def receive(uri: str, event_id: str) -> dict[str, Any]:
@@ -176,11 +182,12 @@ def test_real_backup_under_load_restores_everything(
     tmp_path: Path,
     site: Site,  # noqa: F811
 ) -> None:
-    samtal, path = real_installation, tmp_path / "backup.zip"
+    samtal, path = real_installation, tmp_path / "night.backup"
     samtal.samtal("migrate")
     with samtal.running() as system:
         samtal.samtal("import", "units", ORGANISATION)
         system.settle()
+        prospect = add_prospect(system)
         printed = samtal.samtal("subscriber", "add", "archive", "--events", LOGGED)
         subscriber = dict(line.split("=", 1) for line in printed.splitlines() if "=" in line)
         add_webhook(samtal, site)
@@ -188,21 +195,24 @@ def test_real_backup_under_load_restores_everything(
             check = back_up_under_load(samtal, system, path)
             eventually(lambda: site.events, "the webhook receives")
         lost = site.events[-1]
+        assert system.call("POST", "membership", f"/prospects/{prospect}/erase", {}).ok
     eventually(lambda: "has data" in samtal.samtal("restore", path, ok=False), "it is stopped")
-    recreate_databases(databases)
     manage(broker, "DELETE", f"vhosts/{VHOST}")
     manage(broker, "DELETE", "users/archive")
     manage(broker, "PUT", f"vhosts/{VHOST}")
     leave_stale_message(samtal, lost)
     wrong_api = {"SAMTAL_BROKER_API": f"{broker.api}/api"}
-    assert "without /api" in samtal.samtal("restore", path, ok=False, **wrong_api)
+    assert "without /api" in samtal.samtal("restore", "--replace", path, ok=False, **wrong_api)
     check_failed_restore_leaves_nothing(samtal, databases, path)
     output = samtal.samtal("restore", path, ok=None)
+    assert "People erased again: 1." in output, output
     assert "ok      subscriber archive" in output, output
     # PostgreSQL does not share the tests' clock.
     assert all("database clock" in line for line in output.splitlines() if line[:6] == "not ok")
     with samtal.running() as system:
         check(system)
+        manage(broker, "DELETE", "users/archive")
+        samtal.samtal("restore", "--subscribers-only", path)
         event = check_webhook_continues(samtal, system, site)
         assert receive(subscriber["AMQP_URI"], event["id"])["epoch"] == event["epoch"]
         feed = system.call("GET", "campaign", "/events?after=0", token=subscriber["FEED_TOKEN"])
@@ -225,8 +235,8 @@ def check_failed_restore_leaves_nothing(
     samtal: Installation, server: PostgresServer, path: Path
 ) -> None:
     # The type has the name of a table, so the fourth database fails.
-    server.execute("CREATE TYPE outbox AS ENUM ()", database="backup_metrics")
-    assert "metrics: pg_restore: error" in samtal.samtal("restore", path, ok=False)
+    server.execute("DROP TABLE outbox", "CREATE TYPE outbox AS ENUM ()", database="backup_metrics")
+    assert "metrics: pg_restore: error" in samtal.samtal("restore", "--replace", path, ok=False)
     tables = "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"
     assert server.execute(tables, database="backup_membership") == "0"
     server.execute("DROP TYPE outbox", database="backup_metrics")

@@ -1,0 +1,154 @@
+"""Carries erasures and resets over from the data that a restore replaces.
+
+They wait in an encrypted file in the data folder, so they survive a restore that fails.
+"""
+
+import os
+from datetime import date, datetime
+from typing import TypedDict, cast
+from uuid import UUID
+
+import click
+from cryptography.fernet import InvalidToken
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.config import Config
+from infra.events.feed_table import FeedHead
+from infra.security.encryption import Cipher
+from samtal.backup.archive import move
+from samtal.migrate import open_database
+from services.access.links.evenings import Link, gives_access
+from services.access.sign_in.passkeys import Passkey, remove_passkeys
+from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
+from services.membership.member_record.member import Member
+from services.membership.member_record.permissions import reaches_all
+from services.membership.privacy.erasure import erase_member, erase_prospect
+from services.membership.register.duplicates import merged_ids_of
+from services.membership.register.memberships import LeaveRequest, end_membership
+
+FILE = "removals"
+
+
+class Removals(TypedDict):
+    """What the replaced data knew. `created_at` identifies its installation.
+
+    `members` has the day and reason of each erased member's leave. A removed passkey leaves no
+    row, so `valid_keys` lists the passkeys and links that still worked.
+    """
+
+    created_at: str
+    backed_up_at: str | None
+    restored_at: str | None
+    members: dict[str, tuple[str, str]]
+    prospects: list[str]
+    valid_keys: list[str]
+
+
+def save(settings: Config) -> None:
+    try:
+        removals = _read(settings)
+    except click.ClickException as error:
+        raise click.ClickException(
+            f"Nothing was restored, because the erasures cannot be read ({error.message}): "
+            "restore into an empty installation."
+        ) from error
+    draft = settings.home / f"{FILE}.new"
+    with draft.open("wb") as file:
+        file.write(Cipher(settings.secrets.data_keys).encrypt(dict(removals)))
+        file.flush()
+        os.fsync(file.fileno())
+    move(draft, settings.home / FILE)
+
+
+def _read(settings: Config) -> Removals:
+    with open_database(settings, "access") as database, database.read_only() as session:
+        keys = session.scalars(
+            select(Passkey.id).union(select(Link.id).where(gives_access()))
+        ).all()
+    erased = select(Member.id, Member.left_on, Member.leave_reason).filter_by(status="erased")
+    became_erased = (Prospect.status == "joined") & Prospect.member_id.is_(None)
+    prospects = select(Prospect.id).where(Prospect.status.in_((DELETED, WITHDRAWN)) | became_erased)
+    with open_database(settings, "membership") as database, database.read_only() as session:
+        head = session.scalars(select(FeedHead)).one()
+        return Removals(
+            created_at=head.created_at.isoformat(),
+            backed_up_at=head.backed_up_at.isoformat() if head.backed_up_at else None,
+            restored_at=head.restored_at.isoformat() if head.restored_at else None,
+            members={
+                str(each): (str(member.left_on), member.leave_reason)
+                for member in session.execute(erased).all()
+                for each in merged_ids_of(session, member.id)
+            },
+            prospects=[str(each) for each in session.scalars(prospects)],
+            valid_keys=[str(each) for each in keys],
+        )
+
+
+def repeat(settings: Config, taken_at: datetime) -> str:
+    """Apply the saved removals to the restored data, and return a report for the operator."""
+    since = f"Erasures and resets from {clock.day_of(taken_at)} on"
+    removals = _load(settings)
+    with open_database(settings, "membership") as database, database.transaction() as session:
+        created_at = session.scalars(select(FeedHead.created_at)).one()
+        if removals is None or datetime.fromisoformat(removals["created_at"]) != created_at:
+            return f"{since} are missing: repeat them."
+        erased = _erase_members(session, removals) + _erase_prospects(session, removals)
+    known_until = datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])
+    with open_database(settings, "access") as database, database.transaction() as session:
+        ended = _end_keys(session, set(map(UUID, removals["valid_keys"])), known_until)
+    report = f"People erased again: {erased}. Passkeys and links ended again: {ended}."
+    unbroken_since = datetime.fromisoformat(removals["restored_at"] or removals["created_at"])
+    if unbroken_since <= taken_at <= known_until:
+        return report
+    return f"{report}\n{since} may be missing: the replaced data was older, or itself restored."
+
+
+def _load(settings: Config) -> Removals | None:
+    path = settings.home / FILE
+    try:
+        return cast("Removals", Cipher(settings.secrets.data_keys).decrypt(path.read_bytes()))
+    except FileNotFoundError:
+        return None
+    except InvalidToken as error:
+        raise click.ClickException(
+            f"The data key does not decrypt {path}: use the keys of the last attempt, or delete it."
+        ) from error
+
+
+def _erase_members(session: Session, removals: Removals) -> int:
+    count = 0
+    for member_id, (day, reason) in removals["members"].items():
+        member = session.get(Member, UUID(member_id))
+        if member is None or member.status == "erased":
+            continue
+        if member.status == "member":
+            left_on = date.fromisoformat(day)
+            # The backup may lack a correction that the day depends on.
+            if left_on <= max(member.joined_on, member.moved_on or date.min):
+                left_on = clock.today()
+            end_membership(session, member, LeaveRequest(left_on=left_on, reason=reason))
+        _, is_changed = erase_member(session, member, reaches_all)
+        count += is_changed
+    return count
+
+
+def _erase_prospects(session: Session, removals: Removals) -> int:
+    stored = session.scalars(select(Prospect.id).where(Prospect.personal.is_not(None)))
+    ids = set(stored) & set(map(UUID, removals["prospects"]))
+    for each in ids:
+        erase_prospect(session, session.get_one(Prospect, each))
+    return len(ids)
+
+
+def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
+    """End the other passkeys and links, except those too new for the replaced data to know."""
+    passkeys = select(Passkey.id).where(Passkey.created_at <= known_until)
+    removed = set(session.scalars(passkeys)) - valid
+    remove_passkeys(session, Passkey.id.in_(removed))
+    links = select(Link).where(Link.created_at <= known_until, gives_access())
+    ended = [link for link in session.scalars(links) if link.id not in valid]
+    for link in ended:
+        link.revoked_at = clock.now()
+    return len(removed) + len(ended)

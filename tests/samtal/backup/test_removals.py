@@ -1,0 +1,112 @@
+"""A restore repeats the erasures and resets of the data that it replaces."""
+
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from datetime import timedelta
+from pathlib import Path
+from unittest.mock import patch
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.config import SERVICES
+from infra.database import Database
+from infra.events.outbox import OutboxRow
+from samtal.backup import restore
+from services.access.links.evenings import Link
+from services.access.sign_in.passkeys import Passkey, remove_passkeys
+from services.membership.member_record.member import Member
+from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.vault import BlindIndex, Vault
+from services.membership.organisation.organisation_file import reference_units
+from services.membership.organisation.units import load_edition, lock_tree
+from services.membership.privacy.erasure import erase_member
+from services.membership.register.joins import join
+from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register.merges import merge_members
+from tests.membership.factories.members import join_request
+from tests.samtal.backup.installation import BRANCH, CIPHER, Installation
+from tests.support.databases import copy_empty_file
+
+VAULT = Vault(CIPHER, BlindIndex(b"a key for tests"))
+KEPT, ERASED, DUPLICATE, RESET = (uuid4() for _ in range(4))
+
+
+@contextmanager
+def transaction(samtal: Installation, service: str) -> Iterator[Session]:
+    database = Database(f"sqlite:///{samtal.home}/{service}.db", service)
+    with closing(database), database.transaction() as session:
+        yield session
+
+
+def add_passkey(session: Session, member_id: UUID) -> None:
+    credential = {"credential_id": member_id.bytes, "public_key": b"", "sign_count": 0}
+    times = {"created_at": clock.now(), "used_at": clock.now()}
+    session.add(Passkey(id=uuid4(), member_id=member_id, reach=BRANCH, **credential, **times))
+
+
+@pytest.fixture
+def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
+    """An installation with an erasure and a reset that its backup `night` lacks."""
+    monkeypatch.setattr(restore, "_catch_up_and_examine", lambda _: True)
+    samtal = Installation(tmp_path / "var", {})
+    samtal.home.mkdir()
+    for service in SERVICES:
+        copy_empty_file(service, samtal.home / f"{service}.db")
+    with transaction(samtal, "membership") as session:
+        load_edition(session, reference_units(), national=True)
+        for each in (KEPT, ERASED, DUPLICATE):
+            join(session, lock_tree(session), join_request(id=each), VAULT)
+    with transaction(samtal, "access") as session:
+        times = {"created_at": clock.now(), "until": clock.now() + timedelta(days=1)}
+        for each in (KEPT, RESET):
+            add_passkey(session, each)
+            session.add(Link(id=each, digest=each.bytes, unit=BRANCH, devices=1, opened=0, **times))
+    samtal.samtal("backup", tmp_path / "night")
+    with transaction(samtal, "membership") as session:
+        merge_members(session, VAULT, DUPLICATE, ERASED, lambda _: None)
+        member = session.get_one(Member, ERASED)
+        end_membership(session, member, LeaveRequest(left_on=clock.today(), reason="own_request"))
+        erase_member(session, member, reaches_all)
+    with transaction(samtal, "access") as session:
+        remove_passkeys(session, Passkey.member_id == RESET)
+        session.get_one(Link, RESET).until = clock.now()
+    return samtal
+
+
+def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_path: Path) -> None:
+    with patch.object(restore, "begin_epoch", side_effect=OSError):
+        samtal.samtal("restore", "--replace", tmp_path / "night", ok=False)
+    output = samtal.samtal("restore", "--replace", tmp_path / "night")
+    assert "People erased again: 2. Passkeys and links ended again: 2." in output
+    assert "missing" not in output
+    with transaction(samtal, "membership") as session:
+        assert [each.id for each in session.scalars(select(Member)) if each.personal] == [KEPT]
+        events = select(OutboxRow.id).where(OutboxRow.name.contains("member_erased"))
+        assert len(session.scalars(events).all()) == 2
+    with transaction(samtal, "access") as session:
+        assert session.scalars(select(Passkey.member_id)).all() == [KEPT]
+        assert [each.id for each in session.scalars(select(Link)) if each.state == "open"] == [KEPT]
+
+
+def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path: Path) -> None:
+    since, later = f"Erasures and resets from {clock.today()} on", uuid4()
+    with transaction(samtal, "access") as session:
+        add_passkey(session, later)
+    samtal.samtal("backup", tmp_path / "later")
+    samtal.destroy_folder()
+    assert f"{since} are missing" in samtal.samtal("restore", tmp_path / "night")
+    assert f"{since} may be missing" in samtal.samtal("restore", "--replace", tmp_path / "later")
+    with transaction(samtal, "access") as session:
+        assert set(session.scalars(select(Passkey.member_id))) == {KEPT, later}
+
+
+def test_unreadable_register_is_not_replaced(samtal: Installation, tmp_path: Path) -> None:
+    (samtal.home / "membership.db").write_bytes(b"")
+    output = samtal.samtal("restore", "--replace", tmp_path / "night", ok=False)
+    assert "the erasures cannot be read" in output
+    with transaction(samtal, "access") as session:
+        assert session.scalars(select(Passkey.member_id)).all() == [KEPT]

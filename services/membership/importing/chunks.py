@@ -18,6 +18,7 @@ from infra.database import insert_all, update_all
 from infra.database.idempotent_create import Outcome
 from infra.errors import describe_errors
 from infra.organisation.tree import ROOT, Tree
+from services.membership.importing.erasure import index_row
 from services.membership.importing.files.items import PURPOSE
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import Import, ImportRow, RowContent
@@ -77,6 +78,7 @@ class Chunk:
                 "status": result.status,
                 "member_id": result.member_id,
                 "content": self._encrypt(row["content"], result),
+                **index_row(self.vault, row["person"]),
             }
             for position, (row, result) in enumerate(
                 zip(rows, results, strict=True), start=upload.rows_done + 1

@@ -20,6 +20,7 @@ RETENTION = timedelta(days=7)
 MANY_ENDED_RATIO = 10
 """An import needs a confirmation if it ends at least one in this many of the unit's memberships."""
 
+FILE_ERASED = "The file was deleted, because a member was erased. Upload a current file."
 
 REMEDIES = {
     "uploading": "Upload the rest of the file first.",
@@ -77,6 +78,7 @@ class Import(Acted, Replayable):
     counts: Mapped[dict[str, int]] = mapped_column(JSON)
     members: Mapped[int]
     has_leftovers: Mapped[bool]
+    is_file_erased: Mapped[bool] = mapped_column(default=False)
     created_at: Mapped[datetime] = mapped_column(Instant)
     applied_at: Mapped[datetime | None] = mapped_column(Instant)
     expires_at: Mapped[datetime] = mapped_column(Instant)
@@ -94,7 +96,7 @@ class Import(Acted, Replayable):
 
     @property
     def needs_file(self) -> bool:
-        return self.applied_at is None and self.status != "cancelled"
+        return self.applied_at is None and self.status != "cancelled" and not self.is_file_erased
 
     @property
     def uploader(self) -> Caller:
@@ -122,8 +124,17 @@ class Import(Acted, Replayable):
         """Discard any preview, and start a new attempt with this status."""
         if self.applied_at is not None:
             raise Conflict("The import has begun to change the register. Upload the file again.")
+        if self.is_file_erased and status in ("reading", "previewing"):
+            raise Conflict(FILE_ERASED)
         self.status, self.attempt, self.has_leftovers = status, self.attempt + 1, True
         self.rows_done, self.rows_listed, self.counts = 0, 0, {}
+
+    def erase_file(self) -> None:
+        """Give up the file, which cannot be edited. A finished preview can still be applied."""
+        if self.needs_file:
+            if self.status != "previewed":
+                self.restart("failed")
+            self.is_file_erased = self.has_leftovers = True
 
     def count(self, changes: Mapping[str, int]) -> None:
         statuses = self.counts.keys() | changes.keys()
@@ -159,7 +170,8 @@ class ImportRow(Base):
     """A row of the file, with its previewed or applied result.
 
     `position` counts the rows from 1, and `number` is the row's number in the spreadsheet.
-    `content` is an encrypted RowContent, and is empty once the member is erased.
+    `content` is an encrypted RowContent, and is empty once the member is erased. The marks
+    are blind indexes, by which an erasure finds a row without a `member_id`.
     """
 
     __tablename__ = "import_row"
@@ -172,6 +184,11 @@ class ImportRow(Base):
     status: Mapped[str] = mapped_column(String(10))
     member_id: Mapped[UUID | None]
     content: Mapped[bytes] = mapped_column(LargeBinary)
+    personal_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    member_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    name_email_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    name_phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    name_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
 
     def read_content(self, vault: Vault) -> RowContent:
         erased = RowContent(texts=[], values={}, fields=[], problem="The member was erased.")

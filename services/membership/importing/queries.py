@@ -16,7 +16,7 @@ from infra.validation.schema import from_attributes
 from services.membership.importing import schemas
 from services.membership.importing.files.items import MEMBER_KEYS
 from services.membership.importing.files.reader import NO_TABLE
-from services.membership.importing.models import Details, Import, ImportRow, RowContent
+from services.membership.importing.models import FILE_ERASED, Details, Import, ImportRow, RowContent
 from services.membership.importing.rows.schemas import FIELD_TYPES
 from services.membership.member_record.access_log import log_access
 from services.membership.member_record.vault import Vault
@@ -26,6 +26,8 @@ def describe_import(vault: Vault, caller: Caller, upload: Import) -> schemas.Imp
     details = upload.read_details(vault)
     counts = {status: upload.counts.get(status, 0) for status in get_args(schemas.RowStatus)}
     problem = details.get("problem")
+    if upload.is_file_erased and upload.status == "failed" and upload.applied_at is None:
+        problem = {"kind": "erased", "detail": FILE_ERASED}
     return from_attributes(
         schemas.ImportResponse,
         upload,
@@ -51,12 +53,13 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
     details = upload.read_details(vault)
     table, choices = details.get("table", NO_TABLE), details.get("choices") or {}
     fields = choices.get("fields") or [column["field"] for column in table["columns"]]
+    deleted: dict[str, object] = {} if upload.needs_file else {"examples": []}
     return schemas.ImportTableResponse(
         sheets=table["sheets"],
         sheet=table["sheet"],
         header_row=table["header_row"],
         columns=[
-            schemas.ImportColumn(**column | {"field": field})
+            schemas.ImportColumn(**column | {"field": field} | deleted)
             for column, field in zip(table["columns"], fields, strict=True)
         ],
         date_order=choices.get("date_order"),

@@ -92,7 +92,7 @@ class ImportCounts:
 class ImportProblem:
     """Why an import failed. `detail` says what to do, in English."""
 
-    kind: Literal[ProblemKind, "rights_ended", "internal"]
+    kind: Literal[ProblemKind, "rights_ended", "erased", "internal"]
     detail: str
 
 

@@ -2,7 +2,7 @@ from base64 import b64decode
 from collections.abc import Mapping
 from uuid import UUID, uuid5
 
-from sqlalchemy import delete, func, select, update
+from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -16,6 +16,7 @@ from infra.tables.columns import check_columns
 from infra.tables.errors import TableError
 from services.membership.importing import schemas
 from services.membership.importing.files.items import MEMBER_KEYS
+from services.membership.importing.files.reader import NO_TABLE
 from services.membership.importing.models import (
     RETENTION,
     Import,
@@ -196,7 +197,10 @@ def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
 def _delete_examples(vault: Vault, upload: Import) -> None:
     """Delete the columns' example values, because an erasure would not find them."""
     table = upload.read_details(vault).get("table")
-    if table and any(column["examples"] for column in table["columns"]):
+    if table and upload.status in ("failed", "cancelled") and upload.applied_at is None:
+        # A wrong header row has personal data too.
+        upload.update_details(vault, table=NO_TABLE, choices=None)
+    elif table and any(column["examples"] for column in table["columns"]):
         columns = [column | {"examples": []} for column in table["columns"]]
         upload.update_details(vault, table=table | {"columns": columns})
 
@@ -216,9 +220,3 @@ def export_import_rows(
         }
         for row, at in session.execute(query.order_by(ImportRow.id))
     ]
-
-
-def erase_import_rows(session: Session, member_id: UUID) -> None:
-    """Empty the member's rows. They stay, so that the figures still equal the lists."""
-    rows = update(ImportRow).where(ImportRow.member_id == member_id)
-    session.execute(rows.values(member_id=None, content=b""))

@@ -23,6 +23,7 @@ from infra.errors import Conflict, NotFound, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
 from infra.organisation.tree import Tree, check_open_unit
+from infra.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.security.url_keys import digest
 from infra.validation.fields import Text, UnitCode
@@ -33,7 +34,13 @@ from services.membership.joining.interest_form import Key
 from services.membership.joining.prospects.models import InterestKey, Prospect
 from services.membership.joining.prospects.queries import without_members
 from services.membership.member_record.formats import Email, Phone, fold_name
-from services.membership.member_record.identities import caller_unit, lock_identities
+from services.membership.member_record.identities import (
+    NameWord,
+    ProspectNameWord,
+    caller_unit,
+    lock_identities,
+    mark_of_first_name,
+)
 from services.membership.member_record.member import HOME_KINDS, Member
 from services.membership.member_record.vault import Vault
 
@@ -86,7 +93,7 @@ class Application(Base):
     `key_digest` is the hash of the key with which the browser confirms it. `personal` holds the
     Details until the applicant has joined. `mailbox_mark` is a blind index of the mailbox that got
     the code, and None if no mail was sent. `client_mark` is one of the sender's network address,
-    and is kept for a day.
+    and is kept for a day. An erasure finds the form by `email_mark` and `first_name_mark`.
     """
 
     __tablename__ = "application"
@@ -96,6 +103,8 @@ class Application(Base):
     unit: Mapped[str] = mapped_column(String(64), index=True)
     status: Mapped[str] = mapped_column(String(12))
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
+    email_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    first_name_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
     mailbox_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     client_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     attempts: Mapped[int]
@@ -113,7 +122,7 @@ class Application(Base):
     def set_status(self, status: str) -> None:
         self.status, self.expires_at = status, clock.now() + RETENTION[status]
         if status == "joined":
-            self.personal = None
+            self.personal = self.email_mark = self.first_name_mark = None
 
 
 class JoiningSettings(Base):
@@ -260,6 +269,8 @@ def submit_form(
         key_digest=digest(request.key),
         unit=request.unit,
         personal=vault.encrypt(details),
+        email_mark=_email_mark(vault, details),
+        first_name_mark=mark_of_first_name(vault, request.name),
         mailbox_mark=free_mailbox_mark(session, vault, request.email),
         client_mark=client_mark,
         attempts=0,
@@ -296,6 +307,22 @@ def delete_expired(session: Session) -> None:
     is_old = Application.sent_at <= clock.now() - RETENTION["unconfirmed"]
     marked = update(Application).where(is_old, Application.client_mark.is_not(None))
     session.execute(marked.values(client_mark=None))
+
+
+def erase_applications(session: Session, person: Member | Prospect) -> None:
+    """Delete the forms with the person's address and first name. Relatives share addresses.
+
+    Forms outside the caller's unit stay, or an invented record could cancel anybody's.
+    """
+    if person.email_mark is None:
+        return
+    names = select(NameWord.mark).filter_by(member_id=person.id)
+    if isinstance(person, Prospect):
+        names = select(ProspectNameWord.mark).filter_by(prospect_id=person.id)
+    forms = delete(Application).filter_by(email_mark=person.email_mark)
+    if top := caller_unit():
+        forms = forms.where(is_within(Application.unit, load_tree(session), top))
+    session.execute(forms.where(Application.first_name_mark.in_(names)))
 
 
 def lock_by_key(session: Session, key: str) -> Application | None:

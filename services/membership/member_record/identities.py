@@ -338,6 +338,12 @@ def marks_of_name(vault: Vault, name: str) -> set[bytes]:
     return {vault.index("name_word", prefix) for prefix in prefixes}
 
 
+def mark_of_first_name(vault: Vault, name: str) -> bytes:
+    """Return the one of `marks_of_name` that tells relatives apart."""
+    first = min(words_of_name(name.partition(" ")[0]), default="")
+    return vault.index("name_word", first[:LONG_PREFIX])
+
+
 def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> None:
     rows = (
         {"mark": mark, "member_id": member_id}

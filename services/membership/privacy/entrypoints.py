@@ -39,6 +39,7 @@ from services.membership.member_record.audit_log import (
     record_invitation,
     record_passkey,
 )
+from services.membership.member_record.identities import lock_identities
 from services.membership.member_record.member import Member, MemberResponse, describe_member
 from services.membership.member_record.permissions import OptionalPurpose, RequiredPurpose
 from services.membership.member_record.queries import get_own_member
@@ -153,24 +154,39 @@ class PrivacyEntrypoints(EntrypointsBase):
             record(session, "prospect_exported", prospect.unit, [None])
             return self._combine_exports(session, export_prospect(session, vault, prospect), others)
 
-    @route("POST", "/prospects/<uuid:prospect_id>/erase", "membership:erase")
+    @route(
+        "POST",
+        "/prospects/<uuid:prospect_id>/erase",
+        "membership:erase",
+        checks_itself=("prospect_id",),
+    )
     def erase_prospect(
-        self, session: Session, prospect: Prospect, body: EraseRequest
+        self, session: Session, prospect_id: UUID, body: EraseRequest
     ) -> ErasedProspectResponse:
         """Erase a prospect who has not joined, in all services. Statistics are not affected.
 
         A person must have just used their passkey.
         """
+        lock_identities(session)
+        prospect = self.get_reachable(session, Prospect, prospect_id, lock=True)
         self.caller.require_confirmation()
         erase_prospect(session, prospect)
         return ErasedProspectResponse(id=prospect.id)
 
-    @route("POST", "/members/<uuid:member_id>/erase", "membership:erase", public=True)
-    def erase_member(self, session: Session, member: Member, body: EraseRequest) -> MemberResponse:
+    @route(
+        "POST",
+        "/members/<uuid:member_id>/erase",
+        "membership:erase",
+        public=True,
+        checks_itself=("member_id",),
+    )
+    def erase_member(self, session: Session, member_id: UUID, body: EraseRequest) -> MemberResponse:
         """Erase a former member's personal data. Statistics are not affected.
 
         A person must have just used their passkey.
         """
+        lock_identities(session)
+        member = self.get_reachable(session, Member, member_id, lock=True)
         self.caller.require_confirmation()
         reaches = partial(self.caller.reaches, self.unit_tree(session))
         erase_member(session, member, reaches)

@@ -9,7 +9,8 @@ from sqlalchemy.orm import Session
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
-from services.membership.importing.use_cases import erase_import_rows
+from services.membership.importing.erasure import erase_from_imports
+from services.membership.joining.applications import erase_applications
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.joining.prospects.retention import (
     delete_prospect,
@@ -56,7 +57,6 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_details,
     erase_address_changes,
     erase_references,
-    erase_import_rows,
 )
 """Each function erases one feature's data about a member. The access log and the audit are kept."""
 
@@ -80,7 +80,7 @@ def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Me
     are kept, so that an old import cannot restore the person. Prospect records in units that the
     caller cannot access are not deleted.
 
-    The member must be locked.
+    The caller must take `lock_identities`, and then lock the member.
     """
     if member.status == "member":
         raise Conflict("The membership has not ended. End it before you erase the member.")
@@ -93,9 +93,10 @@ def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Me
     not_erased = [each for each in members if each.personal or each.digest]
     keep_erased_indexes(session, member, not_erased)
     for each in not_erased:
-        # Delete matching prospects first. The lookup needs the member's blind indexes, which
-        # `_erase` removes.
+        # These find copies by the member's blind indexes, which `_erase` removes.
         delete_same_person(session, each.id, reaches)
+        erase_applications(session, each)
+        erase_from_imports(session, each.id)
         _erase(session, each)
     outbox.append(session, *(MemberErased(member_id=each.id) for each in not_erased))
     if not_erased:
@@ -104,9 +105,10 @@ def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Me
 
 
 def erase_prospect(session: Session, prospect: Prospect) -> None:
-    """Erase a prospect who has not joined. The caller must hold the row lock."""
+    """Erase a prospect who has not joined. The caller takes the locks, as for a member."""
     prospect.check_not_joined()
     if prospect.status not in (DELETED, WITHDRAWN):
+        erase_applications(session, prospect)
         delete_prospect(session, prospect.id)
         record(session, "prospect_erased", prospect.unit, [None])
 

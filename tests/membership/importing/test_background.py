@@ -25,7 +25,7 @@ from infra.validation.schema import load
 from services.membership.importing import background, chunks, queries, schemas, use_cases
 from services.membership.importing.files import reader
 from services.membership.importing.files.member_rows import restore_row
-from services.membership.importing.models import Import, ImportPiece, ImportRow
+from services.membership.importing.models import FILE_ERASED, Import, ImportPiece, ImportRow
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_record.access_log import Access
 from services.membership.member_record.member import Member, MemberPatch
@@ -36,6 +36,7 @@ from services.membership.posts.assignments import (
     start_assignment,
 )
 from services.membership.posts.models import Assignment
+from services.membership.privacy.erasure import erase_member
 from services.membership.register.updates import update_member
 from tests.infra.tables.spreadsheets import SAVED
 from tests.membership.concurrency import locked
@@ -43,6 +44,7 @@ from tests.membership.factories.members import (
     JOINED,
     count_members,
     create_member,
+    leave,
     published_events,
     seed_member,
 )
@@ -349,12 +351,45 @@ def test_examples_are_deleted_with_the_file(database: Database, vault: Vault) ->
     assert (upload.apply().stored(), upload.table.columns[1].examples) == ([0, 1], [])
 
 
+def erase(database: Database, member_id: UUID) -> None:
+    leave(database, member_id, clock.today())
+    with database.transaction() as session:
+        erase_member(session, session.get_one(Member, member_id), lambda _: True)
+
+
+def test_erasure_reaches_file_examples_and_unmatched_rows(database: Database, vault: Vault) -> None:
+    theirs = line("1"), line("1", name="Åsa Lind"), line("", paid="never"), line("7") + ";a;b"
+    others = line("2", name="Bo Berg", paid="never"), line("3")
+    upload = Upload(database, vault, *theirs, *others).preview()
+    erase(database, seed_member(database, vault, member_number="1", name="Åsa Ek"))
+    assert [row.values.get("name") for row in upload.rows] == [None] * 4 + ["Bo Berg", "Åsa Ek"]
+    assert "Åsa" not in str(upload.table)
+    with upload.open() as (session, stored):
+        rejects, _ = queries.rejected_lines(session, vault, OPERATOR, stored, Paging(), "Test")
+    assert "Åsa".encode() not in rejects
+    assert upload.stored() == [0, 6]
+    with pytest.raises(Conflict, match="a member was erased"):
+        upload.start_preview()
+    assert upload.apply().statuses == ["rejected"] * 5 + ["created"]
+
+
+def test_erasure_stops_unpreviewed_upload_but_not_other_units(
+    database: Database, vault: Vault
+) -> None:
+    above = Upload(database, vault, line("1"))
+    beside = Upload(database, vault, line("1"), caller=replace(OPERATOR, unit="0180")).preview()
+    erase(database, seed_member(database, vault, member_number="1", name="Åsa Ek"))
+    assert above.state.problem == schemas.ImportProblem(kind="erased", detail=FILE_ERASED)
+    assert (above.stored(), above.table.columns) == ([0, 0], [])
+    assert (beside.stored(), beside.rows[0].values["name"]) == ([1, 1], "Åsa Ek")
+
+
 def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault: Vault) -> None:
     member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
     upload = Upload(database, vault, line("1", paid="2030-01-01")).preview()
     with database.transaction() as session:
         assert "Åsa Ek" in use_cases.export_import_rows(session, vault, member_id)[0]["cells"]
-        use_cases.erase_import_rows(session, member_id)
+    erase(database, member_id)
     (row,) = upload.apply().rows
     assert (row.status, row.values, row.member_id) == ("rejected", {}, None)
 

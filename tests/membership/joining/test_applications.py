@@ -28,7 +28,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_record.member import Member, MemberPatch
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.register import admissions
 from services.membership.register.joins import join
 from services.membership.register.memberships import LeaveRequest, end_membership
@@ -229,6 +229,24 @@ def test_person_erased_on_their_first_day_waits(session: Session, vault: Vault) 
     leave(session, member.id)
     erase_member(session, locked(session, Member, member.id), lambda _: True)
     assert Form(session, vault).confirm() == "waiting"
+
+
+@pytest.mark.parametrize("is_member", [True, False])
+def test_erasure_deletes_own_applications_within_reach(
+    session: Session, vault: Vault, is_member: bool
+) -> None:
+    applications.set_approval(session, True)
+    assert Form(session, vault, name="åsa Ek").confirm() == "waiting"
+    kept = {Form(session, vault, name="Bo Öberg").row.id, Form(session, vault, unit="0180").row.id}
+    with context.working_on(context.NOTHING.of("registrar", "1280")):
+        if is_member:
+            member = register(session, vault)
+            leave(session, member.id)
+            erase_member(session, member, lambda _: True)
+        else:
+            show_interest(session, vault, unit="1280")
+            erase_prospect(session, session.scalars(select(Prospect)).one())
+    assert set(session.scalars(select(Application.id))) == kept
 
 
 def test_declined_applicant_is_told_once_and_cannot_be_approved(

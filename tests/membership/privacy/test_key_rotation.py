@@ -14,6 +14,7 @@ from sqlalchemy import LargeBinary, Table, delete, update
 from infra.database import Base, Database
 from infra.database.queries import get_row
 from infra.security.encryption import Cipher
+from services.membership.importing.erasure import ROW_INDEXES
 from services.membership.member_record.identities import IDENTIFYING_INDEXES, LIKELY_INDEXES, Erased
 from services.membership.member_record.member import Member
 from services.membership.member_record.permissions import reaches_all
@@ -45,6 +46,9 @@ NOT_ENCRYPTED = {
     "bounced_address.email_mark",
     "interest_key.digest",
     "interest_key.person_mark",
+    "application.email_mark",
+    "application.first_name_mark",
+    *(f"import_row.{name}" for name in ROW_INDEXES),
     "erased_index.mark",
     "follow_up.digest",
     "harassment_report.digest",

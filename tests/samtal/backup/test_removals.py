@@ -8,7 +8,7 @@ from unittest.mock import patch
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, text
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -105,7 +105,8 @@ def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path
 
 
 def test_unreadable_register_is_not_replaced(samtal: Installation, tmp_path: Path) -> None:
-    (samtal.home / "membership.db").write_bytes(b"")
+    with transaction(samtal, "membership") as session:
+        session.execute(text("DROP TABLE feed_head"))
     output = samtal.samtal("restore", "--replace", tmp_path / "night", ok=False)
     assert "the erasures cannot be read" in output
     with transaction(samtal, "access") as session:

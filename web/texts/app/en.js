@@ -1042,6 +1042,7 @@ export default {
   "import.problem.too_complex": "The file is too large to open. Save only the list of members, as CSV, or split it.",
   "import.problem.rights_ended":
     "The person who uploaded the file may no longer change the register. Somebody else can upload it again.",
+  "import.problem.erased": "The file was deleted, because a member who may be in it was erased. Upload a current file.",
   "import.problem.internal":
     "Something went wrong in Samtal. Upload the file again, and tell the operator if it happens again.",
   "import.columns": "What do the columns hold?",

@@ -8,9 +8,9 @@ from uuid import UUID
 
 from infra.errors import Invalid, describe_errors
 from infra.tables.cells import DateOrder
-from infra.tables.columns import Columns
+from infra.tables.columns import Columns, fields_of_row
 from infra.tables.fields import BodyFields
-from infra.tables.tables import Table
+from infra.tables.tables import Row, Table
 from infra.validation.schema import load, provided_fields
 from services.membership.importing.files.items import MEMBER_KEYS, Items, RowRules
 from services.membership.importing.files.unit_names import Unit
@@ -44,7 +44,10 @@ def validate_rows(
             except Invalid as error:
                 problem, wrong = describe_errors(error.detail, error.errors), list(error.errors)
         content = {"texts": item.row.texts, "values": values, "fields": wrong, "problem": problem}
-        yield {"number": item.row.number, "content": content}
+        # Also for a row with too many or too few cells, so that an erasure finds it.
+        cells = dict(zip(table.columns, item.row.texts, strict=False))
+        person = values or fields_of_row(Row(item.row.number, item.row.texts, cells), columns)
+        yield {"number": item.row.number, "content": content, "person": person}
 
 
 def restore_row(values: Mapping[str, Any]) -> RegisterRow:

@@ -341,6 +341,8 @@ def upgrade() -> None:
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("status", sa.String(12), nullable=False),
         sa.Column("personal", sa.LargeBinary),
+        sa.Column("email_mark", sa.LargeBinary),
+        sa.Column("first_name_mark", sa.LargeBinary),
         sa.Column("mailbox_mark", sa.LargeBinary),
         sa.Column("client_mark", sa.LargeBinary),
         sa.Column("attempts", sa.Integer, nullable=False),
@@ -573,6 +575,7 @@ def upgrade() -> None:
         sa.Column("counts", sa.JSON, nullable=False),
         sa.Column("members", sa.Integer, nullable=False),
         sa.Column("has_leftovers", sa.Boolean, nullable=False),
+        sa.Column("is_file_erased", sa.Boolean, nullable=False),
         sa.Column("created_at", INSTANT, nullable=False),
         sa.Column("applied_at", INSTANT),
         sa.Column("expires_at", INSTANT, nullable=False),
@@ -595,6 +598,11 @@ def upgrade() -> None:
         sa.Column("status", sa.String(10), nullable=False),
         sa.Column("member_id", sa.Uuid),
         sa.Column("content", sa.LargeBinary, nullable=False),
+        sa.Column("personal_number_mark", sa.LargeBinary),
+        sa.Column("member_number_mark", sa.LargeBinary),
+        sa.Column("name_email_mark", sa.LargeBinary),
+        sa.Column("name_phone_mark", sa.LargeBinary),
+        sa.Column("name_mark", sa.LargeBinary),
     )
     op.create_index(
         "import_row_in_order", "import_row", ["import_id", "attempt", "position", "status"]

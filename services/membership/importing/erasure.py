@@ -1,0 +1,67 @@
+"""Erases a member from uploaded files and their rows."""
+
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from hashlib import sha256
+from typing import Any, cast
+from uuid import UUID
+
+from sqlalchemy import or_, select, update
+from sqlalchemy.orm import Session
+
+from infra.organisation.units import load_tree
+from services.membership.importing.models import Import, ImportRow
+from services.membership.member_record.formats import normalise_personal_number
+from services.membership.member_record.identities import (
+    IDENTIFYING_INDEXES,
+    NameWord,
+    identifying_indexes,
+    identity_indexes_of,
+    marks_of_name,
+)
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import PersonalData, Vault
+
+ROW_INDEXES = (*IDENTIFYING_INDEXES, "name_mark")
+
+
+def index_row(vault: Vault, values: Mapping[str, Any]) -> dict[str, bytes | None]:
+    """Compute a row's blind indexes from its values, which may be invalid."""
+    person = {name: values.get(name, "") for name in ("name", "email", "phone", "member_number")}
+    with suppress(ValueError):
+        person["personal_number"] = normalise_personal_number(values.get("personal_number", ""))
+    indexes = identity_indexes_of(vault, cast("PersonalData", person))
+    indexes["name_mark"] = _combine(marks_of_name(vault, person["name"]))
+    return {name: indexes[name] for name in ROW_INDEXES}
+
+
+def _combine(marks: Iterable[bytes]) -> bytes | None:
+    joined = b"".join(sorted(marks))
+    return sha256(joined).digest() if joined else None
+
+
+def erase_from_imports(session: Session, member_id: UUID) -> None:
+    """Delete the files that can have the member, and empty their rows.
+
+    Other units' uploads are not searched, since an emptied row would reveal the membership.
+    The caller must hold `lock_identities`.
+    """
+    member = session.get_one(Member, member_id)
+    units = load_tree(session).path(member.unit)
+    is_found = ImportRow.member_id == member_id
+    may_have = Import.unit.in_(units) | Import.id.in_(select(ImportRow.import_id).where(is_found))
+    for upload in session.scalars(select(Import).where(may_have).with_for_update()).all():
+        upload.erase_file()
+    is_rejected = ImportRow.status == "rejected"
+    matches = [
+        (getattr(ImportRow, name) == mark) & (is_rejected | ImportRow.member_id.is_(None))
+        for name, mark in identifying_indexes(member).items()
+        if mark
+    ]
+    # The name may be all that is right in a rejected row.
+    if name_mark := _combine(session.scalars(select(NameWord.mark).filter_by(member_id=member_id))):
+        matches.append(is_rejected & (ImportRow.name_mark == name_mark))
+    is_searched = ImportRow.import_id.in_(select(Import.id).where(Import.who_unit.in_(units)))
+    # The rows stay, so that the figures still equal the lists.
+    rows = update(ImportRow).where(is_found | (is_searched & or_(False, *matches)))
+    session.execute(rows.values(member_id=None, content=b"", **dict.fromkeys(ROW_INDEXES)))

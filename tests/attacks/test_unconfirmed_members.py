@@ -43,7 +43,7 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
     create(system, "mail", "/mailings", subject="Nytt", text=SECRET)
     for kind, about_id in (("meeting", meeting), ("consultation", asked)):
         create(system, "mail", "/invitations", kind=kind, about_id=about_id, text=SECRET)
-    evening = create(system, "access", "/links", until=end)
+    evening = create(system, "access", "/links", until=end, devices=5)
     task = create(system, "membership", "/tasks", title=SECRET)
     own = ("campaign POST /me/conversations", "campaign POST /me/policy-inputs")
     return {

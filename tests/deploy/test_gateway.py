@@ -31,10 +31,13 @@ def test_url_keys_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:
             answer = requests.post(f"{url}/membership/panel/answers", b"x" * size, timeout=60)
             assert answer.status_code == status
         requests.post(f"{url}/membership/me/harassment-reports", b"{}", timeout=60)
+        for path in ("consultations/1/answers", "me/consultation-answers"):
+            requests.post(f"{url}/campaign/{path}", b"{}", timeout=60)
         requests.get(f"{url}/metrics/goals", timeout=60)
         eventually(lambda: "metrics" in log.read_text(), "the last request is logged")
     lines = log.read_text()
     assert "campaign" in lines
+    assert '"POST","path":"/campaign' not in lines
     assert '"path":"/mail/"' in lines
     assert "opensesame" not in lines
     assert "membership" not in lines

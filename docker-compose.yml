@@ -254,6 +254,7 @@ services:
       SAMTAL_OIDC_CLIENT_ID: ${SAMTAL_OIDC_CLIENT_ID:-}
       SAMTAL_OIDC_CLIENT_SECRET_FILE: /run/secrets/oidc_client_secret
       SAMTAL_OIDC_MEMBER_CLAIM: ${SAMTAL_OIDC_MEMBER_CLAIM:-}
+      SAMTAL_OIDC_SECOND_FACTOR: ${SAMTAL_OIDC_SECOND_FACTOR:-}
       # Maps: the same document. Without a server for them, pages have none.
       SAMTAL_MAP_TILES: ${SAMTAL_MAP_TILES:-}
       SAMTAL_MAP_ATTRIBUTION: ${SAMTAL_MAP_ATTRIBUTION:-}

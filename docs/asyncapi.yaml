@@ -38,6 +38,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  access.keys_revoked.v1:
+    address: keys_revoked
+    title: access.keys_revoked.v1
+    description: Exchange `access.events`, routing key `keys_revoked`.
+    messages:
+      event:
+        $ref: '#/components/messages/access.keys_revoked.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: access.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   access.passkey_registered.v1:
     address: passkey_registered
     title: access.passkey_registered.v1
@@ -1412,6 +1429,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  access.publishes.access.keys_revoked.v1:
+    action: send
+    channel:
+      $ref: '#/channels/access.keys_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.keys_revoked.v1/messages/event'
+    tags:
+    - name: access
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   access.publishes.access.passkey_registered.v1:
     action: send
     channel:
@@ -2461,6 +2491,42 @@ operations:
     tags:
     - name: membership
     description: Reads `invitation_id`, `member_id`, `unit`, `cause`, `sender_id`.
+  campaign.revoke_keys.access.keys_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.keys_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.keys_revoked.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
+  mail.revoke_keys.access.keys_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.keys_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.keys_revoked.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
+  membership.revoke_keys.access.keys_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.keys_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.keys_revoked.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
+  training.revoke_keys.access.keys_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.keys_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.keys_revoked.v1/messages/event'
+    tags:
+    - name: training
+    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
   mail.warn_of_passkeys.access.passkey_registered.v1:
     action: receive
     channel:
@@ -3087,6 +3153,15 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `ended_on`, `started_on`.
+  access.sign_out_separated_members.membership.merge_voided.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.merge_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.merge_voided.v1/messages/event'
+    tags:
+    - name: access
+    description: Reads `member_id`, `into_id`, `revision`.
   campaign.void_merges.membership.merge_voided.v1:
     action: receive
     channel:
@@ -3592,6 +3667,46 @@ components:
             unit: '1280'
             cause: appointment
             sender_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    access.keys_revoked.v1:
+      name: access.keys_revoked.v1
+      title: keys_revoked
+      summary: A member's earlier tokens ended, because an address, a post or their passkeys did.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /access
+            type:
+              const: access.keys_revoked.v1
+            dataschema:
+              const: urn:samtal:access.keys_revoked.v1
+            data:
+              $ref: '#/components/schemas/access.keys_revoked.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /access
+          type: access.keys_revoked.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:access.keys_revoked.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            revoked_at: '2026-05-01T16:20:31.482913Z'
+            includes_own: false
+            kept_units:
+            - '1280'
+            - SE
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     access.passkey_registered.v1:
@@ -6839,6 +6954,40 @@ components:
       - member_id
       - unit
       - cause
+    access.keys_revoked.v1:
+      title: access.keys_revoked.v1
+      description: A member's earlier tokens ended, because an address, a post or their passkeys did.
+        So did the links that they made as an officer, except in `kept_units` and below. With `includes_own`,
+        so did their own calendar addresses and the links in their mail.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        member_id:
+          type: string
+          format: uuid
+        revoked_at:
+          type: string
+          format: date-time
+        includes_own:
+          type: boolean
+        kept_units:
+          type: array
+          items:
+            type: string
+            pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+            minLength: 1
+            maxLength: 64
+            description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+            examples:
+            - '1280'
+            - SE
+            - stockholms-lan
+            - 1280-rosengard
+      required:
+      - member_id
+      - revoked_at
+      - includes_own
+      - kept_units
     access.passkey_registered.v1:
       title: access.passkey_registered.v1
       description: A member registered a passkey that opens their posts in `unit` and below.

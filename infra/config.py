@@ -26,6 +26,7 @@ DEFAULT_PORTS = {
 SERVICES = tuple(DEFAULT_PORTS)
 LEVELS = ("DEBUG", "INFO", "WARNING", "ERROR")
 DEFAULT_HOME = "var"
+DEMO_CALLER = "samtal-demo"
 DEMO_FILE = "demo.json"
 """The name of the state file of `samtal demo`, inside the data folder."""
 
@@ -38,13 +39,14 @@ class OpenIdClient:
     """The client settings for the party's OpenID Connect provider.
 
     `issuer` is the provider that issues ID tokens. `member_claim` names the claim that holds the
-    member id.
+    member id. The token's `amr` or `acr` must have one of the `second_factors`, if there are any.
     """
 
     issuer: str
     client_id: str
     client_secret: str = field(repr=False)
     member_claim: str
+    second_factors: frozenset[str]
 
 
 @dataclass(frozen=True)
@@ -189,7 +191,9 @@ def _read_openid_client(env: Env) -> OpenIdClient | None:
             "SAMTAL_OIDC_ISSUER needs SAMTAL_OIDC_MEMBER_CLAIM. Set it to the claim of the ID "
             "token that has the member's id, or remove SAMTAL_OIDC_ISSUER to use passkeys only."
         )
-    return OpenIdClient(issuer, client_id, client_secret, member_claim)
+    factors = env.str("SAMTAL_OIDC_SECOND_FACTOR", "").replace(",", " ").split() or ["mfa"]
+    second_factors = frozenset(factors) - {"unchecked"}
+    return OpenIdClient(issuer, client_id, client_secret, member_claim, second_factors)
 
 
 def _read_networks(networks: list[str]) -> tuple[str, ...]:

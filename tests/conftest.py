@@ -72,7 +72,7 @@ class System:
     def settle(self) -> None:
         """Wait until all services have handled every event."""
         # Membership also consumes what the others publish, and metrics counts what follows.
-        for service in (*SERVICES, "membership", "metrics"):
+        for service in (*SERVICES, *SERVICES):
             eventually(lambda name=service: self._is_current(name), f"{service} is current")
 
     def settle_mail(self) -> None:

@@ -51,7 +51,7 @@ def decoded_headers(request: Request) -> dict[str, str]:
 
 
 def client_address(request: Request) -> str:
-    """Return who sent the request: an IPv4 address, or an IPv6 network, which one host can have.
+    """Return who sent the request: an IPv4 address, or an IPv6 network, which one home can have.
 
     A peer with a private address is a proxy, and the last forwarded address is the one that it saw.
     """
@@ -63,7 +63,7 @@ def client_address(request: Request) -> str:
     except ValueError:
         return ""
     if isinstance(address, IPv6Address):
-        return str(address.ipv4_mapped or IPv6Network((int(address), 64), strict=False))
+        return str(address.ipv4_mapped or IPv6Network((int(address), 56), strict=False))
     return str(address)
 
 

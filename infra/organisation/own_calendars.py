@@ -68,3 +68,7 @@ class OwnCalendarKey(Base):
     @classmethod
     def delete_all(cls, session: Session, member_ids: Collection[UUID]) -> None:
         session.execute(delete(cls).where(cls.member_id.in_(member_ids)))
+
+    @classmethod
+    def revoke(cls, session: Session, member_id: UUID, made_before: datetime) -> None:
+        session.execute(delete(cls).where(cls.member_id == member_id, cls.made_at < made_before))

@@ -38,6 +38,7 @@ OVERRIDABLE = (
     "batch_size",
     "check_caller",
     "check_settings",
+    "end_keys",
     "find_page",
     "hosts_others",
     "invalidate_caches",
@@ -102,7 +103,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
 
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
-        """Raise Forbidden if the stored data says that the token no longer counts."""
+        """Refuse the request if the stored data says that the token no longer counts."""
 
     @classmethod
     def find_page(cls, path: str, settings: Config) -> Raw:

@@ -6,7 +6,7 @@ from importlib import import_module
 import click
 
 from infra import clock, config
-from infra.config import SERVICES, Config
+from infra.config import DEMO_CALLER, SERVICES, Config
 from infra.organisation.tree import ROOT
 from samtal import preflight
 from samtal.client import Client, Refused
@@ -53,7 +53,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
     """
     settings = config.load()
     separation.check_embedded(settings)
-    client = Client(settings, SCOPES)
+    client = Client(settings, SCOPES, DEMO_CALLER)
     try:
         with _services(settings, client, scale, seed) as process:
             if process is not None:

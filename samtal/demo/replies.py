@@ -34,7 +34,7 @@ ANSWERS = 1_200
 REPLY_SHARE = 0.8
 MIN_PUBLISHED_ANSWERS = 10
 PANEL_LINK = re.compile(rb"/svara#p=([\w-]{64})")
-JOINING_CODE = re.compile(r"kod för att bli medlem i .*:\s+(\d{6})".encode())
+JOINING_CODE = re.compile(r"kod för att bli medlem i .*:\s+([\d ]{14})".encode())
 
 
 class Mailbox:

@@ -7,10 +7,11 @@ from typing import NamedTuple
 from prometheus_client.metrics import MetricWrapperBase
 
 from infra.observability import telemetry
+from infra.security import mailed_codes
 from services.mail.messages import deliveries
 from services.metrics.goals import entrypoints
 
-MODULES: tuple[ModuleType, ...] = (telemetry, entrypoints, deliveries)
+MODULES: tuple[ModuleType, ...] = (telemetry, entrypoints, deliveries, mailed_codes)
 SUFFIXES = {"counter": ("_total",), "gauge": ("",), "histogram": ("_bucket", "_sum", "_count")}
 
 

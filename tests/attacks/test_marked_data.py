@@ -39,7 +39,12 @@ from tests.support.answer_links import consultation_key, panel_tokens
 from tests.support.panel import GRADED
 from tests.support.process import eventually
 from tests.support.rpc import PlainCaller
-from tests.support.secret_mail import address_code_sent_to, code_sent_to, invitation_sent_to
+from tests.support.secret_mail import (
+    address_code_sent_to,
+    code_sent_to,
+    invitation_sent_to,
+    other_than,
+)
 from tests.support.uploads import Uploader
 
 WHY = {"X-Purpose": "Granskning"}
@@ -245,16 +250,13 @@ def open_links(site: Site, member_id: str) -> list[str]:
 
 
 def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
-    """Sign in by code and by passkey, then change the address. Returns the secrets.
-
-    Six digits occur anywhere by chance, so the codes are returned in quotes.
-    """
+    """Sign in by code and by passkey, then change the address. Returns the secrets."""
     member = Member(site.system, site.unit, **person.personal())
     member.http.hooks["response"].append(lambda answer, **_: record_refusal(site, answer))
     for address in (person.name, moved.email, person.email):
         member.post("/access/sign-in/code", {"email": address})
     code = code_sent_to(site.system, person.email)
-    for tried, status in ((person.email, 422), (f"{int(code) ^ 1:06}", 422), (code, 200)):
+    for tried, status in ((person.email, 422), (other_than(code), 422), (code, 200)):
         assert member.post("/access/sign-in/code/verify", {"code": tried}).status_code == status
     cookies = [str(each.value) for each in member.http.cookies]
     member.appoint("registrar", site.unit)
@@ -276,7 +278,7 @@ def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
     assert site.tell("PATCH", "membership", path, {"email": moved.email}, **own, **WHY).ok
     assert site.tell("POST", "access", "/invitations", {"member_id": member.member_id}).ok
     keys = [key, invitation_sent_to(site.system, moved.email), *cookies]
-    return [*keys, *(f"{mark}{each}{mark}" for each in (code, address_code) for mark in "\"'")]
+    return [*keys, code, address_code]
 
 
 def record_refusal(site: Site, answer: requests.Response) -> None:

@@ -25,7 +25,7 @@ from tests.attacks.officers import (
 from tests.attacks.test_links import Phone, link_request
 from tests.conftest import System
 from tests.support.process import eventually
-from tests.support.secret_mail import code_sent_to, invitation_sent_to
+from tests.support.secret_mail import code_sent_to, invitation_sent_to, other_than
 from tests.support.uploads import Uploader
 
 pytestmark = EMBEDDED
@@ -181,7 +181,7 @@ def test_guesses_end_after_five_and_reveal_no_member(system: System) -> None:
     ]
     assert len({(each.status_code, each.text, *sorted(each.headers)) for each in sent}) == 1
     code = code_sent_to(system, member.email)
-    for guess in [f"{int(code) ^ 1:06}"] * 5 + [code]:
+    for guess in [other_than(code)] * 5 + [code]:
         first, second = (
             browser.post("/access/sign-in/code/verify", {"code": guess}).json()
             for browser in (member, stranger)
@@ -251,14 +251,3 @@ def test_member_sees_who_read_their_details(system: System, officer: Officers) -
     assert reader.post("/access/me/token").status_code == 401
     ok(reader.use_code())
     assert send(system, token_of(reader), *search).status_code == 403
-
-
-def test_chair_finds_what_a_former_officer_left(system: System, officer: Officers) -> None:
-    chair, former = officer(CHAIR), officer("programme_officer")
-    phone = Phone(system, token=token_of(former))
-    calendar = ok(former.call("POST", "campaign", f"/units/{BRANCH}/calendar", {}))
-    former.step_down()
-    links = ok(chair.call("GET", "access", f"/links?creator={former.member_id}"))["items"]
-    calendars = ok(chair.call("GET", "campaign", "/calendars"))["items"]
-    assert [each["id"] for each in links] == [phone.link["id"]]
-    assert {each["id"]: each["creator"] for each in calendars}[calendar["id"]] == former.member_id

@@ -337,6 +337,12 @@ EVENTS: dict[str, Body] = {
         "cause": ("appointment", "reset", "setup"),
         "sender_id?": "id",
     },
+    "access.keys_revoked.v1": {
+        "member_id": "id",
+        "revoked_at": "instant",
+        "includes_own": bool,
+        "kept_units": list,
+    },
     "access.passkey_registered.v1": {"passkey_id": "id", "member_id": "id", "unit": "unit"},
     "mail.address_bounced.v1": {"person_id": "id", "address_id": "id"},
     "mail.call_choice_changed.v1": {"person_id": "id", "do_not_call": bool, "version": int},

@@ -229,3 +229,18 @@ tests:
             exp_annotations:
               summary: Many deliveries bounce or fail
               runbook: docs/operating/runbook.md#mailfails
+
+  - name: wrong codes add up over the services
+    interval: 1m
+    input_series:
+      - {series: 'samtal_wrong_codes_total{job="access"}', values: "0+50x15"}
+      - {series: 'samtal_wrong_codes_total{job="membership"}', values: "0+50x15"}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: CodesGuessed}
+      - eval_time: 12m
+        alertname: CodesGuessed
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: Many wrong codes are tried
+              runbook: docs/operating/runbook.md#codesguessed

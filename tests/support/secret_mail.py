@@ -17,6 +17,10 @@ ADDRESS_CODE = re.compile(r"din kod för att byta till den här adressen hos .*:
 _returned: set[Path] = set()
 
 
+def other_than(code: str) -> str:
+    return f"{code[:-1]}{int(code[-1]) ^ 1}"
+
+
 def address_code_sent_to(system: System, address: str) -> str:
     return _next_secret(system, address, ADDRESS_CODE, "a code for a new address")
 

@@ -16,7 +16,7 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
 from tests.support.process import eventually
-from tests.support.secret_mail import code_sent_to, joining_code_sent_to, texts_sent_to
+from tests.support.secret_mail import code_sent_to, joining_code_sent_to, other_than, texts_sent_to
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 from tests.web.phone import ALL_SENT
 from tests.web.test_meetings import click, field, save
@@ -36,7 +36,7 @@ def send_details(page: Page, name: str, address: str) -> None:
 
 
 def enter_code(page: Page, code: str) -> None:
-    page.get_by_label("Kod med sex siffror").fill(code)
+    page.get_by_label("Kod med tolv siffror").fill(code)
     page.get_by_role("button", name="Bli medlem").click()
 
 
@@ -120,10 +120,10 @@ def test_curious_person_comes_to_a_meeting_and_joins(
     code = joining_code_sent_to(embedded, address)
     assert goal(embedded, EDA)["value"] == 0
     page.reload()
-    enter_code(page, f"{(int(code) + 1) % 10**6:06}")
+    enter_code(page, other_than(code))
     expect(page.get_by_role("alert")).to_contain_text("Fel kod")
     check(page)
-    enter_code(page, f"{code[:3]} {code[3:]}")
+    enter_code(page, code)
     expect(page.locator("h1")).to_have_text("Välkommen som medlem!")
     wait_for_mail(embedded, address, "Välkommen som medlem")
 

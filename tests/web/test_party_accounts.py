@@ -33,6 +33,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
         "SAMTAL_OIDC_CLIENT_ID": "samtal",
         "SAMTAL_OIDC_CLIENT_SECRET": SECRET,
         "SAMTAL_OIDC_MEMBER_CLAIM": "party_member",
+        "SAMTAL_OIDC_SECOND_FACTOR": "unchecked",
     }
     script = str(Path(__file__).with_name("party_provider.mjs"))
     command = ["node", script, str(port), SECRET, f"{address}/access/sign-in/callback"]

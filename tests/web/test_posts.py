@@ -1,11 +1,8 @@
 """A chair checks addresses, appoints, invites again, and clears up after an officer."""
 
-from datetime import timedelta
-
 import requests
 from playwright.sync_api import Locator, Page, expect
 
-from infra.clock import now, rfc3339
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.secret_mail import invitation_sent_to
@@ -59,28 +56,13 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
     assert invitation_sent_to(embedded, address) != first
 
 
-def test_leftovers_of_former_officer_stay_until_ended(page: Page, embedded: System) -> None:
+def test_ending_a_post_warns_that_its_links_end(page: Page, embedded: System) -> None:
     unit, dialog = "0764", page.get_by_role("dialog")
     officer = signed_in(embedded, "programme_officer", unit, name="Bo Avgångsson")
-    link = {"unit": unit, "until": rfc3339(now() + timedelta(hours=2))}
-    ok(officer.call("POST", "access", "/links", link))
-    ok(officer.call("POST", "campaign", f"/units/{unit}/calendar", {}))
-    chair = sign_in(page, embedded, "chair", unit)
-    ok(chair.call("POST", "campaign", f"/units/{unit}/calendar", {}))
-    page.route("**/mail/**", lambda route: route.abort())
+    sign_in(page, embedded, "chair", unit)
     page.goto("/posts")
 
     click(page, f"Avsluta: {officer.name}")
-    expect(dialog).to_contain_text("Pågående utskick går inte att hämta")
-    expect(dialog.get_by_role("checkbox")).to_have_count(2)
-    dialog.get_by_label("Kvällens länk").check()
+    expect(dialog).to_contain_text("kalenderadresser som skapats i uppdraget slutar")
     click(dialog, "Avsluta uppdraget")
-    left = page.get_by_role("listitem").filter(has_text=f"Efter {officer.name}")
-    expect(left).to_contain_text("Kalenderadress för Alvesta")
-    click(left, "Avsluta")
-    click(dialog, "Avsluta")
-
-    expect(left).to_have_count(0)
-    assert ok(chair.call("GET", "access", f"/links?unit={unit}&open=true"))["items"] == []
-    keys = ok(chair.call("GET", "campaign", f"/calendars?unit={unit}"))["items"]
-    assert [key["creator"] for key in keys if not key["revoked_at"]] == [chair.member_id]
+    expect(page.get_by_text(f"{officer.name} är inte längre")).to_be_visible()

@@ -6,7 +6,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.access.client import Member
 from tests.conftest import System
-from tests.support.secret_mail import code_sent_to, invitation_sent_to
+from tests.support.secret_mail import code_sent_to, invitation_sent_to, other_than
 from tests.web.conftest import add_authenticator, check, new_page, site_of
 
 BRANCH = "2418"
@@ -28,10 +28,6 @@ def enter(page: Page, code: str) -> None:
     expect(page.locator("main[aria-busy=true]")).to_have_count(0)
 
 
-def another(code: str) -> str:
-    return f"{(int(code) + 1) % 10**6:06}"
-
-
 def test_couple_chooses_a_person_after_the_code(page: Page, embedded: System) -> None:
     email = f"{uuid4().hex}@example.se"
     Member(embedded, BRANCH, name="Ali Provberg", email=email)
@@ -42,10 +38,10 @@ def test_couple_chooses_a_person_after_the_code(page: Page, embedded: System) ->
     ask_for_code(page, email)
     code = code_sent_to(embedded, email)
     page.reload()
-    enter(page, another(code))
+    enter(page, other_than(code))
     expect(page.get_by_role("alert")).to_contain_text("Koden stämmer inte")
     check(page)
-    enter(page, f"{code[:3]} {code[3:]}")
+    enter(page, code)
     page.get_by_role("button", name=bea.name).click()
     expect(page.locator("h1")).to_have_text("Hej Bea")
     own_pages = ["Hem", "Kalender", "Hjälp till", "Mina uppgifter"]
@@ -63,7 +59,7 @@ def test_spent_code_is_replaced_and_opens_no_post(page: Page, embedded: System) 
     officer.appoint("study_organiser", BRANCH)
     page.goto("/goals")
     ask_for_code(page, officer.email)
-    wrong = another(code_sent_to(embedded, officer.email))
+    wrong = other_than(code_sent_to(embedded, officer.email))
     for _ in range(5):
         enter(page, wrong)
     expect(page.get_by_role("alert")).to_contain_text("har provats för många gånger")

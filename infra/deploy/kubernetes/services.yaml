@@ -270,6 +270,7 @@ items:
                 - {name: SAMTAL_OIDC_CLIENT_ID, value: ""}
                 - {name: SAMTAL_OIDC_CLIENT_SECRET_FILE, value: /run/secrets/oidc_client_secret}
                 - {name: SAMTAL_OIDC_MEMBER_CLAIM, value: ""}
+                - {name: SAMTAL_OIDC_SECOND_FACTOR, value: ""}
                 - {name: SAMTAL_MAP_TILES, value: ""}
                 - {name: SAMTAL_MAP_ATTRIBUTION, value: ""}
               volumeMounts:

@@ -116,3 +116,10 @@ groups:
         annotations:
           summary: "Many deliveries bounce or fail"
           runbook: docs/operating/runbook.md#mailfails
+
+      - alert: CodesGuessed
+        expr: sum(increase(samtal_wrong_codes_total[1h])) > 1000
+        labels: {severity: warning}
+        annotations:
+          summary: "Many wrong codes are tried"
+          runbook: docs/operating/runbook.md#codesguessed

@@ -54,7 +54,7 @@ class InvitationEntrypoints(AccessBase):
         for post in posts:
             self.caller.must_reach(tree, post.unit)
         self.caller.require_confirmation()
-        use_cases.reset_access(session, body.member_id)
+        use_cases.reset_access(session, self.units.tree(session), body.member_id)
         sender = self.caller.person
         return use_cases.invite(session, posts[0], "reset", sender and sender.member_id)
 
@@ -70,7 +70,7 @@ class InvitationEntrypoints(AccessBase):
         key = new_key()
         with self.database.transaction() as session:
             lock_member(session, body.member_id)
-            use_cases.reset_access(session, body.member_id)
+            use_cases.reset_access(session, self.units.tree(session), body.member_id)
             post = Post(member_id=body.member_id, unit=ROOT, role=CHAIR)
             invitation = use_cases.invite(session, post, "setup")
             invitation.state, invitation.digest = "invited", digest(key)

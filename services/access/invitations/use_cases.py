@@ -20,7 +20,7 @@ from infra.security.url_keys import digest
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation, InvitationIssued
 from services.access.invitations.schemas import AppointmentData, Holder, HoldersQuery
-from services.access.links.evenings import end_links_of
+from services.access.links.revocations import revoke_keys
 from services.access.posts.holders import RECIPIENT, Post, opens
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import after_restore, end_sessions, lock_member
@@ -148,11 +148,11 @@ def invite_if_needed(session: Session, tree: Tree, post: Post) -> None:
         invite(session, post, "appointment")
 
 
-def reset_access(session: Session, member_id: UUID) -> None:
-    """End the member's passkeys, sessions and links, in case a passkey was lost or stolen."""
+def reset_access(session: Session, tree: Tree, member_id: UUID) -> None:
+    """End the member's passkeys, sessions and keys, in case a passkey was lost or stolen."""
     remove_passkeys(session, Passkey.member_id == member_id)
     end_sessions(session, PersonSession.member_id == member_id)
-    end_links_of(session, str(member_id))
+    revoke_keys(session, tree, member_id, "account")
 
 
 def use_invitation(session: Session, tree: Tree, invitation: Invitation) -> None:

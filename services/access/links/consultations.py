@@ -20,9 +20,8 @@ from infra.validation.fields import Text
 class ConsultationLink(Base):
     """A link that lets one member answer a consultation.
 
-    Only the hash of the link's key is stored. `member_id` is cleared when the member is erased or
-    merged. If the member leaves the party, the link remains, but the campaign service rejects the
-    answer.
+    Only the hash of the link's key is stored. `member_id` is cleared when the link is revoked. If
+    the member leaves the party, the link remains, but the campaign service rejects the answer.
     """
 
     __tablename__ = "consultation_link"
@@ -68,18 +67,17 @@ def create_links(session: Session, request: AnswerLinksRequest) -> AnswerLinks:
 def find_link(session: Session, key: str) -> tuple[ConsultationLink, UUID]:
     """Return the link with this key and its member's id.
 
-    Raises NotFound if the link is unknown or expired, and Forbidden if the member was erased or
-    merged.
+    Raises NotFound if the link is unknown or expired, and Forbidden if it was revoked.
     """
     link = session.get(ConsultationLink, digest(key))
     if link is None or link.created_at + LIFETIME <= clock.now():
         raise NotFound("The link is incomplete, or older than a year. Copy all of it.")
     if link.member_id is None:
-        raise Forbidden("The owner of this link is no longer a member.")
+        raise Forbidden("The link ended with its address or membership. Sign in to answer.")
     return link, link.member_id
 
 
 def revoke_links(session: Session, member_ids: Collection[UUID]) -> None:
-    """Revoke the links of erased or merged members by clearing their member ids."""
+    """Revoke the members' links by clearing their member ids."""
     links = update(ConsultationLink).where(ConsultationLink.member_id.in_(member_ids))
     session.execute(links.values(member_id=None))

@@ -189,16 +189,16 @@ def create_link(
     return stored, key if new else None
 
 
-def end_links_of(session: Session, creator: str) -> None:
+def end_links_of(session: Session, creator: str, *where: ColumnElement[bool]) -> None:
     """Expire a creator's links now. Volunteers can still send their queued reports."""
-    session.execute(
-        update(Link).filter_by(creator=creator).where(gives_access()).values(until=clock.now())
-    )
+    links = update(Link).filter_by(creator=creator).where(gives_access(), *where)
+    session.execute(links.values(until=clock.now()))
 
 
 def erase_creators(session: Session, creators: Collection[str]) -> None:
-    """Clear the creator of each link, and its label, which can contain a name."""
+    """End the links, and clear their creator and their label, which can contain a name."""
     statement = update(Link).where(Link.creator.in_(creators))
+    session.execute(statement.where(gives_access()).values(until=clock.now()))
     session.execute(statement.values(creator=None, label=None))
 
 

@@ -1,6 +1,6 @@
 """Applies changes in the register to sessions, passkeys, invitations and links.
 
-Events can be late or redelivered, so rows created after an event are left alone.
+Events can be late or redelivered, so sign-ins from after an event are left alone.
 """
 
 from collections.abc import Sequence
@@ -18,6 +18,7 @@ from services.access.invitations.models import Invitation
 from services.access.invitations.use_cases import event_cutoff, invite_if_needed
 from services.access.links.consultations import revoke_links
 from services.access.links.evenings import erase_creators
+from services.access.links.revocations import revoke_keys
 from services.access.posts.holders import RECIPIENT, Post
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import end_sessions, lock_member
@@ -60,13 +61,15 @@ def erase_members(session: Session, events: Events) -> None:
     session.execute(delete(Post).where(Post.member_id.in_(member_ids)))
 
 
-def end_mailed_sign_ins(session: Session, events: Events) -> None:
-    """End the sessions and invitations that came through a member's former address."""
+def end_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
+    """End the sessions, invitations and keys that came through a member's former address."""
     for member_id, at in _lock_affected_members(session, events):
         by_code = (PersonSession.member_id == member_id) & (PersonSession.method == "code")
         end_sessions(session, by_code, PersonSession.opened_at <= at)
         invitations = delete(Invitation).filter_by(member_id=member_id)
         session.execute(invitations.where(Invitation.cause != "setup", Invitation.created_at <= at))
+    for member_id in sorted({event.data.member_id for event in events}):
+        revoke_keys(session, tree, member_id, "address")
 
 
 def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID, datetime]]:

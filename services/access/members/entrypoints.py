@@ -4,13 +4,14 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.organisation.assignments import AssignmentData, EndedData
+from infra.organisation.merges import MergeData
 from infra.privacy.schemas import PersonExport, PersonRequest
 from infra.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import Service, subscribe
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite_appointed
-from services.access.links.consultations import revoke_links
+from services.access.links.revocations import revoke_keys
 from services.access.members.changes import (
     LeftData,
     MemberData,
@@ -42,7 +43,8 @@ class MemberEntrypoints(Service):
         """Erase last, so that the end of a post in the same batch does not store the id again."""
         assignments = [event for event in events if isinstance(event.data, AssignmentData)]
         if posts := cast("list[Event[AssignmentData]]", assignments):
-            sync_posts(session, posts)
+            for member_id in sorted(sync_posts(session, posts)):
+                revoke_keys(session, self.units.tree(session), member_id, "post")
             invite_appointed(session, self.units.tree(session), posts)
         if named := [event for event in events if isinstance(event.data, RecipientData)]:
             changes = cast("list[Event[RecipientData]]", named)
@@ -52,7 +54,13 @@ class MemberEntrypoints(Service):
 
     @subscribe("membership.address_changed.v1")
     def sign_out_former_addresses(self, session: Session, events: list[Event[MemberData]]) -> None:
-        end_mailed_sign_ins(session, events)
+        end_mailed_sign_ins(session, self.units.tree(session), events)
+
+    @subscribe("membership.merge_voided.v1")
+    def sign_out_separated_members(self, session: Session, events: list[Event[MergeData]]) -> None:
+        """Either person may have signed in to the merged record, also if its address stays."""
+        survivors = [each._replace(data=MemberData(member_id=each.data.into_id)) for each in events]
+        end_mailed_sign_ins(session, self.units.tree(session), survivors)
 
     @subscribe("membership.member_left.v1")
     def sign_out_leavers(self, session: Session, events: list[Event[LeftData]]) -> None:
@@ -62,4 +70,5 @@ class MemberEntrypoints(Service):
     def merge_members(self, session: Session, events: list[Event[MemberData]]) -> None:
         """Sign out merged members. Separate events move their posts, but not their passkeys."""
         end_sign_ins(session, events)
-        revoke_links(session, {event.data.member_id for event in events})
+        for member_id in sorted({event.data.member_id for event in events}):
+            revoke_keys(session, self.units.tree(session), member_id, "account")

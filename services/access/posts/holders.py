@@ -1,6 +1,6 @@
 """A copy of the register's posts and their holders."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from uuid import UUID
 
@@ -50,12 +50,13 @@ def holder_ids(session: Session, role: str, unit: str) -> Sequence[UUID]:
     return session.scalars(query.order_by(Post.started_on, Post.assignment_id)).all()
 
 
-def sync_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> None:
-    """Create or update posts from assignment events."""
+def sync_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> set[UUID]:
+    """Create or update posts from assignment events. Returns the members who lost one."""
     events = [event for event in events if event.data.role in POSTS]
     ids = {event.data.assignment_id for event in events}
     query = select(Post).where(Post.assignment_id.in_(ids)).order_by(Post.assignment_id)
     posts = {post.assignment_id: post for post in session.scalars(query.with_for_update())}
+    before = _holdings(posts.values())
     for event in events:
         data = event.data
         key = data.assignment_id
@@ -71,3 +72,9 @@ def sync_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> Non
         posts[key].changed_at = clock.now()
         if posts[key].apply(event):
             posts[key].member_id = data.member_id
+    return {member_id for member_id, _ in before - _holdings(posts.values())}
+
+
+def _holdings(posts: Iterable[Post]) -> set[tuple[UUID, UUID]]:
+    held = (post for post in posts if post.started_on and not post.ended_on)
+    return {(post.member_id, post.assignment_id) for post in held}

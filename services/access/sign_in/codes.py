@@ -15,6 +15,13 @@ from infra import clock
 from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.correspondence.sign_in import AddressOwners, SecretMessage
 from infra.database import Base, Instant
+from infra.security.mailed_codes import (
+    MAX_ATTEMPTS,
+    WRONG_GUESSES,
+    TypedCode,
+    digits_of,
+    format_code,
+)
 from infra.security.url_keys import digest, new_key
 from infra.validation.fields import Text
 from services.access.sessions.browsers import Cookie
@@ -53,7 +60,7 @@ class CodeRequest:
 class VerifyRequest:
     """`member_id` chooses among the members who share the address."""
 
-    code: Annotated[str, Text(), Regexp(r"[0-9]{6}\Z", error="Write the six digits of the mail.")]
+    code: TypedCode
     member_id: UUID | None = None
 
 
@@ -76,7 +83,6 @@ COOKIE = Cookie("samtal_code")
 LIFETIME = timedelta(minutes=15)
 """Mail scanners can delay a message by ten minutes."""
 
-MAX_ATTEMPTS = 5
 CLIENT_LIMIT = Limit("codes of a client", 60, timedelta(minutes=10))
 """A whole meeting can share one network address."""
 
@@ -84,7 +90,6 @@ ADDRESS_LIMITS = (
     Limit("codes of an address in an hour", 5, timedelta(hours=1)),
     Limit("codes of an address in a day", 10, timedelta(days=1)),
 )
-"""With these limits, brute force against one address succeeds once in 20,000 days."""
 
 
 def create_code(
@@ -95,11 +100,11 @@ def create_code(
     The browser's earlier codes keep working, since their mail may be late.
     """
     cookie = cookie if _open_codes(session, cookie) else new_key()
-    code, expires_at = f"{secrets.randbelow(10**6):06}", clock.now() + LIFETIME
+    code, expires_at = format_code(secrets.token_bytes()), clock.now() + LIFETIME
     stored = SignInCode(
         id=uuid4(),
         browser=digest(cookie),
-        digest=digest(cookie + code),
+        digest=digest(cookie + digits_of(code)),
         owners={str(each.member_id): str(each.address_id) for each in address.owners},
         attempts=0,
         expires_at=expires_at,
@@ -122,10 +127,12 @@ def try_code(session: Session, cookie: str, code: str) -> tuple[SignInCode | Non
     """
     codes, match = _open_codes(session, cookie), None
     for each in codes:
-        if each.owners and secrets.compare_digest(each.digest, digest(cookie + code)):
+        if each.owners and secrets.compare_digest(each.digest, digest(cookie + digits_of(code))):
             match = each
         else:
             each.attempts += 1
+    if match is None:
+        WRONG_GUESSES.inc(len(codes))
     return match, max((MAX_ATTEMPTS - each.attempts for each in codes), default=0)
 
 

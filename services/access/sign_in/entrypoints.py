@@ -44,7 +44,7 @@ log = structlog.get_logger("access")
 class SignInEntrypoints(AccessBase):
     @route("POST", "/sign-in/code", None, response=EmptyRequest)
     def send_sign_in_code(self, headers: BrowserHeaders, body: codes.CodeRequest) -> Raw:
-        """Mail a code of six digits, which works in this browser for 15 minutes.
+        """Mail a code of twelve digits, which works in this browser for 15 minutes.
 
         The response is the same if no member has the address. An address gets at most five codes
         an hour and ten a day, and a client 60 in ten minutes. Further requests get status 429.
@@ -283,6 +283,7 @@ class SignInEntrypoints(AccessBase):
             raise SignInFailed("refused", "no_code")
         claims = provider.fetch_claims(parameters["code"], sign_in)
         member_id = party_accounts.read_member_id(client, claims)
+        party_accounts.check_second_factor(client, claims)
         try:
             if not self.get_identities([member_id]):
                 raise SignInFailed("no_member")

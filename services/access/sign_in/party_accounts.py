@@ -122,6 +122,13 @@ def read_member_id(client: OpenIdClient, claims: Mapping[str, Any]) -> UUID:
         raise SignInFailed("no_member", client.member_claim) from None
 
 
+def check_second_factor(client: OpenIdClient, claims: Mapping[str, Any]) -> None:
+    """An account opens all posts, so it must be as hard to steal as a passkey."""
+    used = [*(claims.get("amr") or ()), claims.get("acr")]
+    if client.second_factors and not any(each in used for each in client.second_factors):
+        raise SignInFailed("second_factor", "second_factor")
+
+
 CALLBACK = "/access/sign-in/callback"
 TIMEOUT_SECONDS = 10.0
 """The total time allowed for all provider requests in one sign-in step."""

@@ -31,6 +31,7 @@ from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.service import Service, subscribe
+from infra.service.key_revocations import check_may_create_key
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes
 from services.campaign.known_members import (
@@ -418,6 +419,7 @@ class MeetingEntrypoints(Service):
         """Create an address for the caller's meetings. The former address stops working."""
         lock_merges(session)
         member = signed_in_member(session, self.caller)
+        check_may_create_key(session, self.caller)
         return MemberCalendar.replace(session, member.id, self.name)
 
     @route("DELETE", "/me/calendar", "me")

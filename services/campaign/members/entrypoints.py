@@ -1,3 +1,5 @@
+from collections.abc import Sequence
+
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
@@ -6,8 +8,10 @@ from infra.organisation.merges import MergeData
 from infra.privacy.schemas import History, PersonExport, PersonRequest
 from infra.privacy.sections import read_sections
 from infra.rpc.internal import internal
-from infra.service import Service, subscribe
+from infra.service import subscribe
+from infra.service.key_revocations import KeyRevocations, RevokedKeys
 from services.campaign.known_members import store_confirmations, store_units, void_merge
+from services.campaign.meetings.own_meetings import MemberCalendar
 from services.campaign.members.changes import (
     ConfirmedData,
     ErasedData,
@@ -19,9 +23,17 @@ from services.campaign.members.changes import (
     merge_members,
 )
 from services.campaign.members.privacy import SECTIONS, history_of
+from services.campaign.yearly_plan.calendars import revoke_keys_of
 
 
-class MemberEntrypoints(Service):
+class MemberEntrypoints(KeyRevocations):
+    def end_keys(self, session: Session, revocations: Sequence[RevokedKeys]) -> None:
+        tree = self.units.tree(session)
+        for each in revocations:
+            revoke_keys_of(session, tree, each)
+            if each.includes_own:
+                MemberCalendar.revoke(session, each.member_id, each.made_before)
+
     @internal("person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""

@@ -19,6 +19,7 @@ from infra.formats.ical import Occasion, period
 from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.security.url_keys import digest, new_key
+from infra.service.key_revocations import RevokedKeys
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.meetings.models import Activity
@@ -110,9 +111,17 @@ def create_key(
 
 
 def replace_creators(session: Session, member_ids: Collection[UUID], creator: UUID | None) -> None:
-    """Follow a merge into `creator`, or an erasure if it is None."""
+    """Follow a merge into `creator`, or an erasure if it is None. Both revoke the keys."""
     theirs = update(CalendarKey).where(CalendarKey.creator.in_(member_ids))
+    session.execute(theirs.where(CalendarKey.revoked_at.is_(None)).values(revoked_at=clock.now()))
     session.execute(theirs.values(creator=creator))
+
+
+def revoke_keys_of(session: Session, tree: Tree, revoked: RevokedKeys) -> None:
+    theirs = select(CalendarKey).filter_by(creator=revoked.member_id)
+    for key in session.scalars(theirs.where(CalendarKey.made_at < revoked.made_before)):
+        if not any(tree.within(key.unit, unit) for unit in revoked.kept_units):
+            key.revoke()
 
 
 def check_key(session: Session, key: str, unit: str) -> None:

@@ -12,6 +12,7 @@ from infra.http import Created, Raw, route
 from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.service import Service
+from infra.service.key_revocations import check_may_create_key
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.yearly_plan import (
@@ -312,6 +313,7 @@ class YearlyPlanEntrypoints(Service):
     ) -> Created[CalendarKeyMade]:
         """Create a key for a unit's calendar. The URL with the key is returned only once."""
         creator = self.caller.person.member_id if self.caller.person else None
+        check_may_create_key(session, self.caller)
         calendar_key, key = create_key(session, tree, code, body.id, creator)
         address = None if key is None else f"/campaign/units/{code}/calendar.ics?key={key}"
         return Created(

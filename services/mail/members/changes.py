@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import Text, cast, delete, select, update
@@ -79,6 +80,13 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     settle_waiting(session, Delivery.person_id.in_(ids), "suppressed", "not_member")
     statement = update(Delivery).where(Delivery.person_id.in_(ids))
     session.execute(statement.values(person_id=None, address_id=None, key_digest=None, secret=None))
+
+
+def revoke_unsubscribe_keys(session: Session, member_id: UUID, sent_before: datetime) -> None:
+    theirs = Delivery.person_id.in_(_with_earlier_ids(session, [member_id]))
+    is_earlier = Delivery.sent_at.is_(None) | (Delivery.sent_at < sent_before)
+    keyed = update(Delivery).where(theirs, is_earlier, Delivery.key_digest.is_not(None))
+    session.execute(keyed.values(key_digest=None))
 
 
 def _with_earlier_ids(session: Session, member_ids: Collection[UUID]) -> set[UUID]:

@@ -1,3 +1,4 @@
+from collections.abc import Sequence
 from typing import cast
 
 from sqlalchemy.orm import Session
@@ -7,12 +8,24 @@ from infra.organisation.merges import MergeData
 from infra.privacy.schemas import History, PersonExport, PersonRequest
 from infra.privacy.sections import read_sections
 from infra.rpc.internal import internal
-from infra.service import Service, subscribe
-from services.mail.members.changes import ErasedData, ProspectData, apply_merges, erase_people
+from infra.service import subscribe
+from infra.service.key_revocations import KeyRevocations, RevokedKeys
+from services.mail.members.changes import (
+    ErasedData,
+    ProspectData,
+    apply_merges,
+    erase_people,
+    revoke_unsubscribe_keys,
+)
 from services.mail.members.privacy import SECTIONS, history_of
 
 
-class MemberEntrypoints(Service):
+class MemberEntrypoints(KeyRevocations):
+    def end_keys(self, session: Session, revocations: Sequence[RevokedKeys]) -> None:
+        for each in revocations:
+            if each.includes_own:
+                revoke_unsubscribe_keys(session, each.member_id, each.revoked_at)
+
     @internal("person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""

@@ -25,14 +25,15 @@ from infra.ids import new_id
 from infra.organisation.tree import Tree, check_open_unit
 from infra.organisation.units import load_tree
 from infra.security.caller import Caller
+from infra.security.mailed_codes import MAX_ATTEMPTS, TypedCode, format_code
 from infra.security.url_keys import digest
 from infra.validation.fields import Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.text_fields import PatternText
 from services.membership.events import MembershipFact
 from services.membership.joining.interest_form import Key
 from services.membership.joining.prospects.models import InterestKey, Prospect
 from services.membership.joining.prospects.queries import without_members
+from services.membership.member_record.attempts import mailbox_of
 from services.membership.member_record.formats import Email, Phone, fold_name
 from services.membership.member_record.identities import (
     NameWord,
@@ -45,7 +46,6 @@ from services.membership.member_record.member import HOME_KINDS, Member
 from services.membership.member_record.vault import Vault
 
 CODE_LIFETIME = timedelta(minutes=30)
-MAX_ATTEMPTS = 5
 
 RETENTION = {
     "unconfirmed": timedelta(days=1),
@@ -165,7 +165,7 @@ class JoiningResponse:
 @dataclass(frozen=True, kw_only=True)
 class ConfirmationRequest:
     key: Key
-    code: Annotated[str, PatternText(r"[0-9]{6}\Z", "Send the six digits from the mail.", 6)]
+    code: TypedCode
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -350,12 +350,8 @@ def has_too_many_joins(session: Session, client_mark: bytes | None) -> bool:
 
 
 def free_mailbox_mark(session: Session, vault: Vault, email: str) -> bytes | None:
-    """Return the mailbox's blind index, or None if it has had its mails for the day.
-
-    Many providers ignore dots and a `+tag`, so those spellings count as one mailbox.
-    """
-    name, _, domain = email.casefold().rpartition("@")
-    mark = vault.index("mailbox", f"{name.partition('+')[0].replace('.', '')}@{domain}")
+    """Return the mailbox's blind index, or None if it has had its mails for the day."""
+    mark = vault.index("mailbox", mailbox_of(email))
     return (
         mark
         if _count_recent_forms(session, Application.mailbox_mark == mark) < MAX_DAILY_MAILS
@@ -434,8 +430,8 @@ def details_of(vault: Vault, application: Application) -> Details:
 
 
 def code_of(vault: Vault, application_id: UUID) -> str:
-    """Derive the six digits from the id with a secret key, so that they are stored nowhere."""
-    return f"{int.from_bytes(vault.index('joining.code', str(application_id))) % 10**6:06}"
+    """Derive the code from the id with a secret key, so that it is stored nowhere."""
+    return format_code(vault.index("joining.code", str(application_id)))
 
 
 def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantLetter:

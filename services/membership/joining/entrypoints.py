@@ -34,6 +34,7 @@ from services.membership.joining.prospects.queries import (
 )
 from services.membership.joining.prospects.use_cases import change_prospect, prospect_revision
 from services.membership.member_record.access_log import log_access
+from services.membership.member_record.attempts import delete_expired_attempts
 from services.membership.member_record.permissions import (
     PERSONAL_SCOPE,
     OptionalPurpose,
@@ -160,9 +161,13 @@ class JoiningEntrypoints(EntrypointsBase):
     ) -> interest_form.InterestResponse:
         """Ask to be contacted by an officer of the unit.
 
-        A unit accepts 200 requests in 24 hours. Further requests get status 429.
+        After a unit's 200 requests in 24 hours, a client that has sent it three gets status 429.
+        A mailbox is signed up five times a day. Its further requests only reach the officers.
         """
-        interest_form.register_interest(session, tree, body, vault)
+        client = context.current().client
+        interest_form.register_interest(
+            session, tree, body, vault, client.address if client else ""
+        )
         return interest_form.InterestResponse()
 
     @route("POST", "/interest/withdraw", None, max_body=MAX_BODY)
@@ -189,7 +194,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def submit_joining_form(
         self, session: Session, vault: Vault, body: applications.JoiningRequest
     ) -> applications.JoiningResponse:
-        """Ask to join, and get a code of six digits by mail. It works for 30 minutes.
+        """Ask to join, and get a code of twelve digits by mail. It works for 30 minutes.
 
         The response is the same for a member, whose mail has no code. A mailbox gets three mails a
         day. A client may leave 100 forms unconfirmed in a day, or 3 if the unit has 500; more get
@@ -293,4 +298,5 @@ class JoiningEntrypoints(EntrypointsBase):
         """Delete unconfirmed forms after a day, and other applications when their time is up."""
         with self.database.transaction() as session:
             delete_expired(session)
+            delete_expired_attempts(session)
         return False

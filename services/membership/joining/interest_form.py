@@ -6,12 +6,12 @@ response or rate limit reveals whether a person is registered.
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, timedelta
+from datetime import date
 from typing import Annotated, Literal
 from uuid import UUID, uuid5
 
 from marshmallow import ValidationError
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -35,6 +35,7 @@ from services.membership.joining.prospects.models import (
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.joining.prospects.schemas import ProspectRequest, Wish
 from services.membership.joining.prospects.use_cases import REGISTRATIONS_LOCK, register_prospect
+from services.membership.member_record.attempts import mailbox_of, use_attempt
 from services.membership.member_record.events import Source
 from services.membership.member_record.formats import Email, Phone, fold_name
 from services.membership.member_record.vault import Vault
@@ -44,6 +45,12 @@ Key = Annotated[str, Text(22, 100)]
 
 
 MAX_DAILY_REQUESTS_PER_UNIT = 200
+MAX_PER_CLIENT_IN_FULL_UNIT = 3
+"""A full unit stays open to clients with few forms, so that a robot cannot close it to others."""
+
+MAX_DAILY_SIGNUPS_PER_MAILBOX = 5
+"""Each sign-up is confirmed by mail, to an address that anybody can type."""
+
 MAX_PROSPECTS_PER_NUMBER = 5
 """The maximum number of prospects in one unit with the same phone number or e-mail address.
 
@@ -132,7 +139,9 @@ class ProspectWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
     asked_on: date | None = None
 
 
-def register_interest(session: Session, tree: Tree, request: InterestRequest, vault: Vault) -> None:
+def register_interest(
+    session: Session, tree: Tree, request: InterestRequest, vault: Vault, client: str = ""
+) -> None:
     """Register the person as a prospect of the unit. The call is idempotent.
 
     An existing prospect is matched only if name, phone and e-mail are all the same. A looser match
@@ -146,7 +155,7 @@ def register_interest(session: Session, tree: Tree, request: InterestRequest, va
         return
     # Check before looking up the person, so that known and unknown people get the same errors.
     tree.check_active_on(request.unit, clock.today())
-    check_unit_limit(session, request.unit)
+    _count_request(session, vault, request.unit, client)
     prospect = _same_person(session, person_mark) or prospect_to_reuse(session, vault, request)
     if prospect is None:
         new = _prospect(without_full_number(session, vault, request))
@@ -161,7 +170,9 @@ def register_interest(session: Session, tree: Tree, request: InterestRequest, va
         conversation_id=request.conversation_id,
         activity_id=request.activity_id,
     )
-    _sign_up(session, stored, earlier)
+    # An error would tell a stranger that the address has been used here.
+    if request.activity_id and _use_signup_attempt(session, vault, request.email):
+        _sign_up(session, stored, earlier)
     session.add(stored)
     _summarise(prospect, [*earlier, stored])
 
@@ -184,10 +195,8 @@ def _same_person(session: Session, person_mark: bytes) -> Prospect | None:
 
 
 def _sign_up(session: Session, request: InterestKey, earlier: list[InterestKey]) -> None:
-    if request.activity_id is None:
-        return
-    signup_id = {each.activity_id: each.signup_id for each in earlier}.get(request.activity_id)
-    request.signup_id = signup_id or new_id()
+    signups = {each.activity_id: each.signup_id for each in earlier if each.signup_id}
+    request.signup_id = signups.get(request.activity_id) or new_id()
     outbox.append(session, from_attributes(ProspectSignedUp, request))
 
 
@@ -277,17 +286,20 @@ def _delete_requests(
     _summarise(prospect, remaining)
 
 
-def check_unit_limit(session: Session, unit: str) -> None:
-    """Raise TooManyRequests if the unit has had too many form requests in 24 hours.
+def _use_signup_attempt(session: Session, vault: Vault, email: str | None) -> bool:
+    limit = MAX_DAILY_SIGNUPS_PER_MAILBOX
+    return email is None or use_attempt(session, vault, "signup", mailbox_of(email), limit)
+
+
+def _count_request(session: Session, vault: Vault, unit: str, client: str) -> None:
+    """Raise TooManyRequests if both the unit and the client have used their limits.
 
     Repeat requests from the same person also count, so the limit does not reveal who is already
     registered.
     """
-    since = clock.now() - timedelta(days=1)
-    query = select(func.count()).where(
-        InterestKey.sent_at > since, InterestKey.prospect_id == Prospect.id, Prospect.unit == unit
-    )
-    if session.scalars(query).one() >= MAX_DAILY_REQUESTS_PER_UNIT:
+    has_room = use_attempt(session, vault, "unit", unit, MAX_DAILY_REQUESTS_PER_UNIT)
+    has_few = use_attempt(session, vault, "client", f"{unit} {client}", MAX_PER_CLIENT_IN_FULL_UNIT)
+    if not (has_room or has_few):
         message = "The unit has had too many requests in 24 hours. Try again tomorrow."
         error = TooManyRequests(message, {"unit": [message]})
         error.headers["Retry-After"] = str(RETRY_SECONDS)

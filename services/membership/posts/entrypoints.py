@@ -8,6 +8,7 @@ from infra.http import Created, route
 from infra.organisation.posts import CHAIR
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
+from infra.service.key_revocations import KeyRevocations
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
@@ -36,13 +37,14 @@ from services.membership.posts.willingness import TaskConsent, list_willing, set
 from services.membership.register.segments import published_numbers
 
 
-class PostEntrypoints(EntrypointsBase):
+class PostEntrypoints(EntrypointsBase, KeyRevocations):
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
         """On every route of the service, check that a person still holds the token's posts."""
         if caller.person is not None and caller.person.posts:
             with database.read_only() as session:
                 check_still_holder(session, caller.person, caller.unit)
+        super().check_caller(database, caller)
 
     @route("POST", "/assignments", "membership:welcome", response=assignments.AssignmentResponse)
     def start_assignment(

@@ -130,6 +130,8 @@ def record_change(
     session.add(change)
     if change.who != str(member_id):
         close_reports(session, member_id, "address")
+    # A waiting request could take the account back for the former address's owner.
+    session.execute(update(AddressRequest).filter_by(member_id=member_id).values(wanted=None))
     event = AddressChanged(change_id=change.id, member_id=member_id, had_address=bool(email))
     outbox.append(session, event)
     return True

@@ -3,7 +3,6 @@
 Take `lock_identities` before locking an application that may be admitted.
 """
 
-import secrets
 from contextlib import suppress
 from uuid import UUID
 
@@ -14,6 +13,7 @@ from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
+from infra.security.mailed_codes import WRONG_GUESSES, is_same_code
 from infra.security.url_keys import digest
 from infra.validation.schema import UNSET
 from services.membership.joining.applications import (
@@ -45,7 +45,7 @@ def confirm_form(
     many have joined from the same network address.
     """
     found = session.scalar(select(Application.id).filter_by(key_digest=digest(request.key)))
-    is_right = found is not None and secrets.compare_digest(request.code, code_of(vault, found))
+    is_right = found is not None and is_same_code(request.code, code_of(vault, found))
     if is_right:
         # Anybody can send guesses, and they must not hold up the register.
         lock_identities(session)
@@ -58,6 +58,7 @@ def confirm_form(
         return None, 0
     if not (is_right and application.mailbox_mark):
         application.attempts += 1
+        WRONG_GUESSES.inc()
         return None, application.attempts_left
     application.set_status("waiting")
     known = find_member(session, tree, vault, details_of(vault, application))

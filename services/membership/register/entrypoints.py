@@ -10,8 +10,9 @@ from nameko.extensions import DependencyProvider
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.config import DEMO_CALLER
 from infra.database.idempotent_create import Outcome
-from infra.errors import Conflict, invalid
+from infra.errors import Conflict, Forbidden, invalid
 from infra.http import Created, route
 from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
 from infra.organisation.tree import Tree
@@ -160,7 +161,9 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @route("POST", "/members/batch", "membership:write", public=True)
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
-        """Register up to 1,000 people. Each item gets its own result."""
+        """Register up to 1,000 people. Each item gets its own result. The demo refuses this."""
+        if self.settings.plays_demo and self.caller.subject != DEMO_CALLER:
+            raise Forbidden("The demo takes no lists of people. Start an empty installation.")
 
         def store(part: LoadedItems[MemberRequest]) -> list[Outcome[Member]]:
             with self.database.transaction() as session:

@@ -28,6 +28,7 @@ from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service import Service
 from infra.service.job import job
+from infra.service.key_revocations import check_may_create_key
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -276,6 +277,7 @@ class EnrolmentEntrypoints(Service):
     @route("POST", "/me/calendar", "me")
     def create_own_calendar(self, session: Session, body: OwnCalendarRequest) -> OwnCalendar:
         """Create an address for the caller's courses. The former address stops working."""
+        check_may_create_key(session, self.caller)
         return ParticipantCalendar.replace(session, self._calendar_owner(session), self.name)
 
     @route("DELETE", "/me/calendar", "me")

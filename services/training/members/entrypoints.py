@@ -1,3 +1,5 @@
+from collections.abc import Sequence
+
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
@@ -7,8 +9,9 @@ from infra.organisation.merges import MergeData
 from infra.privacy.schemas import History, PersonExport, PersonRequest, Seats, SeatsRequest
 from infra.privacy.sections import read_sections
 from infra.rpc.internal import internal
-from infra.service import Service, subscribe
-from services.training.enrolments.calendars import delete_calendars
+from infra.service import subscribe
+from infra.service.key_revocations import KeyRevocations, RevokedKeys
+from services.training.enrolments.calendars import ParticipantCalendar, delete_calendars
 from services.training.members import changes
 from services.training.members.changes import (
     apply_leaves,
@@ -26,7 +29,12 @@ from services.training.obligations.schemas import JoinedSourceData
 from services.training.obligations.use_cases import open_obligations, recompute_leader_education
 
 
-class MemberEntrypoints(Service):
+class MemberEntrypoints(KeyRevocations):
+    def end_keys(self, session: Session, revocations: Sequence[RevokedKeys]) -> None:
+        for each in revocations:
+            if each.includes_own:
+                ParticipantCalendar.revoke(session, each.member_id, each.made_before)
+
     @internal("person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""

@@ -133,7 +133,7 @@ class ProviderSystem(System):
             assert response.status_code == 201, response.text
             self.posts[name, role] = response.json()["id"]
         self.members[name] = member_id
-        self.provider.add(name, **{MEMBER_CLAIM: member_id})
+        self.provider.add(name, amr=["pwd", "mfa"], **{MEMBER_CLAIM: member_id})
         process.eventually(self.is_current, "access knows the posts")
 
     def is_current(self) -> bool:

@@ -5,6 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from uuid import uuid4
 
 import jwt
+from prometheus_client import REGISTRY
 from sqlalchemy.orm import Session
 
 from infra.clock import today
@@ -13,11 +14,7 @@ from services.access.sign_in.codes import create_code, try_code
 from tests.access.client import Device, Member, ok, signed_in
 from tests.conftest import System
 from tests.support.process import eventually
-from tests.support.secret_mail import code_sent_to, texts_sent_to
-
-
-def other_than(code: str) -> str:
-    return f"{(int(code) + 1) % 10**6:06}"
+from tests.support.secret_mail import code_sent_to, other_than, texts_sent_to
 
 
 def test_code_opens_own_pages_but_no_post(embedded: System) -> None:
@@ -62,7 +59,7 @@ def test_unknown_address_gets_the_same_responses(embedded: System) -> None:
 
     def responses(email: str) -> list[object]:
         device = Device(embedded)
-        responses = [device.request_code(email), device.verify_code("000000")]
+        responses = [device.request_code(email), device.verify_code("0" * 12)]
         responses += [Device(embedded).request_code(email) for _ in range(5)]
         assert [each.status_code for each in responses] == [200, 422, 200, 200, 200, 200, 429]
         return [
@@ -122,6 +119,15 @@ def test_code_expires_after_fifteen_minutes(session: Session, travel: Callable[.
     assert try_code(session, cookie, message.secret)[0] is not None
     travel(minutes=1)
     assert try_code(session, cookie, message.secret) == (None, 0)
+
+
+def test_wrong_guess_counts_once_for_each_open_code(session: Session) -> None:
+    cookie, message = create_code(session, "", KNOWN)
+    create_code(session, cookie, KNOWN)
+    before = REGISTRY.get_sample_value("samtal_wrong_codes_total") or 0
+    assert try_code(session, cookie, other_than(message.secret))[0] is None
+    assert try_code(session, cookie, message.secret.replace(" ", ""))[0] is not None
+    assert REGISTRY.get_sample_value("samtal_wrong_codes_total") == before + 2
 
 
 def test_correct_code_for_unknown_address_is_refused(session: Session) -> None:

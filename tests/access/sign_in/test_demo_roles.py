@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.clock import now, today
-from infra.config import DEMO_FILE
+from infra.config import DEMO_CALLER, DEMO_FILE
 from infra.organisation.tree import ROOT, Node, Tree
 from services.access.posts.holders import Post
 from services.access.sign_in.demo_roles import (
@@ -66,3 +66,13 @@ def test_new_role_ends_earlier_sessions(embedded: System, device: Device) -> Non
     device.token()
     ok(device.use_demo_role("member"))
     assert device.post("/access/token").status_code == 401
+
+
+@pytest.mark.usefixtures("set_progress")
+def test_demo_takes_batches_only_from_its_player(embedded: System) -> None:
+    tokens = (embedded.token(), embedded.token(subject=DEMO_CALLER))
+    responses = [
+        embedded.call("POST", "membership", "/members/batch", {"items": [{}]}, each)
+        for each in tokens
+    ]
+    assert [each.status_code for each in responses] == [403, 200]

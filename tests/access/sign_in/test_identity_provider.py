@@ -78,7 +78,7 @@ def test_officer_who_steps_down_keeps_only_own_pages(
 
 
 def test_account_without_current_member_is_refused(system: ProviderSystem, browser: Device) -> None:
-    system.provider.add("former", **{MEMBER_CLAIM: str(uuid4())})
+    system.provider.add("former", amr=["mfa"], **{MEMBER_CLAIM: str(uuid4())})
     system.provider.add("staff", **{MEMBER_CLAIM: "4711"})
     for name in ("former", "staff", "guest"):
         assert sign_in(browser, name) == "/start#problem=no_member"
@@ -131,6 +131,15 @@ def test_id_token_with_invalid_claims_is_refused(
     system.provider.claims = claims
     assert sign_in(browser, "anna") == "/start#problem=refused"
     assert open_posts(browser) is None
+
+
+def test_account_needs_a_second_factor(system: ProviderSystem, browser: Device) -> None:
+    for methods in (["pwd"], None):
+        system.provider.claims = {"amr": methods}
+        assert sign_in(browser, "anna") == "/start#problem=second_factor"
+    assert open_posts(browser) is None
+    system.provider.claims = {"amr": None, "acr": "mfa"}
+    assert sign_in(browser, "anna") == "/start#account"
 
 
 def test_sign_in_tolerates_small_clock_skew(system: ProviderSystem, browser: Device) -> None:

@@ -35,6 +35,7 @@ from services.membership.register.memberships import LeaveRequest, end_membershi
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request
+from tests.support.secret_mail import other_than
 
 ASA: dict[str, Any] = {"name": "Åsa Öberg", "email": "asa@example.se", "phone": "+46701740605"}
 
@@ -110,7 +111,7 @@ def test_key_of_another_form_is_refused(session: Session, vault: Vault) -> None:
 
 def test_five_wrong_codes_end_the_form(session: Session, vault: Vault) -> None:
     form = Form(session, vault)
-    wrong = f"{(int(form.code) + 1) % 10**6:06}"
+    wrong = other_than(form.code)
     assert [form.confirm(wrong) for _ in range(5)] == [4, 3, 2, 1, 0]
     assert (form.confirm(), members(session)) == (0, [])
 

@@ -40,16 +40,16 @@ class Form:
     def __init__(self, database: Database, vault: Vault) -> None:
         self.database, self.vault = database, vault
 
-    def send(self, **changes: Any) -> InterestRequest:
+    def send(self, client: str = "", **changes: Any) -> InterestRequest:
         person = {"name": "Kim Öst", "phone": PHONE, "email": None, "consent": True}
         about = {"unit": "1280", "wish": "join", "activity_id": None, "conversation_id": None}
         request = InterestRequest(id=uuid4(), key=uuid4().hex, **(person | about | changes))
-        self.send_again(request)
+        self.send_again(request, client)
         return request
 
-    def send_again(self, request: InterestRequest) -> None:
+    def send_again(self, request: InterestRequest, client: str = "") -> None:
         with self.database.transaction() as session:
-            register_interest(session, lock_tree(session), request, self.vault)
+            register_interest(session, lock_tree(session), request, self.vault, client)
 
     def withdraw(self, request: InterestRequest) -> None:
         with self.database.transaction() as session:
@@ -183,20 +183,31 @@ def test_stranger_who_fills_a_number_gets_no_confirmation(form: Form, email: str
     assert signed_up_addresses(form) == [email]
 
 
-def test_known_prospects_are_not_exempt_from_daily_request_limit(
+def test_daily_limit_counts_attempts_and_spares_other_clients(
     form: Form, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.joining.interest_form.MAX_DAILY_REQUESTS_PER_UNIT", 2)
-    accepted, _ = form.send(), form.send()
+    accepted = form.send()
+    for _ in range(2):
+        form.withdraw(form.send())
 
     for phone in (PHONE, "+46701740606"):
         with pytest.raises(TooManyRequests):
             form.send(phone=phone)
     form.send_again(accepted)
     form.send(unit="1281")
+    form.send(client="another")
     tomorrow = clock.now() + timedelta(days=1)
     monkeypatch.setattr(clock, "now", lambda: tomorrow)
     form.send()
+
+
+def test_withdrawing_gives_a_mailbox_no_more_signups(form: Form) -> None:
+    for number in range(7):
+        email = f"kim+{number}@example.se"
+        form.withdraw(form.send(str(number), email=email, activity_id=uuid4()))
+
+    assert [name for name, _ in published_events(form.database)].count("prospect_signed_up") == 5
 
 
 def test_reusing_key_for_different_request_conflicts(form: Form) -> None:

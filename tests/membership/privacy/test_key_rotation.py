@@ -51,6 +51,7 @@ NOT_ENCRYPTED = {
     *(f"import_row.{name}" for name in ROW_INDEXES),
     "erased_index.mark",
     "follow_up.digest",
+    "form_attempt.mark",
     "harassment_report.digest",
     "local_task.digest",
     "member.digest",

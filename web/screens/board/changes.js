@@ -1,20 +1,17 @@
 /** Ends a post, or sends its holder a new invitation. */
 
 /** @import { ApiError } from "../../api/requests.js" */
-/** @import { Values } from "../../parts/fields.js" */
 /** @import { Holder, Place } from "../../subjects/posts/holders.js" */
-/** @import { Leftover } from "./leftovers.js" */
 import { post } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { loadOnce, part } from "../../parts/loading.js";
+import { html } from "../../parts/html.js";
+import { part } from "../../parts/loading.js";
 import { leaveFor } from "../../parts/notice.js";
 import { addressFacts, readAddress } from "../../subjects/posts/address.js";
 import { nameOf, placeName, postName } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { describeLeftover, endLeftover, readLeftovers, unknownKinds } from "./leftovers.js";
 
 /** @param {ApiError} error */
 function explainNoInvitation({ path, status, more }) {
@@ -46,39 +43,16 @@ export function inviteAgain(holder) {
 export function endPost(holder, unit, isOwn) {
   const words = { name: nameOf(holder), post: postName(holder.role), unit: placeName(unit) };
   const isPartyChair = holder.role === "chair" && unit.code === PARTY;
-  const leftovers = loadOnce(() => readLeftovers(unit.code, [holder.member_id]));
   return openForm({
     title: t("posts.end_title"),
     submit: t("posts.end_submit"),
-    fields: (f) => html`
-      <p>${t(isOwn ? "posts.end_own" : "posts.end_about", words)}</p>
-      ${part(leftovers, ({ items, failed }) => {
-        const choices = items.map((each) => ({
-          value: each.id,
-          label: describeLeftover(each),
-          hint: t(`posts.left.${each.kind}_ends`),
-        }));
-        const options = { values: [], hint: t("posts.left.choose_about", words) };
-        if (!items.length && !failed.length) return html`<p class="soft">${t("posts.left.none", words)}</p>`;
-        return html`${unknownKinds(failed)}${items.length ? f.choices("left", t("posts.left.choose"), choices, options) : nothing}`;
-      })}`,
+    fields: () => html`<p>${t(isOwn ? "posts.end_own" : "posts.end_about", words)}</p><p>${t("posts.end_keys")}</p>`,
     explain: ({ status }) =>
       status === 409 ? t(isPartyChair ? "posts.refused.last_chair" : "posts.refused.ended") : undefined,
-    save: async (values) => {
-      await end(holder, leftovers.value?.items ?? [], values);
+    save: async () => {
+      const body = { ended_on: today() };
+      await post("/membership/assignments/{assignment_id}/end", { path: { assignment_id: holder.id }, body });
       return isOwn ? leaveFor("/", t("posts.ended_own")) : { done: t("posts.ended", words) };
     },
   });
-}
-
-/**
- * The post goes first, since the register can refuse. Each step can be repeated, so the form stays until all are done.
- * @param {Holder} holder
- * @param {Leftover[]} leftovers
- * @param {Values} values
- */
-async function end({ id }, leftovers, values) {
-  const body = { ended_on: today() };
-  await post("/membership/assignments/{assignment_id}/end", { path: { assignment_id: id }, body });
-  for (const each of leftovers) if (values.all("left").includes(each.id)) await endLeftover(each);
 }

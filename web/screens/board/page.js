@@ -17,7 +17,6 @@ import { nameOf, readChairSeats, readOwnSeats, readStates } from "../../subjects
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
 import { endPost, inviteAgain } from "./changes.js";
-import { abandonedCard } from "./leftovers.js";
 import { sectionTabs } from "./sections.js";
 import tasks from "./tasks.js";
 
@@ -41,7 +40,6 @@ function officers({ session, unit }) {
   const chairs = load(() => readChairSeats(unit.code));
   const states = load(() => readStates(unit.code));
   const transport = load(() => get("/mail/transport", {}));
-  const abandoned = abandonedCard(unit.code);
   const columns = holderColumns(session, states);
   const ownTable = seatTable(t("posts.own"), [
     { label: t("posts.post"), cell: ({ role }) => t(`role.${role}`) },
@@ -62,7 +60,7 @@ function officers({ session, unit }) {
     page(
       { title: t("posts.title"), subtitle: unit.name, actions },
       html`${sectionTabs(session, "officers")}
-        ${transport.value?.is_local_mailbox ? mailboxNotice() : nothing} ${abandoned()}
+        ${transport.value?.is_local_mailbox ? mailboxNotice() : nothing}
         ${states.error ? part(states, () => nothing) : nothing}
         ${card(
           { title: t("posts.own") },

@@ -20,7 +20,7 @@ function explain({ status, message, more }) {
 function askForCode({ method }, email) {
   // A session that a mailed code opened ends with the address that the code went to.
   const endsSession = method === "code";
-  const look = { autocomplete: "one-time-code", maxLength: 12, invalid: t("me.code_invalid") };
+  const look = { autocomplete: "one-time-code", maxLength: 20, invalid: t("me.code_invalid") };
   return openForm({
     title: t("me.confirm_address"),
     submit: t("me.change_address"),
@@ -28,7 +28,7 @@ function askForCode({ method }, email) {
       ${endsSession ? html`<p>${t("me.sign_in_again")}</p>` : nothing}${fields.input("code", t("me.code"), look)}`,
     explain,
     save: async (values) => {
-      await post("/membership/me/address/confirm", { body: { code: values.text("code").replace(/\s/g, "") } });
+      await post("/membership/me/address/confirm", { body: { code: values.text("code").replace(/\D/g, "") } });
       if (!endsSession) return { done: t("me.address_changed") };
       await forgetSession().catch(() => {});
       location.replace("/start?next=%2Fme%2Fdetails");

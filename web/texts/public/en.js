@@ -4,7 +4,7 @@ export default {
   "answer.answered": "You have already answered. The first answer counts.",
   "answer.closed": "The question is closed.",
   "answer.end.former": "The link no longer works",
-  "answer.end.former_about": "Its owner is no longer a member. If you got another link, use that one.",
+  "answer.end.former_about": "The address or the membership has changed. If you are a member, sign in to answer.",
   "answer.end.incomplete": "The link is incomplete",
   "answer.end.incomplete_about":
     "It may have been cut on the way, or be older than a year. Copy the whole link again, or ask the sender for a new one.",
@@ -33,7 +33,7 @@ export default {
   "join.about": "Fill in your details and confirm with a code. It takes two minutes.",
   "join.again": "Change the details or get a new code",
   "join.another": "Somebody else wants to join",
-  "join.code": "Six-digit code",
+  "join.code": "Twelve-digit code",
   "join.code_sent": "We have sent a mail to {email}. Enter the code that it contains.",
   "join.code_title": "Check your e-mail",
   "join.consent": "I want to join, and the party may store my details.",
@@ -54,7 +54,7 @@ export default {
     "Do you have protected personal details? Do not use this form. Contact your branch, which keeps them outside Samtal.",
   "join.send_code": "Send code",
   "join.sign_in": "Sign in to My page",
-  "join.six_digits": "Enter the six digits from the mail.",
+  "join.all_digits": "Enter the twelve digits from the mail.",
   "join.waiting": "Thank you for applying!",
   "join.waiting_about": "It has gone to {organisation}.",
   "join.waiting_next":

@@ -4,7 +4,7 @@ export default {
   "answer.answered": "Du har redan svarat. Det första svaret räknas.",
   "answer.closed": "Frågan är stängd.",
   "answer.end.former": "Länken gäller inte längre",
-  "answer.end.former_about": "Den hör inte till någon som är medlem nu. Har du fått en annan länk, så använd den.",
+  "answer.end.former_about": "Adressen eller medlemskapet har ändrats. Är du medlem kan du logga in och svara.",
   "answer.end.incomplete": "Länken är ofullständig",
   "answer.end.incomplete_about":
     "Den kan ha klippts av på vägen, eller vara äldre än ett år. Kopiera hela länken på nytt, eller be avsändaren om en ny.",
@@ -33,7 +33,7 @@ export default {
   "join.about": "Fyll i dina uppgifter och bekräfta med en kod. Det tar två minuter.",
   "join.again": "Ändra uppgifterna eller få en ny kod",
   "join.another": "Någon mer vill bli medlem",
-  "join.code": "Kod med sex siffror",
+  "join.code": "Kod med tolv siffror",
   "join.code_sent": "Vi har skickat ett mejl till {email}. Skriv koden som står i det.",
   "join.code_title": "Titta i din e-post",
   "join.consent": "Jag vill bli medlem, och partiet får spara mina uppgifter.",
@@ -54,7 +54,7 @@ export default {
     "Har du skyddade personuppgifter? Använd inte formuläret. Kontakta din arbetarekommun, som förvarar dem utanför Samtal.",
   "join.send_code": "Skicka kod",
   "join.sign_in": "Logga in på Min sida",
-  "join.six_digits": "Skriv de sex siffrorna i mejlet.",
+  "join.all_digits": "Skriv de tolv siffrorna i mejlet.",
   "join.waiting": "Tack för din ansökan!",
   "join.waiting_about": "Den har gått till {organisation}.",
   "join.waiting_next":

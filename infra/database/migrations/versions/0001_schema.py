@@ -73,6 +73,11 @@ def upgrade() -> None:
         sa.Column("issued_before", INSTANT, nullable=False),
     )
     op.create_table(
+        "token_revocation",
+        sa.Column("digest", sa.LargeBinary, primary_key=True),
+        sa.Column("issued_before", INSTANT, primary_key=True),
+    )
+    op.create_table(
         "handled",
         sa.Column("subscription", sa.String(80), primary_key=True),
         sa.Column("source", sa.String(40), primary_key=True),

@@ -354,6 +354,13 @@ def upgrade() -> None:
     op.create_index("ix_application_mailbox_mark", "application", ["mailbox_mark"])
     op.create_index("ix_application_client_mark", "application", ["client_mark"])
     op.create_table(
+        "form_attempt",
+        sa.Column("id", BIG_KEY, primary_key=True, autoincrement=True),
+        sa.Column("mark", sa.LargeBinary, nullable=False),
+        sa.Column("expires_at", INSTANT, nullable=False),
+    )
+    op.create_index("ix_form_attempt_mark", "form_attempt", ["mark"])
+    op.create_table(
         "joining_settings",
         sa.Column("id", sa.Integer, primary_key=True),
         sa.Column("needs_approval", sa.Boolean, nullable=False),

@@ -3,13 +3,10 @@
 Without the code, a typing error would lock the member out, and give a stranger their pages.
 """
 
-import hmac
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from typing import Annotated
 from uuid import UUID
 
-from marshmallow.validate import Regexp
 from sqlalchemy import Select, func, select, update
 from sqlalchemy.orm import Session
 
@@ -20,7 +17,14 @@ from infra.errors import Invalid, NotFound, TooManyRequests, invalid
 from infra.events import outbox
 from infra.ids import new_id
 from infra.organisation.tree import ROOT
-from infra.validation.fields import Text
+from infra.security.mailed_codes import (
+    MAX_ATTEMPTS,
+    WRONG_GUESSES,
+    TypedCode,
+    format_code,
+    is_same_code,
+)
+from services.membership.member_record.attempts import mailbox_of, use_attempt
 from services.membership.member_record.formats import Email
 from services.membership.member_record.member import Member, MemberPatch
 from services.membership.member_record.permissions import CONTACTS_SCOPE
@@ -35,8 +39,8 @@ from services.membership.register.addresses import (
 from services.membership.register.updates import update_member
 
 CODE_LIFETIME = timedelta(minutes=30)
-MAX_ATTEMPTS = 5
 MAX_REQUESTS_PER_DAY = 5
+MAX_DAILY_CODES_PER_MAILBOX = 10
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -46,7 +50,7 @@ class NewAddressRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AddressConfirmation:
-    code: Annotated[str, Text(), Regexp(r"[0-9]{6}\Z", error="Write the six digits of the mail.")]
+    code: TypedCode
 
 
 def request_address(session: Session, vault: Vault, member: Member, email: str) -> None:
@@ -67,7 +71,9 @@ def request_address(session: Session, vault: Vault, member: Member, email: str) 
         wanted=vault.encrypt({"email": email}),
     )
     session.add(request)
-    outbox.append(session, AddressRequested(request_id=request.id, member_id=member.id))
+    # An error would tell that others have asked for the address.
+    if use_attempt(session, vault, "address", mailbox_of(email), MAX_DAILY_CODES_PER_MAILBOX):
+        outbox.append(session, AddressRequested(request_id=request.id, member_id=member.id))
 
 
 def confirm_address(session: Session, vault: Vault, member: Member, code: str) -> Invalid | None:
@@ -76,9 +82,10 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
     Returns the error of a wrong code, which the caller raises after committing the attempt.
     """
     request = session.scalar(_waiting().filter_by(member_id=member.id))
-    if request is None or not hmac.compare_digest(code, _code_of(vault, request)):
+    if request is None or not is_same_code(code, _code_of(vault, request)):
         if request is not None:
             request.attempts_left -= 1
+            WRONG_GUESSES.inc()
         refusal = invalid("code", "The code is wrong or too old. Check it, or ask for a new one.")
         refusal.more["attempts_left"] = request.attempts_left if request else 0
         return refusal
@@ -117,5 +124,5 @@ def _waiting() -> Select[AddressRequest]:
 
 
 def _code_of(vault: Vault, request: AddressRequest) -> str:
-    """Derive the six digits from the id with a secret key, so that they are stored nowhere."""
-    return f"{int.from_bytes(vault.index('address.code', str(request.id))) % 10**6:06}"
+    """Derive the code from the id with a secret key, so that it is stored nowhere."""
+    return format_code(vault.index("address.code", str(request.id)))

@@ -7,13 +7,13 @@ import requests
 from tests.access.client import ok, signed_in
 from tests.conftest import System
 from tests.support.process import eventually
-from tests.support.secret_mail import address_code_sent_to
+from tests.support.secret_mail import address_code_sent_to, other_than
 
 BRANCH = "2481"
 
 
 class Mover:
-    """A member with one token, which outlives the session that a change of address ends."""
+    """A member with one token."""
 
     def __init__(self, system: System, role: str = "member", **details: object) -> None:
         self.member = signed_in(system, role, BRANCH, None, **details)
@@ -38,14 +38,24 @@ def test_only_the_latest_code_changes_the_address(embedded: System) -> None:
     assert other.post("/confirm", code=code).status_code == 422
     assert mover.post("/confirm", code=earlier).json()["attempts_left"] == 4
     assert ok(mover.post("/confirm", code=code))["email"] == email
-    assert mover.post("/confirm", code=code).status_code == 422
     eventually(lambda: mover.member.post("/access/me/token").status_code == 401, "the session ends")
+    mover.member.email = email
+    ok(mover.member.use_code())
+    mover.token = mover.member.session()["token"]
+    assert mover.post("/confirm", code=code).status_code == 422
+
+
+def test_change_by_officer_ends_a_waiting_request(embedded: System) -> None:
+    mover = Mover(embedded)
+    code = mover.ask(new_address())
+    mover.member.change_address()
+    assert not mover.post("/confirm", code=code).ok
 
 
 def test_guesses_and_requests_are_limited(embedded: System) -> None:
     mover = Mover(embedded)
     code = mover.ask(new_address())
-    wrong = f"{(int(code) + 1) % 10**6:06}"
+    wrong = other_than(code)
     left = [mover.post("/confirm", code=wrong).json()["attempts_left"] for _ in range(5)]
 
     assert left == [4, 3, 2, 1, 0]

@@ -39,7 +39,7 @@ export function codeForm(key, onConfirmed, goBack) {
       fields: codeField,
       save: async (values) => {
         const body = { key: key(), code: values.text("code").replace(/\D/g, "") };
-        if (body.code.length !== 6) throw new Invalid({ code: t("join.six_digits") });
+        if (body.code.length !== 12) throw new Invalid({ code: t("join.all_digits") });
         const { status } = await post("/membership/joining/confirm", { body, token: null }).catch(explainCode);
         onConfirmed(status);
       },

@@ -3,7 +3,14 @@
 import { send, Unreachable } from "../../../api/requests.js";
 import { t } from "../../../texts/sign_in/index.js";
 
-const PROBLEMS = /** @type {const} */ (["cancelled", "expired", "unavailable", "refused", "no_member"]);
+const PROBLEMS = /** @type {const} */ ([
+  "cancelled",
+  "expired",
+  "unavailable",
+  "refused",
+  "no_member",
+  "second_factor",
+]);
 
 /** What the provider's answer came to, if it has just sent the browser back: `account`, or a problem. */
 export function readOutcome() {

@@ -1,0 +1,84 @@
+"""Ends a person's last tokens, and the keys that they made, when access revokes them."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from uuid import UUID
+
+from sqlalchemy import LargeBinary, delete, exists, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Database, Instant, advisory_lock
+from infra.errors import Unauthorized
+from infra.events.event import Event
+from infra.security.caller import Caller
+from infra.security.url_keys import digest
+from infra.service.base import Service
+from infra.service.subscribe import subscribe
+from infra.validation.fields import UnitCode
+
+REVOCATIONS_LOCK = 20261363
+
+LAST_TOKEN_PERIOD = timedelta(minutes=2)
+"""Longer than a person's token lasts, with the request that it began."""
+
+
+class TokenRevocation(Base):
+    """Refuses a person's older tokens. `digest` is the hash of their subject."""
+
+    __tablename__ = "token_revocation"
+
+    digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    issued_before: Mapped[datetime] = mapped_column(Instant, primary_key=True)
+
+
+@dataclass(frozen=True, kw_only=True)
+class RevokedKeys:
+    member_id: UUID
+    revoked_at: datetime
+    includes_own: bool
+    kept_units: list[UnitCode]
+
+    @property
+    def made_before(self) -> datetime:
+        """A last token can make a key while the event is on its way."""
+        return self.revoked_at + LAST_TOKEN_PERIOD
+
+
+class KeyRevocations(Service):
+    @classmethod
+    def check_caller(cls, database: Database, caller: Caller) -> None:
+        if caller.person is not None:
+            with database.read_only() as session:
+                _check_token(session, caller)
+
+    @subscribe("access.keys_revoked.v1")
+    def revoke_keys(self, session: Session, events: list[Event[RevokedKeys]]) -> None:
+        revocations = [event.data for event in events]
+        advisory_lock(session, REVOCATIONS_LOCK)
+        is_old = TokenRevocation.issued_before < clock.now() - LAST_TOKEN_PERIOD
+        session.execute(delete(TokenRevocation).where(is_old))
+        for each in revocations:
+            subject = digest(str(each.member_id))
+            session.merge(TokenRevocation(digest=subject, issued_before=each.revoked_at))
+        self.end_keys(session, revocations)
+
+    def end_keys(self, session: Session, revocations: Sequence[RevokedKeys]) -> None:
+        """End the keys that this service has given out."""
+
+
+def check_may_create_key(session: Session, caller: Caller) -> None:
+    """Check the token again under a lock, so that a concurrent revocation cannot miss the key."""
+    advisory_lock(session, REVOCATIONS_LOCK, shared=True)
+    if caller.person is not None:
+        _check_token(session, caller)
+
+
+def _check_token(session: Session, caller: Caller) -> None:
+    is_revoked = exists().where(
+        TokenRevocation.digest == digest(caller.subject),
+        TokenRevocation.issued_before > datetime.fromtimestamp(caller.issued, UTC),
+    )
+    if session.scalar(select(is_revoked)):
+        raise Unauthorized("Your session or one of your posts has ended. Use a new token.")

@@ -1,0 +1,60 @@
+"""Ends the keys that came from an address, a passkey or a post, here and in the other services."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.queries import is_within
+from infra.events import outbox
+from infra.organisation.tree import Tree
+from infra.validation.fields import UnitCode
+from services.access.events import AccessFact
+from services.access.links.consultations import revoke_links
+from services.access.links.evenings import Link, end_links_of
+from services.access.posts.holders import held_posts
+from services.access.posts.scopes import SCOPES_OF_POSTS
+from services.access.sessions.models import PersonSession
+from services.access.sessions.use_cases import lock_member
+
+
+@dataclass(frozen=True, kw_only=True)
+class KeysRevoked(AccessFact, subject="member/{member_id}"):
+    """A member's earlier tokens ended, because an address, a post or their passkeys did.
+
+    So did the links that they made as an officer, except in `kept_units` and below. With
+    `includes_own`, so did their own calendar addresses and the links in their mail.
+    """
+
+    member_id: UUID
+    revoked_at: datetime
+    includes_own: bool
+    kept_units: list[UnitCode]
+
+
+def revoke_keys(
+    session: Session, tree: Tree, member_id: UUID, ended: Literal["address", "post", "account"]
+) -> None:
+    """Call this after ending the sessions or the post, so that no later token has their rights."""
+    # Wait for a token that is being signed, and for a link that is being made.
+    sessions = select(PersonSession.id).filter_by(member_id=member_id)
+    if session.scalar(sessions.limit(1)):
+        lock_member(session, member_id)
+        session.execute(sessions.with_for_update())
+    posts = [] if ended == "account" else held_posts(session, tree, member_id)
+    kept = {post.unit for post in posts if "access:invite" in SCOPES_OF_POSTS.get(post.role, ())}
+    end_links_of(session, str(member_id), *(~is_within(Link.unit, tree, unit) for unit in kept))
+    includes_own = ended != "post"
+    if includes_own:
+        revoke_links(session, [member_id])
+    event = KeysRevoked(
+        member_id=member_id,
+        revoked_at=clock.now(),
+        includes_own=includes_own,
+        kept_units=sorted(kept),
+    )
+    outbox.append(session, event)

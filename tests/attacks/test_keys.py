@@ -1,0 +1,104 @@
+"""Ending an account, an address or a post ends every key that came from it."""
+
+from collections.abc import Iterator
+from contextlib import closing
+from uuid import UUID, uuid4
+
+import pytest
+
+from tests.access.client import Member, ok
+from tests.attacks.officers import BRANCH, DISTRICT, EMBEDDED, Officers, send
+from tests.attacks.test_links import Phone
+from tests.conftest import System
+from tests.mail.factories import stored_key
+from tests.support.answer_links import consultation_key, database_of
+from tests.support.process import eventually
+
+pytestmark = EMBEDDED
+
+OWN_PAGES = (
+    "campaign GET /me/calendar",
+    "mail GET /me/choices",
+    "membership GET /me",
+    "training GET /me/calendar",
+)
+
+
+@pytest.fixture
+def officer(system: System) -> Iterator[Officers]:
+    with closing(Officers(system)) as officers:
+        yield officers
+
+
+def wait_until_refused(system: System, token: str) -> None:
+    def is_refused() -> bool:
+        responses = [send(system, token, request) for request in OWN_PAGES]
+        return all(r.status_code in (401, 403) and "expired" not in r.text for r in responses)
+
+    eventually(is_refused, "the last token is refused", 30)
+
+
+def new_calendar(member: Member, service: str, path: str, unit: str | None = None) -> str:
+    return member.address + str(ok(member.call("POST", service, path, {}, unit))["address"])
+
+
+def unsubscribe_key(member: Member) -> str:
+    database = database_of(member.system.running["mail"], "mail")
+    with closing(database), database.transaction() as session:
+        return stored_key(session, UUID(member.member_id), "reminder")
+
+
+@pytest.mark.parametrize("way", ["address", "merge", "undo", "reset"])
+def test_recovering_an_account_ends_its_keys(system: System, officer: Officers, way: str) -> None:
+    member = officer("study_organiser") if way == "reset" else Member(system, BRANCH)
+    other = Member(system, BRANCH, email=None)
+    merge = f"/members/{other.member_id}/merge"
+    if way == "undo":
+        ok(system.call("POST", "membership", merge, {"into": member.member_id}))
+        system.settle()
+    ok(member.use_code())
+    token = member.session()["token"]
+    calendars = [new_calendar(member, each, "/me/calendar") for each in ("campaign", "training")]
+    answer_key = consultation_key(system.running["access"], str(uuid4()), member.member_id)
+    links = {
+        "/access/consultation-links/token": answer_key,
+        "/mail/choices/lookup": unsubscribe_key(member),
+    }
+
+    def statuses() -> list[int]:
+        responses = [member.post("/access/me/token"), *map(member.http.get, calendars)]
+        responses += [member.post(path, {"key": key}) for path, key in links.items()]
+        return [each.status_code for each in responses]
+
+    assert statuses() == [200] * 5
+    if way == "address":
+        member.change_address()
+    else:
+        request = {
+            "merge": (
+                f"membership POST /members/{member.member_id}/merge",
+                {"into": other.member_id},
+            ),
+            "undo": (f"membership POST {merge}/void", {}),
+            "reset": ("access POST /invitations", {"member_id": member.member_id}),
+        }[way]
+        ok(send(system, system.token(), *request))
+    wait_until_refused(system, token)
+    assert statuses() == [401, 401, 401, 403, 404]
+
+
+def test_ending_a_post_ends_only_its_keys(system: System, officer: Officers) -> None:
+    holder, units = officer("programme_officer"), (DISTRICT, BRANCH)
+    holder.appoint("programme_officer", DISTRICT)
+    system.settle()
+    tokens = {unit: holder.session(unit)["token"] for unit in units}
+    phones = [Phone(system, unit, token) for unit, token in tokens.items()]
+    calendars = [new_calendar(holder, "campaign", f"/units/{u}/calendar", u) for u in units]
+    calendars.append(new_calendar(holder, "campaign", "/me/calendar"))
+
+    holder.step_down()
+
+    wait_until_refused(system, tokens[DISTRICT])
+    assert [each.token()["ended"] for each in phones] == [True, False]
+    assert [holder.http.get(each).status_code for each in calendars] == [401, 200, 200]
+    ok(holder.call("GET", "mail", "/messages"))

@@ -684,6 +684,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.list_exported.v1:
+    address: list_exported
+    title: membership.list_exported.v1
+    description: Exchange `membership.events`, routing key `list_exported`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.list_exported.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.member_confirmed.v1:
     address: member_confirmed
     title: membership.member_confirmed.v1
@@ -1923,6 +1940,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.list_exported.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.list_exported.v1'
+    messages:
+    - $ref: '#/channels/membership.list_exported.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.member_confirmed.v1:
     action: send
     channel:
@@ -2787,7 +2817,7 @@ operations:
     - $ref: '#/channels/membership.address_changed.v1/messages/event'
     tags:
     - name: mail
-    description: Reads `change_id`, `member_id`, `had_address`.
+    description: Reads `change_id`, `had_address`, `way`.
   mail.send_address_codes.membership.address_requested.v1:
     action: receive
     channel:
@@ -2916,6 +2946,15 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `key`, `reopened_on`.
+  mail.report_exports.membership.list_exported.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.list_exported.v1'
+    messages:
+    - $ref: '#/channels/membership.list_exported.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `unit`, `day`, `chair_ids`.
   campaign.confirm_members.membership.member_confirmed.v1:
     action: receive
     channel:
@@ -4837,6 +4876,7 @@ components:
             change_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             had_address: false
+            way: edit
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.address_requested.v1:
@@ -5148,6 +5188,45 @@ components:
             unit: '1280'
             key: planning.open_activity
             reopened_on: '2026-05-01'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.list_exported.v1:
+      name: membership.list_exported.v1
+      title: list_exported
+      summary: Somebody exported a list of members in `unit`. `chair_ids` are the members to be told.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.list_exported.v1
+            dataschema:
+              const: urn:samtal:membership.list_exported.v1
+            data:
+              $ref: '#/components/schemas/membership.list_exported.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.list_exported.v1
+          subject: unit/1280
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.list_exported.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            unit: '1280'
+            day: '2026-05-01'
+            chair_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.member_confirmed.v1:
@@ -8044,7 +8123,9 @@ components:
       - offered_on
     membership.address_changed.v1:
       title: membership.address_changed.v1
-      description: A member's e-mail address was added, replaced or removed after the registration.
+      description: A member's e-mail address was added, replaced or removed after the registration. A
+        merge and its undoing publish this for both records. `had_address` says that there is an address
+        to notify.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8056,10 +8137,19 @@ components:
           format: uuid
         had_address:
           type: boolean
+        way:
+          type: string
+          enum:
+          - edit
+          - import
+          - merge
+          - merge_void
+          description: This list may grow within the version. Accept values that you do not know.
       required:
       - change_id
       - member_id
       - had_address
+      - way
     membership.address_requested.v1:
       title: membership.address_requested.v1
       description: A member asked for a new e-mail address, and waits for a code there. Nothing has changed.
@@ -8377,6 +8467,35 @@ components:
       - unit
       - key
       - reopened_on
+    membership.list_exported.v1:
+      title: membership.list_exported.v1
+      description: Somebody exported a list of members in `unit`. `chair_ids` are the members to be told.
+      x-subject: unit/{unit}
+      type: object
+      properties:
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        day:
+          type: string
+          format: date
+        chair_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+      required:
+      - unit
+      - day
+      - chair_ids
     membership.member_confirmed.v1:
       title: membership.member_confirmed.v1
       description: A payment, a welcome call or an officer confirmed a member who joined by themselves.
@@ -9164,8 +9283,8 @@ components:
       - registered_on
     membership.reading_limit_passed.v1:
       title: membership.reading_limit_passed.v1
-      description: Somebody with rights in `unit` read the details of more than 500 people on `day`. Exports
-        and mailings do not count. `chair_ids` are the members who are to be told.
+      description: Somebody with rights in `unit` read the details of more than 500 people on `day`. Exported
+        lists and mailings do not count. `chair_ids` are the members who are to be told.
       x-subject: unit/{unit}
       type: object
       properties:

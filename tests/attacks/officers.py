@@ -2,6 +2,7 @@
 
 from copy import copy
 from typing import Any
+from uuid import uuid4
 
 import pytest
 import requests
@@ -30,6 +31,10 @@ class Officers:
     def close(self) -> None:
         for post in (post for member in self._members for post in member.posts):
             ok(self.system.call("POST", "membership", f"/assignments/{post['id']}/void", {}))
+
+
+def new_address() -> str:
+    return f"{uuid4().hex}@example.se"
 
 
 def other_browser(member: Member) -> Member:

@@ -213,7 +213,13 @@ EVENTS: dict[str, Body] = {
         "revision?": int,
     },
     "membership.address_requested.v1": {"request_id": "id", "member_id": "id"},
-    "membership.address_changed.v1": {"change_id": "id", "member_id": "id", "had_address": bool},
+    "membership.address_changed.v1": {
+        "change_id": "id",
+        "member_id": "id",
+        "had_address": bool,
+        "way": ("edit", "import", "merge", "merge_void"),
+    },
+    "membership.list_exported.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.recipient_changed.v1": {"member_id": "id", "is_recipient": bool},
     "membership.recipient_alerted.v1": {"member_id": "id"},
     "membership.recipient_reset.v1": {"member_id": "id", "partner_ids": list},
@@ -562,6 +568,8 @@ def drive(given: Given) -> None:
     ):
         op = api.operation(name)
         assert api.send(op, path or given.path_values(op), given.body(op)).ok, name
+    export = api.operation("membership GET /member-list.xlsx")
+    assert api.send(export, query=given.query(export)).ok
     drive_welcome(given)
     drive_seats(given)
     drive_bounce(given)

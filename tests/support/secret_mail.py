@@ -13,6 +13,7 @@ CODE = re.compile(r"(?:din kod för att logga in hos|your code for signing in to
 JOINING_CODE = re.compile(r"din kod för att bli medlem i .*:\n\n(.+)")
 INVITATION_KEY = re.compile(r"/start#i=(\S+)")
 ADDRESS_CODE = re.compile(r"din kod för att byta till den här adressen hos .*:\n\n(.+)")
+NOTICE = re.compile(r"i medlemsregistret .*(togs bort|slogs ihop|ångrades)")
 
 _returned: set[Path] = set()
 
@@ -37,6 +38,11 @@ def joining_code_sent_to(system: System, address: str) -> str:
 def invitation_sent_to(system: System, address: str) -> str:
     """Wait for an invitation's key that has not been returned before, oldest first."""
     return _next_secret(system, address, INVITATION_KEY, "an invitation")
+
+
+def notices_sent_to(system: System, address: str) -> list[str]:
+    """Return the verb of each notice so far about a changed address, a merge or its undoing."""
+    return NOTICE.findall("\n".join(texts_sent_to(system, address)))
 
 
 def texts_sent_to(system: System, address: str) -> list[str]:

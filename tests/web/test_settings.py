@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.access.client import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of
@@ -68,7 +67,11 @@ def test_chair_adds_words_and_names_harassment_recipients(page: Page, embedded: 
 
     names = ["Tyra Tillitsson", "Ture Tystlåten"]
     for name in names:
-        Member(embedded, "2513", name=name)
+        details = {"unit": "2513", "joined_on": "2024-05-06", "source": "digital", "name": name}
+        details["email"] = f"{name.split()[0].lower()}@example.se"
+        assert embedded.call(
+            "POST", "membership", "/members", details, embedded.token(unit="2513")
+        ).ok
     page.get_by_role("link", name="Trakasserier").click()
     click(page, "Utse: Gotland")
     for number, name in enumerate(names, 1):
@@ -77,6 +80,8 @@ def test_chair_adds_words_and_names_harassment_recipients(page: Page, embedded: 
         click(dialog, f"Välj: Mottagare {number}")
         dialog.get_by_role("searchbox").fill(name)
         click(dialog, name)
+    expect(dialog.get_by_text("Någon med lägre behörighet")).to_have_count(2)
+    check(page)
     click(dialog, "Spara")
     expect(row_of(page, "Mottagare", "Gotland")).to_contain_text(", ".join(names))
     check(page)

@@ -26,6 +26,7 @@ from services.mail.automatic.use_cases import (
 )
 from services.mail.dependencies import MailBase
 from services.mail.members.changes import merge_joined_prospects
+from services.mail.messages.kinds import TO_FORMER_ADDRESSES
 
 
 class AutomaticMailEntrypoints(MailBase):
@@ -128,9 +129,9 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             change = event.data
             if change.had_address:
-                queue_notice(
-                    session, event, "address_changed", [change.member_id], about_id=change.change_id
-                )
+                # Not under the member's id, whose mail a merge moves and an erasure stops.
+                kind = TO_FORMER_ADDRESSES.get(change.way, "address_changed")
+                queue_notice(session, event, kind, [change.change_id])
 
     @subscribe("access.passkey_registered.v1")
     def warn_of_passkeys(self, session: Session, events: list[Event[schemas.PasskeyData]]) -> None:
@@ -154,6 +155,13 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             read, day = event.data, event.data.day.isoformat()
             queue_notice(session, event, "large_read", read.chair_ids, unit=read.unit, subject=day)
+
+    @subscribe("membership.list_exported.v1")
+    def report_exports(self, session: Session, events: list[Event[schemas.ReadingData]]) -> None:
+        for event in new_events(session, events):
+            queue_notice(
+                session, event, "list_exported", event.data.chair_ids, unit=event.data.unit
+            )
 
     # Not at the start, when the other services may not be listening yet.
     @job(600, at_start=False)

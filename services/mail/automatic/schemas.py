@@ -66,8 +66,8 @@ class AddressRequestData:
 @dataclass(frozen=True, kw_only=True)
 class AddressData:
     change_id: UUID
-    member_id: UUID
     had_address: bool
+    way: str
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -28,11 +28,14 @@ KINDS = {
     "post_invitation": Kind(INVITATION, is_security=True),
     "address_code": Kind(URGENT, is_security=True, marks_address=False),
     "address_changed": Kind(URGENT, is_security=True, marks_address=False),
+    "member_merged": Kind(URGENT, is_security=True, marks_address=False),
+    "merge_voided": Kind(URGENT, is_security=True, marks_address=False),
     "passkey_registered": Kind(URGENT, is_security=True),
     # Officers see marks, and must not learn that a report has arrived.
     "report_waiting": Kind(URGENT, is_security=True, marks_address=False),
     "recipient_reset": Kind(URGENT, is_security=True),
     "large_read": Kind(URGENT, is_security=True),
+    "list_exported": Kind(URGENT, is_security=True),
     "confirmation": Kind(URGENT),
     "waiting_list": Kind(URGENT),
     "seat": Kind(URGENT),
@@ -47,6 +50,13 @@ KINDS = {
     "panel": Kind(BULK, "questions"),
     "mailing": Kind(BULK, "mailings"),
 }
+
+TO_FORMER_ADDRESSES = {
+    "edit": "address_changed",
+    "merge": "member_merged",
+    "merge_void": "merge_voided",
+}
+"""The notice for each way of changing an address."""
 
 TO_APPLICANTS = ("joining", "joining_declined")
 QUESTIONS = ("consultation", "panel")

@@ -16,7 +16,7 @@ from infra.errors import NotFound
 from infra.organisation.tree import ROOT, Tree
 from infra.security.encryption import Cipher
 from services.mail.lookups import Lookups
-from services.mail.messages.kinds import KINDS, TO_APPLICANTS
+from services.mail.messages.kinds import KINDS, TO_APPLICANTS, TO_FORMER_ADDRESSES
 from services.mail.messages.models import Message
 from services.mail.sending.smtp import Outcome
 from services.mail.texts.contents import Content, ContentReader
@@ -141,18 +141,15 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
 
 
 def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> RecipientsResponse:
-    if message.kind != "address_changed" or message.about_id is None:
+    if message.kind not in TO_FORMER_ADDRESSES.values():
         purpose = f"Sending mail: {message.kind}"
         return lookups.recipients(ids, purpose, despite_bounce=KINDS[message.kind].is_security)
     try:
-        former = lookups.former_address(message.about_id).recipient
+        former = [lookups.former_address(each).recipient for each in ids]
     except NotFound:
         gone = [Unreachable(person_id=each, obstacle="no_address") for each in ids]
         return RecipientsResponse(recipients=[], unreachable=gone)
-    # After a merge, the delivery has the member's new id.
-    return RecipientsResponse(
-        recipients=[replace(former, person_id=each) for each in ids], unreachable=[]
-    )
+    return RecipientsResponse(recipients=former, unreachable=[])
 
 
 def _screen_address_code(reader: ContentReader, request_id: UUID, ids: Sequence[UUID]) -> Screening:

@@ -169,6 +169,7 @@ class ImportingEntrypoints(EntrypointsBase):
         headers: RequiredPurpose,
     ) -> Page[schemas.ImportRowResponse]:
         """List the rows in the file's order: all, or those that have a status."""
+        self.caller.require_confirmation()
         return queries.list_rows(session, vault, self.caller, member_import, query, headers.purpose)
 
     @route("GET", "/imports/<uuid:import_id>/rejected.csv", PERSONAL_SCOPE)
@@ -176,6 +177,7 @@ class ImportingEntrypoints(EntrypointsBase):
         self, vault: Vault, member_import: VisibleImport, headers: RequiredPurpose
     ) -> Raw:
         """Download the rejected rows with their problems, as a file to correct and import."""
+        self.caller.require_confirmation()
 
         def read(cursor: str | None) -> tuple[bytes, str | None]:
             paging = Paging(limit=exports.PAGE_ROWS, cursor=cursor)

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import String, Text, insert, select
+from sqlalchemy import String, Text, func, insert, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
@@ -31,6 +31,8 @@ ACCESS_KINDS = (
 
 COUNTED_KINDS = ("read", "list", "search")
 """The kinds that show people's details, and so count towards a reader's daily limit."""
+
+MAX_PEOPLE_A_DAY = 500
 
 
 class Acted:
@@ -94,15 +96,29 @@ class UncheckedReading(Base):
 def log_access(
     session: Session, *, who: str, members: Collection[UUID], purpose: str, what: str
 ) -> None:
-    """Log an access to each of these members."""
+    """Log an access to each of these members.
+
+    Raises Forbidden if an officer is over the day's limit, and has not just used their passkey.
+    """
     if not members:
         return
     now = clock.now()
     common: dict[str, object] = {"at": now, "purpose": purpose, "what": what, **acting_as(who)}
-    if what in COUNTED_KINDS and not who.startswith("service:"):
+    # The export of a list has a report of its own.
+    shows_details = what in COUNTED_KINDS or (what == "export" and len(members) == 1)
+    if is_counted := shows_details and not who.startswith("service:"):
         common["counted_on"] = clock.day_of(now)
         session.execute(insert(UncheckedReading).values(who=who, day=clock.day_of(now)))
     session.execute(insert(Access), [{"member_id": each, **common} for each in members])
+    person = context.current().person
+    if is_counted and person and person.posts and is_over_limit(session, who, clock.day_of(now)):
+        person.require_confirmation()
+
+
+def is_over_limit(session: Session, who: str, day: date) -> bool:
+    people = select(Access.member_id).filter_by(counted_on=day, who=who).distinct()
+    count = select(func.count()).select_from(people.limit(MAX_PEOPLE_A_DAY + 1).subquery())
+    return session.execute(count).scalar_one() > MAX_PEOPLE_A_DAY
 
 
 def accesses_to_member(session: Session, ids: Collection[UUID], query: Paging) -> Page[Access]:

@@ -1,4 +1,4 @@
-"""Records who appointed, invited, exported, erased or read much."""
+"""Records who appointed, invited, changed an address, merged, exported, erased or read much."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -28,6 +28,9 @@ AUDIT_KINDS = (
     "passkeys_reset",
     "setup_link_issued",
     "passkey_registered",
+    "address_changed",
+    "member_merged",
+    "merge_voided",
     "list_exported",
     "member_confirmed",
     "member_exported",

@@ -31,8 +31,13 @@ class MemberRecordEntrypoints(EntrypointsBase):
     def list_members(
         self, session: Session, tree: Tree, query: MembersQuery, headers: OptionalPurpose
     ) -> Page[ShownMemberResponse]:
-        """List the members of a unit and its descendants, newest members first."""
+        """List the members of a unit and its descendants, newest members first.
+
+        A person who reads personal data here must have just used their passkey.
+        """
         view = self.member_view(session, headers.purpose)
+        if headers.purpose:
+            self.caller.require_confirmation()
         read = partial(queries.list_members, session, tree)
         page = list_in_union(view.vault, query, read, attrgetter("personal"))
         return Page(view.show_members(page.items, "list"), page.next)

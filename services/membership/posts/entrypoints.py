@@ -5,7 +5,6 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.organisation.posts import CHAIR
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.service.key_revocations import KeyRevocations
@@ -52,11 +51,11 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
     ) -> Created[Assignment]:
         """Start an assignment: a member takes a role or a task in a unit.
 
-        A member who shares their e-mail address gets no post. A person who appoints a chair must
+        A member who shares their e-mail address gets no post. A person who appoints must
         have just confirmed who they are.
         """
         self._check_role(body.role)
-        if body.role == CHAIR:
+        if body.role not in TASK_ROLES:
             self.caller.require_confirmation()
         return Created(*assignments.start_assignment(session, tree, body))
 

@@ -250,9 +250,10 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> HarassmentContacts:
         """Name the two members who receive a unit's harassment reports.
 
-        Needs a party-wide token. They count as holders of a post in the party.
+        Needs a party-wide token and the passkey. They count as holders of a post in the party.
         """
         self.authorise_unit(session, ROOT)
+        self.caller.require_confirmation()
         contacts = harassment.name_contacts(session, tree, code, body.members)
         for member_id in contacts.members:
             check_own_address(session, member_id, "members")

@@ -1,28 +1,43 @@
-"""Changes of e-mail addresses, which members sign in with."""
+"""Records, audits and reports the changes that decide who can sign in as a member.
 
-from collections.abc import Mapping
+A merge and its undoing count as a change of both records' addresses. Nothing cancels a notice.
+"""
+
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Annotated, Literal
+from typing import Annotated, Literal, get_args
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ForeignKey, LargeBinary, String, Text, delete, select, update
+from sqlalchemy import ForeignKey, LargeBinary, String, Text, delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
-from infra.database import Base, Instant
+from infra.database import Base, Instant, insert_ignore
 from infra.events import outbox
 from infra.ids import new_id
+from infra.organisation.tree import ROOT
+from infra.organisation.units import load_tree
 from infra.validation.fields import HEX_ID, Word
 from services.membership.events import MembershipFact
 from services.membership.member_record.access_log import log_access
+from services.membership.member_record.audit_log import record
 from services.membership.member_record.contact_marks import has_bounced
 from services.membership.member_record.member import Member
 from services.membership.member_record.vault import PersonalData, Vault
-from services.membership.posts.holders import is_shared
+from services.membership.member_record.views import Names
+from services.membership.posts.holders import APPOINT_SCOPE, is_shared
 from services.membership.posts.report_recipients import close_reports
+from services.membership.register.duplicates import merged_ids_of
 
-Way = Literal["edit", "import", "merge"]
+Way = Literal["edit", "import", "merge", "merge_void"]
+QuietWay = Literal["registration", "joining", "details"]
+"""These open nobody's account, but can make a record pass for somebody else's."""
+
+AUDIT_KIND_OF_WAY = {"merge": "member_merged", "merge_void": "merge_voided"}
+PURPOSE_OF_WAY = {"merge": "Sammanslagning av dubbletter", "merge_void": "Ångrad sammanslagning"}
+
+WARNING_PERIOD = timedelta(days=90)
 
 RETENTION = timedelta(days=14)
 """How long a replaced address is kept. Mail gives up on a message after seven days."""
@@ -34,19 +49,21 @@ APPOINTING = "Appointing to a post"
 
 
 class AddressChange(Base):
-    """A change of a member's e-mail address.
+    """A change of a member's e-mail address, or of whose address it seems to be.
 
-    `who` is the subject of the caller's token, and `way` is `edit`, `import` or `merge`. `former`
-    holds the replaced address and the name that went with it, encrypted, while mail may need them.
+    `who` is the subject of the caller's token, and `appoints_in` the unit in which they could
+    appoint. `former` holds the address to notify, encrypted, while mail may need it. For that
+    time, the row outlives an erasure, without its `member_id`.
     """
 
     __tablename__ = "address_change"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
-    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"))
+    member_id: Mapped[UUID | None] = mapped_column(ForeignKey("member.id"))
     at: Mapped[datetime] = mapped_column(Instant)
     who: Mapped[str | None] = mapped_column(Text)
-    way: Mapped[str] = mapped_column(String(10))
+    appoints_in: Mapped[str | None] = mapped_column(String(64))
+    way: Mapped[str] = mapped_column(String(20))
     former: Mapped[bytes | None] = mapped_column(LargeBinary)
 
 
@@ -66,8 +83,17 @@ class AddressRequest(Base):
 
 
 @dataclass(frozen=True, kw_only=True)
+class RecordWarning:
+    """A change in the last 90 days by somebody who could not appoint in the caller's unit."""
+
+    way: Annotated[str, Word(*get_args(Way), *get_args(QuietWay))]
+    at: datetime
+    by_name: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
 class AddressResponse:
-    """A member's e-mail address, and who last set it.
+    """A member's e-mail address, and who last set it. Merged records count too.
 
     `is_shared` says that another current member whom the caller can see has the address too.
 
@@ -79,19 +105,25 @@ class AddressResponse:
     email: str | None
     is_shared: bool
     has_bounced: bool
-    set_in: Annotated[str, Word("registration", "edit", "import", "merge")]
+    set_in: Annotated[str, Word("registration", *get_args(Way))]
     set_at: datetime | None
     set_by: Annotated[str, Word("member", "person", "system")]
     set_by_name: str | None
+    warnings: list[RecordWarning]
 
 
 @dataclass(frozen=True, kw_only=True)
 class AddressChanged(MembershipFact, subject="member/{member_id}"):
-    """A member's e-mail address was added, replaced or removed after the registration."""
+    """A member's e-mail address was added, replaced or removed after the registration.
+
+    A merge and its undoing publish this for both records. `had_address` says that there is an
+    address to notify.
+    """
 
     change_id: UUID
     member_id: UUID
     had_address: bool
+    way: Annotated[str, Word(*get_args(Way))]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -108,44 +140,74 @@ def address_of(personal: PersonalData) -> str:
 
 
 def record_change(
-    session: Session,
-    vault: Vault,
-    member_id: UUID,
-    before: PersonalData,
-    after: PersonalData,
-    way: Way,
-) -> bool:
-    """Store and publish the change, and return True, if the two details differ in the address."""
-    if address_of(before) == address_of(after):
-        return False
-    email = before.get("email")
-    change = AddressChange(
+    session: Session, vault: Vault, member: Member, notified: PersonalData, way: Way
+) -> None:
+    """Store, audit and publish a change. Mail reports it to the address in `notified`.
+
+    A person who changes somebody else's record must have just confirmed who they are.
+    """
+    about, change = context.current(), _new_change(member.id, way)
+    if way in AUDIT_KIND_OF_WAY or about.caller != str(member.id):
+        if about.person is not None:
+            about.person.require_confirmation()
+        record(session, AUDIT_KIND_OF_WAY.get(way, "address_changed"), member.unit, [member.id])
+        close_reports(session, member.id, "address")
+    if email := notified.get("email"):
+        former = {"email": email, "language": notified.get("language"), "unit": member.unit}
+        change.former = vault.encrypt(former)
+    session.add(change)
+    # A waiting request could take the account back for the former address's owner.
+    session.execute(update(AddressRequest).filter_by(member_id=member.id).values(wanted=None))
+    outbox.append(
+        session,
+        AddressChanged(change_id=change.id, member_id=member.id, had_address=bool(email), way=way),
+    )
+
+
+def record_merge(session: Session, vault: Vault, member: Member, target: Member, way: Way) -> None:
+    """Record a merge or its undoing for both records, while each has its own details."""
+    own, other = vault.decrypt(member.personal), vault.decrypt(target.personal)
+    record_change(session, vault, member, own, way)
+    record_change(
+        session, vault, target, {} if address_of(own) == address_of(other) else other, way
+    )
+    who, ids = context.current().caller or "service:membership", [member.id, target.id]
+    log_access(session, who=who, members=ids, purpose=PURPOSE_OF_WAY[way], what="patch")
+
+
+def record_quietly(session: Session, member_ids: Collection[UUID], way: QuietWay) -> None:
+    """Store a change only for the warning at an appointment, if any chair would get one."""
+    if _appoints_in(way) != ROOT:
+        insert_ignore(session, AddressChange, [_new_change(each, way) for each in member_ids])
+
+
+def _new_change(member_id: UUID, way: Way | QuietWay) -> AddressChange:
+    return AddressChange(
         id=new_id(),
         member_id=member_id,
         at=clock.now(),
         who=context.current().caller,
+        appoints_in=_appoints_in(way),
         way=way,
-        former=vault.encrypt({"name": before["name"], "email": email}) if email else None,
     )
-    session.add(change)
-    if change.who != str(member_id):
-        close_reports(session, member_id, "address")
-    # A waiting request could take the account back for the former address's owner.
-    session.execute(update(AddressRequest).filter_by(member_id=member_id).values(wanted=None))
-    event = AddressChanged(change_id=change.id, member_id=member_id, had_address=bool(email))
-    outbox.append(session, event)
-    return True
+
+
+def _appoints_in(way: Way | QuietWay) -> str | None:
+    """The operator and party-wide systems rank as the party's chair. Anybody can use the form."""
+    about = context.current()
+    if way == "joining":
+        return None
+    if about.person is None and about.unit in (None, ROOT):
+        return ROOT
+    return about.unit if APPOINT_SCOPE in about.scopes else None
 
 
 def delete_old_addresses(session: Session) -> None:
-    _delete_former(session, AddressChange.at < clock.now() - RETENTION)
+    is_sent = AddressChange.former.is_not(None) & (AddressChange.at < clock.now() - RETENTION)
+    session.execute(delete(AddressChange).where(is_sent).filter_by(member_id=None))
+    session.execute(update(AddressChange).where(is_sent).values(former=None))
     is_old = AddressRequest.at < clock.now() - REQUEST_RETENTION
     session.execute(delete(AddressRequest).where(is_old))
-
-
-def delete_merged_addresses(session: Session, member_id: UUID) -> None:
-    """Remove the addresses that merges replaced. After a wrong merge, they are somebody else's."""
-    _delete_former(session, AddressChange.member_id == member_id, AddressChange.way == "merge")
 
 
 def export_address_changes(
@@ -157,7 +219,7 @@ def export_address_changes(
             "at": each.at,
             "who": each.who,
             "way": each.way,
-            "former": vault.decrypt(each.former) if each.former else None,
+            "former": vault.decrypt(each.former)["email"] if each.former else None,
         }
         for each in session.scalars(query.order_by(AddressChange.at, AddressChange.id))
     ]
@@ -174,20 +236,20 @@ def export_address_requests(
 
 
 def erase_address_changes(session: Session, member_id: UUID) -> None:
+    """Keep the notices of what others did, so that an erasure cannot hide it."""
+    is_notice = AddressChange.former.is_not(None) & (AddressChange.who != str(member_id))
+    notices = update(AddressChange).where(is_notice).filter_by(member_id=member_id)
+    session.execute(notices.values(member_id=None))
     session.execute(delete(AddressRequest).where(AddressRequest.member_id == member_id))
     session.execute(delete(AddressChange).where(AddressChange.member_id == member_id))
 
 
-def _delete_former(session: Session, *conditions: ColumnElement[bool]) -> None:
-    changes = update(AddressChange).where(AddressChange.former.is_not(None), *conditions)
-    session.execute(changes.values(former=None))
-
-
 def read_address(session: Session, vault: Vault, member: Member, who: str) -> AddressResponse:
     """Describe the address, and log the access to the member and to the person who set it."""
-    changes = select(AddressChange).where(AddressChange.member_id == member.id)
-    latest = changes.order_by(AddressChange.at.desc(), AddressChange.id.desc()).limit(1)
-    change = session.scalar(latest)
+    is_theirs = AddressChange.member_id.in_(merged_ids_of(session, member.id))
+    query = select(AddressChange).where(is_theirs).order_by(AddressChange.at, AddressChange.id)
+    changes = session.scalars(query).all()
+    change = next((each for each in reversed(changes) if each.way in get_args(Way)), None)
     subject = (change.who if change else member.registered_by) or ""
     author = session.get(Member, UUID(subject)) if HEX_ID.match(subject) else None
     read, name = {member.id}, None
@@ -204,4 +266,24 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
         set_at=change.at if change else None,
         set_by="system" if author is None else "member" if author.id == member.id else "person",
         set_by_name=name,
+        warnings=_warnings(session, vault, changes),
     )
+
+
+def _warnings(
+    session: Session, vault: Vault, changes: Collection[AddressChange]
+) -> list[RecordWarning]:
+    """Return each author's latest change of each way, so that no later change hides one."""
+    peers = load_tree(session).path(context.current().unit or ROOT)
+    latest = {
+        (each.way, UUID(each.who) if each.who and HEX_ID.match(each.who) else None): each.at
+        for each in changes
+        if each.at > clock.now() - WARNING_PERIOD
+        and each.appoints_in not in peers
+        and (each.way, each.who) != ("edit", str(each.member_id))
+    }
+    names = Names(session, vault, (author_id for _, author_id in latest))
+    return [
+        RecordWarning(way=way, at=at, by_name=names.of(author_id))
+        for (way, author_id), at in latest.items()
+    ]

@@ -31,6 +31,7 @@ from services.membership.joining.applications import (
 from services.membership.member_record.identities import Erased, lock_identities
 from services.membership.member_record.member import Member, MemberPatch, MemberRequest
 from services.membership.member_record.vault import Vault
+from services.membership.register.addresses import record_quietly
 from services.membership.register.joins import JoinRules, prepare_joins, store_joins
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.updates import update_member
@@ -99,6 +100,7 @@ def _admit(
     _, created = JoinRules(session, tree, [new]).accept(new)
     if created:
         store_joins(session, vault, [new])
+        record_quietly(session, [new.member.id], "joining")
 
 
 def _member_request(

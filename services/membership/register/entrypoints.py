@@ -335,10 +335,10 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> MemberResponse:
         """Merge a duplicate into a target member, and return the duplicate's record.
 
-        If the caller has the scope `membership:personal`, the target's missing personal data is
-        filled in from the duplicate.
+        The target's missing personal data is filled in from the duplicate. Like a change of
+        address, this needs `membership:personal` and a person's passkey, and is audited and mailed.
         """
-        add_personal = PERSONAL_SCOPE in self.caller.scopes
+        self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Merging members"
         must_reach = partial(self.caller.must_reach, self.unit_tree(session))
         member, _ = merges.merge_members(
@@ -347,7 +347,6 @@ class RegisterEntrypoints(EntrypointsBase):
             member_id,
             body.into,
             must_reach,
-            add_personal=add_personal,
             revisions=(body.revision, body.into_revision),
         )
         return describe_member(MemberResponse, member)
@@ -361,7 +360,8 @@ class RegisterEntrypoints(EntrypointsBase):
     def void_merge(
         self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: VoidRequest
     ) -> MemberResponse:
-        """Void a mistaken merge within 30 days, and return the restored member."""
+        """Void a mistaken merge within 30 days, by the rules of a merge. Returns the member."""
+        self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Voiding a merge"
         must_reach = partial(self.caller.must_reach, tree)
         member, _ = void_merge(session, tree, vault, member_id, must_reach)

@@ -54,6 +54,7 @@ from services.membership.member_record.permissions import Reaches, reaches_all
 from services.membership.member_record.vault import Vault
 from services.membership.member_record.vocabulary import Words, check_known_words, known_words
 from services.membership.posts.holders import SharedAddress, holders_addresses
+from services.membership.register.addresses import record_quietly
 
 RECENT_DAYS = 30
 """The maximum age of a join date, in days, for callers without `membership:write`."""
@@ -185,6 +186,7 @@ def store_joins(session: Session, vault: Vault, joins: Sequence[Join]) -> None:
     members = [member for _, member in joins]
     insert_ignore(session, Member, members)
     index_names(session, vault, {member.id: request.name for request, member in joins})
+    record_quietly(session, [member.id for member in members], "registration")
     if former_prospects := [member.id for member in members if member.prospect_id]:
         mark_joined(session, former_prospects)
     # Former members imported from another register are never counted, so they get no event.

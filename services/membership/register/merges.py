@@ -58,11 +58,7 @@ from services.membership.posts.mentorships import (
 )
 from services.membership.posts.models import Assignment
 from services.membership.posts.willingness import reassign_consents
-from services.membership.register.addresses import (
-    address_of,
-    delete_merged_addresses,
-    record_change,
-)
+from services.membership.register.addresses import record_merge
 from services.membership.register.corrections import (
     publish_memberships,
     published_memberships,
@@ -130,14 +126,13 @@ def merge_members(
     into_id: UUID,
     must_reach: CheckReach,
     *,
-    add_personal: bool = True,
     revisions: tuple[str | None, str | None] = (None, None),
 ) -> tuple[Member, bool]:
     """Merge a duplicate member into the target member `into_id`.
 
     Returns (duplicate member, changed). `changed` is False if the merge was already done.
 
-    If `add_personal` is true, personal data that the target lacks is copied from the duplicate.
+    Personal data that the target lacks is copied from the duplicate.
     Raises Duplicate if the target would then match a third member. `revisions` are those that the
     caller read, of the duplicate and of the target.
     """
@@ -154,7 +149,8 @@ def merge_members(
         check_revision(each, revision)
     outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
     store_details(session, vault, member, target)
-    _move_details(session, vault, member, target, add_personal=add_personal)
+    record_merge(session, vault, member, target, "merge")
+    _move_details(session, vault, member, target)
     with publish_welcomes(session, member, target):
         for reassign in REASSIGN_FUNCTIONS:
             reassign(session, member_id, into_id)
@@ -188,26 +184,20 @@ def _check_mergeable(
     return target
 
 
-def _move_details(
-    session: Session, vault: Vault, member: Member, target: Member, *, add_personal: bool
-) -> None:
+def _move_details(session: Session, vault: Vault, member: Member, target: Member) -> None:
     """Copy the details that `target` lacks from the duplicate, then clear the duplicate."""
     before, own = vault.decrypt(target.personal), vault.decrypt(member.personal)
     personal = before.copy()
-    if add_personal:
-        # Parts of two postal addresses would make a third.
-        skipped = POSTAL_ADDRESS if any(before.get(name) for name in POSTAL_ADDRESS) else ()
-        for name in own.keys() - skipped:
-            personal[name] = combine(personal.get(name), own[name])
+    # Parts of two postal addresses would make a third.
+    skipped = POSTAL_ADDRESS if any(before.get(name) for name in POSTAL_ADDRESS) else ()
+    for name in own.keys() - skipped:
+        personal[name] = combine(personal.get(name), own[name])
     # The identifying blind indexes stay, so that importing an old file does not recreate the
     # duplicate.
     erase_identity_indexes(session, member.id, LIKELY_INDEXES)
     erase_name(session, member.id)
     update_identity_indexes(session, vault, target.id, personal, apart_from=member.id)
     target.personal = vault.encrypt(personal)
-    # If the duplicate had another address, the person no longer signs in with that one.
-    replaced = own if address_of(own) not in ("", address_of(personal)) else before
-    record_change(session, vault, target.id, replaced, personal, "merge")
     for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
         setattr(target, name, value)
     # Keep the digest, so that a replay of the original registration request is still recognised.
@@ -284,8 +274,7 @@ def _restore_details(
 ) -> None:
     """Restore both members' details, except values that changed after the merge."""
     before, own = details["target"], details["member"]
-    stored = vault.decrypt(target.personal)
-    personal = stored.copy()
+    personal = vault.decrypt(target.personal)
     for name, value in own["personal"].items():
         if personal.get(name) == combine(before["personal"].get(name), value):
             personal[name] = before["personal"].get(name)
@@ -295,8 +284,7 @@ def _restore_details(
     update_identity_indexes(session, vault, member.id, own["personal"], apart_from=target.id)
     index_names(session, vault, {member.id: own["personal"]["name"]})
     target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
-    record_change(session, vault, target.id, stored, personal, "merge")
-    delete_merged_addresses(session, target.id)
+    record_merge(session, vault, member, target, "merge_void")
     before, own = _with_types(before), _with_types(own)
     for name, merged in merged_values(before, own).items():
         if getattr(target, name) == merged:

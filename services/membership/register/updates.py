@@ -3,6 +3,7 @@
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from infra import context
 from infra.errors import Conflict, invalid
 from infra.validation.date_checks import check_not_before
 from infra.validation.schema import provided_fields
@@ -21,7 +22,7 @@ from services.membership.member_record.member import (
 from services.membership.member_record.vault import PersonalData, Vault
 from services.membership.member_record.vocabulary import check_words
 from services.membership.posts.holders import check_holders_address, check_may_change
-from services.membership.register.addresses import Way, record_change
+from services.membership.register.addresses import Way, address_of, record_change, record_quietly
 
 GUARDED_FIELDS = ("email", "name", "personal_number", "member_number")
 """The fields of a post holder that not every registrar may change.
@@ -61,8 +62,14 @@ def update_member(
         update_identity_indexes(session, vault, member.id, personal)
         replace_name(session, vault, member.id, personal["name"])
         member.personal = vault.encrypt(personal)
-        if record_change(session, vault, member.id, stored, personal, way):
+        if address_of(stored) != address_of(personal):
+            record_change(session, vault, member, stored, way)
             check_holders_address(session, member)
+        changed = {name for name, value in personal.items() if value != stored.get(name)}
+        if "name" in changed or (
+            changed - {"email"} and context.current().caller != str(member.id)
+        ):
+            record_quietly(session, [member.id], "details")
     return member
 
 

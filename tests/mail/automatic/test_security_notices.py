@@ -29,10 +29,12 @@ def handle(office: Office, data: Any, days_ago: int = 0) -> None:
 def change_address(office: Office, prefix: str = "", *, had_address: bool = True) -> Any:
     """Return the member with the new address, and with the former one."""
     member, change_id = office.person(), uuid4()
-    former = office.others.former[change_id] = replace(member, email=f"{prefix}{uuid4().hex}@a.se")
+    former = office.others.former[change_id] = replace(
+        member, person_id=change_id, email=f"{prefix}{uuid4().hex}@a.se"
+    )
     handle(
         office,
-        AddressData(change_id=change_id, member_id=member.person_id, had_address=had_address),
+        AddressData(change_id=change_id, had_address=had_address, way="edit"),
     )
     return member, former
 
@@ -46,8 +48,8 @@ def test_changed_address_is_reported_to_former_address(office: Office, smtp: Smt
 
 
 def test_bounce_of_former_address_publishes_no_event(office: Office) -> None:
-    member, _ = change_address(office, "nobody")
-    assert (office.state_of(member), office.published()) == (("bounced", "no_such_address"), [])
+    _, former = change_address(office, "nobody")
+    assert (office.state_of(former), office.published()) == (("bounced", "no_such_address"), [])
 
 
 def test_first_address_causes_no_notice(office: Office, smtp: SmtpServer) -> None:
@@ -57,7 +59,7 @@ def test_first_address_causes_no_notice(office: Office, smtp: SmtpServer) -> Non
 
 def test_deleted_former_address_suppresses_the_notice(office: Office) -> None:
     member = office.person()
-    handle(office, AddressData(change_id=uuid4(), member_id=member.person_id, had_address=True))
+    handle(office, AddressData(change_id=member.person_id, had_address=True, way="edit"))
     assert office.state_of(member) == ("suppressed", "no_address")
 
 

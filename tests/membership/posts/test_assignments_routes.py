@@ -64,18 +64,29 @@ def test_token_of_a_former_chair_appoints_nobody(membership: Client) -> None:
         assert "no longer hold" in body_with_status(membership, token, *request)["detail"], request
 
 
-def test_chair_and_erasure_need_the_passkey_again(membership: Client) -> None:
+def test_appointing_merging_erasing_and_bulk_reading_need_the_passkey(membership: Client) -> None:
     (_, fresh), (_, stale) = (sign_in(membership, "chair", minutes_ago=each) for each in (0, 6))
     member, former = membership.post_member(), membership.post_member(left_on=DAY, reason="unpaid")
+    path = f"/members/{membership.post_member()['id']}"
 
     for request in (
+        ("PATCH", path, {"email": f"{uuid4().hex}@example.se"}),
+        ("POST", f"{path}/merge", {"into": member["id"]}),
+        ("POST", f"{path}/merge/void", {}),
+        ("GET", f"/members?unit={member['unit']}", None),
+        ("POST", "/assignments", appointment(member, "registrar")),
         ("POST", "/assignments", appointment(member, "chair")),
         ("POST", f"/members/{former['id']}/erase", {}),
     ):
         assert body_with_status(membership, stale, *request)["needs"] == "confirmation"
         assert body_with_status(membership, fresh, *request)["status"] in (200, 201)
-    officer = appointment(member, "registrar")
-    assert body_with_status(membership, stale, "POST", "/assignments", officer)["status"] == 201
+
+
+def test_naming_recipients_needs_the_passkey_again(membership: Client) -> None:
+    _, stale = sign_in(membership, "chair", "SE", minutes_ago=6)
+    body = {"members": [membership.post_member()["id"] for _ in range(2)]}
+    refusal = body_with_status(membership, stale, "PUT", "/units/SE/harassment-contacts", body)
+    assert refusal["needs"] == "confirmation"
 
 
 def test_handing_over_a_post_needs_the_passkey_again(membership: Client) -> None:

@@ -121,7 +121,7 @@ def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: 
     with database.transaction() as session:
         merge_members(session, vault, double, kept, lambda _: None)
         exported = export_member(session, vault, kept)["audit"]
-    assert [each.actor and each.actor.name for each in audit(database, vault)] == ["Bo B"]
+    assert [each.actor.name for each in audit(database, vault) if each.actor] == ["Bo B"]
     assert "post_started" in str(exported)
     assert str(other) not in str(exported)
 
@@ -130,7 +130,7 @@ def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: 
         with database.transaction() as session:
             erase_member(session, locked(session, Member, kept), lambda _: True)
 
-    appointment, erasure = audit(database, vault)
+    appointment, *_, erasure = audit(database, vault)
     assert (appointment.who, appointment.actor and appointment.actor.name) == (str(double), None)
     assert (erasure.kind, erasure.member_id, erasure.member_name) == ("member_erased", kept, None)
 
@@ -142,7 +142,7 @@ def test_post_that_a_merge_moves_is_recorded(database: Database, vault: Vault) -
     with database.transaction() as session:
         void_merge(session, load_tree(session), vault, holder, lambda _: None)
 
-    entries = [(each.kind, each.member_id) for each in audit(database, vault)]
+    entries = [(each.kind, each.member_id) for each in audit(database, vault) if each.post]
     assert entries == [
         ("post_started", holder),
         ("post_ended", holder),

@@ -11,6 +11,7 @@ from sqlalchemy import select
 
 from infra import clock, context
 from infra.database import Database
+from infra.errors import Forbidden
 from infra.organisation.units import load_tree
 from services.membership.member_record.access_log import log_access
 from services.membership.member_record.audit_log import AuditEntry
@@ -69,10 +70,23 @@ def test_each_reader_and_day_is_counted_apart(
     with acting(reader, "1280", "registrar"):
         read(database, PEOPLE[:300])
         monkeypatch.setattr(clock, "now", lambda: tomorrow)
+    with acting(reader, "1280", "registrar"):
         read(database, PEOPLE[300:])
         assert notices(database) == []
         read(database, PEOPLE[:300])
     assert [each["day"] for each in notices(database)] == [str(clock.day_of(tomorrow))]
+
+
+def test_reading_past_the_limit_needs_the_passkey_again(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    later = clock.now() + timedelta(minutes=6)
+    with acting(uuid4(), "1280", "registrar"):
+        monkeypatch.setattr(clock, "now", lambda: later)
+        read(database, PEOPLE[:499])
+        read(database, PEOPLE[499:500], "export")
+        with pytest.raises(Forbidden, match="passkey"):
+            read(database, PEOPLE[500:])
 
 
 def test_exports_mail_imports_and_own_services_do_not_count(database: Database) -> None:

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy import select, update
@@ -18,6 +18,7 @@ from services.membership.member_record.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.register.addresses import (
     RETENTION,
+    WARNING_PERIOD,
     AddressChange,
     AddressResponse,
     delete_old_addresses,
@@ -70,12 +71,12 @@ def test_change_names_its_author_and_reaches_the_old_address(do: Changes, way: s
     with acting(registrar, "1280", "registrar"):
         WAYS[way](do, member_id)
 
-    (event,) = reported(do)
-    remaining = UUID(event["member_id"])
+    event, remaining = reported(do)[0], UUID(reported(do)[-1]["member_id"])
     now = address(do, remaining)
     assert (now.email, now.set_in) == (NEW, way)
     assert (now.set_by, now.set_by_name) == ("person", "Rut Register")
     do.leave(remaining)
+    do.erase(remaining)
     assert (event["had_address"], former_address(do, event)) == (True, OLD)
 
 
@@ -83,19 +84,18 @@ def test_same_address_is_no_change(do: Changes) -> None:
     member_id = do.join(email=OLD)
 
     do.edit(member_id, email=OLD.upper(), name="Nytt Namn")
-    do.merge(do.join(email=OLD), member_id)
-    do.merge(do.join(email=None), member_id)
 
     assert reported(do) == []
 
 
-def test_voided_merge_leaves_nothing_of_the_other_address(do: Changes) -> None:
-    duplicate, target = do.join(email=OLD), do.join(email=None)
+@pytest.mark.parametrize("email", [None, OLD])
+def test_voided_merge_keeps_notices_with_their_own_record(do: Changes, email: str | None) -> None:
+    duplicate, target = do.join(email=OLD), do.join(email=email)
 
     do.merge(duplicate, target)
     do.void_merge(duplicate)
 
-    assert [each["had_address"] for each in reported(do)] == [False, True]
+    assert [former_address(do, each) for each in reported(do) if each["had_address"]] == [OLD, OLD]
     assert [each["former"] for each in exported(do, target)] == [None, None]
 
 
@@ -110,7 +110,7 @@ def test_old_address_is_exported_until_it_is_forgotten(do: Changes) -> None:
         delete_old_addresses(session)
 
     assert [each["former"] for each in exported(do, old)] == [None]
-    assert [each["former"] for each in exported(do, recent)] == [{"name": "Li Al", "email": OLD}]
+    assert [each["former"] for each in exported(do, recent)] == [OLD]
     with pytest.raises(NotFound):
         former_address(do, reported(do)[0])
 
@@ -119,12 +119,46 @@ def test_erasure_removes_the_changes_of_merged_records_too(do: Changes) -> None:
     duplicate, member_id = do.join(email=OLD), do.join()
     do.edit(duplicate, email=NEW)
     do.merge(duplicate, member_id)
-    assert len(exported(do, member_id)) == 2
+    assert len(exported(do, member_id)) == 3
 
     do.leave(member_id)
     do.erase(member_id)
 
     assert exported(do, member_id) == []
+
+
+def test_notice_that_outlived_an_erasure_is_deleted_later(do: Changes) -> None:
+    member_id = do.join(email=OLD)
+    with acting(uuid4(), "1280", "registrar"):
+        do.edit(member_id, email=NEW)
+    do.leave(member_id)
+    do.erase(member_id)
+
+    with do.database.transaction() as session:
+        session.scalars(select(AddressChange)).one().at -= RETENTION + timedelta(minutes=1)
+        session.flush()
+        delete_old_addresses(session)
+        assert session.scalar(select(AddressChange.id)) is None
+
+
+@pytest.mark.parametrize(
+    ("unit", "post", "is_lower"),
+    [("1280", "chair", True), ("SE", "registrar", True), ("skane", "chair", False)],
+)
+def test_lower_officers_changes_warn_for_90_days(
+    do: Changes, unit: str, post: str, is_lower: bool
+) -> None:
+    with acting(uuid4(), unit, post):
+        duplicate = do.join()
+        do.edit(duplicate, name="Nora Nominerad")
+    do.merge(duplicate, member_id := do.join())
+
+    with acting(uuid4(), "skane", "chair"):
+        ways = [each.way for each in address(do, member_id).warnings]
+        assert ways == (["registration", "details"] if is_lower else [])
+        with do.database.transaction() as session:
+            session.execute(update(AddressChange).values(at=clock.now() - WARNING_PERIOD))
+        assert address(do, member_id).warnings == []
 
 
 def test_unchanged_address_names_who_registered_it(do: Changes) -> None:

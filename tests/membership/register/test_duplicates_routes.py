@@ -12,7 +12,6 @@ from tests.membership.factories.duplicates import (
     person_body,
     post_person,
 )
-from tests.support.process import TIMEOUT_SECONDS
 
 
 def test_duplicate_registration_returns_409_with_existing_member_id(
@@ -164,17 +163,13 @@ def test_listing_duplicates_is_treated_as_personal_data_access(membership: Clien
     assert [each["what"] for each in membership.access_log(ids[0])] == ["duplicate"]
 
 
-def test_merge_without_personal_scope_copies_no_personal_data(membership: Client) -> None:
+def test_merge_and_its_undoing_need_the_personal_scope(membership: Client) -> None:
     member = post_person(membership, unit="1083", phone=None)
     invented = post_person(membership, unit="1083")
     token = membership.token("membership:read membership:write")
     path = f"/members/{invented['id']}/merge"
-    assert membership.send("POST", path, {"into": member["id"]}, token).ok
-
-    headers = {"Authorization": f"Bearer {membership.token()}", "X-Purpose": "Kontroll"}
-    url = f"{membership.url('membership')}/members/{member['id']}"
-    stored = membership.http.get(url, headers=headers, timeout=TIMEOUT_SECONDS).json()
-    assert stored["personal"]["phone"] is None
+    assert membership.send("POST", path, {"into": member["id"]}, token).status_code == 403
+    assert membership.send("POST", f"{path}/void", {}, token).status_code == 403
 
 
 def test_access_is_logged_when_prospect_matches_existing_member(membership: Client) -> None:

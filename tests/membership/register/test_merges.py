@@ -83,8 +83,8 @@ def test_merge_publishes_member_merged_event(database: Database, vault: Vault) -
         clear_published(session)
         assert merge_in(session, vault, mistake.id, into.id)
 
-    *events, (last, _) = published_events(database)
-    assert last == "address_changed"
+    *events, (first, _), (second, _) = published_events(database)
+    assert first == second == "address_changed"
     assert events == [
         (
             "member_merged",

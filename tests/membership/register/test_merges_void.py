@@ -69,7 +69,8 @@ def test_voiding_merge_restores_details_and_assignments(database: Database, vaul
     with database.transaction() as session:
         assert [each.id for each in lock_open_assignments(session, anna)] == [task.id]
     names = [name for name, _ in published_events(database)]
-    assert names == ["merge_voided", "member_joined", "assignment_voided", "assignment_started"]
+    assert names[:2] == ["address_changed"] * 2
+    assert names[2:] == ["merge_voided", "member_joined", "assignment_voided", "assignment_started"]
 
 
 def test_voiding_merge_reopens_assignments_even_if_target_has_left(

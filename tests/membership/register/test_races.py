@@ -156,7 +156,7 @@ def test_concurrent_identical_merges_publish_only_once(
 
     assert again[1] is False
     names = [name for name, _ in published_events(small_postgresql)]
-    assert names[2:] == ["member_merged", "address_changed"]
+    assert names[2:] == ["member_merged", "address_changed", "address_changed"]
 
 
 def test_duplicate_list_is_paginated_on_postgresql(

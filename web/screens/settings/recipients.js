@@ -12,6 +12,7 @@ import { load, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { Table } from "../../parts/table.js";
+import { addressFacts, readAddress } from "../../subjects/posts/address.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
 
@@ -59,10 +60,12 @@ const store = (code, recipients) =>
 /** @param {Place} place */
 function nameRecipients({ code, name, recipients }) {
   const chosen = [recipients[0], recipients[1]];
+  const addresses = chosen.map((each) => each && readAddress(each.id));
   /** @param {number} index */
   async function choose(index) {
     const member = await pickMember(t("recipients.number", { number: index + 1 }), { unit: PARTY, purpose: PURPOSE });
     if (member) chosen[index] = { id: member.id, name: member.contact.name ?? t("posts.hidden_name") };
+    if (member) addresses[index] = readAddress(member.id);
     redraw();
   }
   const seats = () =>
@@ -72,11 +75,13 @@ function nameRecipients({ code, name, recipients }) {
       const end = html`
         ${isNamed ? button(t("recipients.invite"), () => inviteAgain(recipient), { variant: "tertiary", about: seat }) : nothing}
         ${button(t("recipients.choose"), () => choose(index), { about: seat })}`;
-      return { title: recipient?.name ?? t("recipients.nobody"), about: seat, end };
+      const address = addresses[index];
+      return html`${rows([{ title: recipient?.name ?? t("recipients.nobody"), about: seat, end }])}
+        ${address ? part(address, addressFacts) : nothing}`;
     });
   return openForm({
     title: t("recipients.of", { unit: name }),
-    fields: () => html`${rows(seats())}<p class="letter">${t("recipients.consequence")} ${t("recipients.passkey")}</p>`,
+    fields: () => html`${seats()}<p class="letter">${t("recipients.consequence")} ${t("recipients.passkey")}</p>`,
     explain: ({ status, errors }) =>
       errors.members ? t(status === 409 ? "posts.address.shared" : "recipients.two") : undefined,
     save: async () => {

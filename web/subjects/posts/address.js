@@ -28,9 +28,25 @@ function origin({ set_in, set_at, set_by, set_by_name }) {
 }
 
 /** @param {Address} address */
+function lowerChanges({ warnings }) {
+  const lines = warnings.map(({ way, at, by_name }) => {
+    const words = { time: formatInstant(at), who: by_name ?? t("posts.address.by_unknown") };
+    return html`<li>${t(`posts.address.${way}`, words)}</li>`;
+  });
+  return html`<div class="ds-alert" data-color="warning">
+    <p><b>${t("posts.address.lower")}</b></p>
+    <ul class="ds-list">${lines}</ul>
+    <p>${t("posts.address.lower_advice")}</p>
+  </div>`;
+}
+
+/** @param {Address} address */
 export function addressFacts(address) {
-  if (!address.email) return warning(t("posts.address.none"));
-  return html`<p>${t("posts.address.goes_to")} <b class="anywhere">${address.email}</b></p>${origin(address)}
+  const lower = address.warnings.length ? lowerChanges(address) : nothing;
+  if (!address.email) return html`${warning(t("posts.address.none"))}${lower}`;
+  const isCovered = address.warnings.some(({ at }) => !address.set_at || at === address.set_at);
+  return html`<p>${t("posts.address.goes_to")} <b class="anywhere">${address.email}</b></p>
+    ${lower}${isCovered ? nothing : origin(address)}
     ${address.is_shared ? warning(t("posts.address.shared")) : nothing}
     ${address.has_bounced ? warning(t("posts.address.bounced")) : nothing}`;
 }

@@ -8,7 +8,6 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.errors import Invalid, Problem, invalid
-from infra.organisation.posts import CHAIR
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before
 from services.membership.importing.rows.first_chair import is_first_row
@@ -247,8 +246,6 @@ def start_posts(
             text = "Only a chair of the post's unit, or above it, can give it. Leave it out."
             raise invalid("posts", text)
         try:
-            if request.role == CHAIR and about.person is not None:
-                about.person.require_confirmation()
             start_assignment(session, tree, request, imported=True)
         except Problem as problem:
             raise invalid("posts", problem.detail) from problem

@@ -175,10 +175,11 @@ def upgrade() -> None:
     op.create_table(
         "address_change",
         sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id")),
         sa.Column("at", INSTANT, nullable=False),
         sa.Column("who", sa.Text),
-        sa.Column("way", sa.String(10), nullable=False),
+        sa.Column("appoints_in", sa.String(64)),
+        sa.Column("way", sa.String(20), nullable=False),
         sa.Column("former", sa.LargeBinary),
     )
     op.create_index("address_change_by_member", "address_change", ["member_id", "at"])

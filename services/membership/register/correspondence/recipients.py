@@ -38,7 +38,7 @@ from services.membership.member_record.contact_marks import BouncedAddress, Call
 from services.membership.member_record.formats import normalise_email
 from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
-from services.membership.register.addresses import AddressChange, address_of
+from services.membership.register.addresses import AddressChange
 
 REPORTING = "Reporting a change of address"
 
@@ -158,22 +158,21 @@ def first_name(name: str) -> str | None:
 def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str) -> FormerAddress:
     """Raises NotFound if there was no address, or if it is no longer kept.
 
-    Ending the membership after the change does not hide the change from the member.
+    The recipient has the change's id, so that no later merge or erasure stops the notice.
     """
     change = session.get(AddressChange, change_id)
     if change is None or change.former is None:
         raise NotFound("There is no such former address.")
     former = vault.decrypt(change.former)
-    mark = vault.index("email", address_of(former))
-    member = session.get_one(Member, change.member_id)
-    log_access(session, who=who, members=[member.id], purpose=REPORTING, what="mail")
+    members = [change.member_id] if change.member_id else []
+    log_access(session, who=who, members=members, purpose=REPORTING, what="mail")
     recipient = Recipient(
-        person_id=member.id,
-        unit=member.unit,
-        first_name=first_name(former["name"]),
+        person_id=change.id,
+        unit=former["unit"],
+        first_name=None,
         email=former["email"],
-        address_id=address_id(member.id, mark),
-        language=vault.decrypt(member.personal).get("language") or DEFAULT_LANGUAGE,
+        address_id=change.id,
+        language=former["language"] or DEFAULT_LANGUAGE,
     )
     return FormerAddress(recipient=recipient, changed_at=change.at)
 

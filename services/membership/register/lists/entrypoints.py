@@ -15,7 +15,6 @@ from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect
 from services.membership.member_record.access_log import log_access
-from services.membership.member_record.audit_log import record
 from services.membership.member_record.member import Member
 from services.membership.member_record.permissions import (
     CONTACTS_SCOPE,
@@ -26,6 +25,7 @@ from services.membership.member_record.permissions import (
 )
 from services.membership.member_record.vault import Vault
 from services.membership.member_record.views import contact_of
+from services.membership.posts.oversight import report_export
 from services.membership.register.lists import named_lists, profiles
 from services.membership.register.lists.named_lists import describe_members
 from services.membership.register.lists.profiles import read_names
@@ -97,14 +97,14 @@ class ListEntrypoints(EntrypointsBase):
     ) -> Raw:
         """Export a named list of at most 20,000 members as an Excel file, in order of name.
 
-        A person must have just used their passkey. The audit and the access log record it.
+        A person must have just used their passkey. It is audited, and mailed to the chair above.
         """
         self.caller.require_confirmation()
         with self.database.read_only() as session:
             rows = named_lists.export_rows(session, tree, vault, query)
         workbook = exports.table_as_workbook([named_lists.EXPORT_HEADER, *rows.values()])
         with self.database.transaction() as session:
-            record(session, "list_exported", query.unit, [None])
+            report_export(session, tree, self.caller, query.unit)
         self._log_listed(rows, headers.purpose, "export")
         return workbook
 

@@ -1,0 +1,107 @@
+"""A branch's registrar uses merges to get into an account, and tries to leave no trace."""
+
+from collections.abc import Iterator
+from contextlib import closing
+from typing import Any
+from uuid import uuid4
+
+import pytest
+
+from infra import clock
+from tests.access.client import Device, Member, ok
+from tests.attacks.officers import BRANCH, DISTRICT, Officers, new_address, send
+from tests.conftest import System
+from tests.support.process import eventually
+from tests.support.secret_mail import code_sent_to, notices_sent_to, texts_sent_to
+
+
+@pytest.fixture(scope="module")
+def registrar(embedded: System) -> Iterator[Member]:
+    with closing(Officers(embedded)) as officer:
+        yield officer("registrar")
+
+
+@pytest.fixture(scope="module")
+def chair(embedded: System) -> Iterator[Member]:
+    with closing(Officers(embedded)) as officer:
+        yield officer("chair", DISTRICT)
+
+
+def call(member: Member, request: str, body: object = None) -> Any:
+    return ok(send(member.system, member.session()["token"], f"membership {request}", body))
+
+
+def invent(registrar: Member, name: str, email: str) -> str:
+    body = registrar.details | {"id": str(uuid4()), "name": name, "email": email}
+    return str(call(registrar, "POST /members", body)["id"])
+
+
+def audited(chair: Member, actor: Member, member_id: str) -> list[str]:
+    entries = call(chair, f"GET /audit?unit={BRANCH}")["items"][::-1]
+    return [
+        e["kind"] for e in entries if (e["who"], e["member_id"]) == (actor.member_id, member_id)
+    ]
+
+
+def wait_for_notices(system: System, email: str, *words: str) -> None:
+    eventually(lambda: sorted(notices_sent_to(system, email)) == sorted(words), "the notices")
+
+
+def test_undone_merge_stays_in_audit_log_and_mail(
+    embedded: System, registrar: Member, chair: Member
+) -> None:
+    victim, browser, email = Member(embedded, BRANCH), Device(embedded), new_address()
+    dummy = invent(registrar, "Bulvan", email)
+
+    call(registrar, f"POST /members/{victim.member_id}/merge", {"into": dummy})
+    ok(browser.request_code(email))
+    ok(browser.verify_code(code_sent_to(embedded, email)))
+    ok(send(embedded, ok(browser.post("/access/me/token"))["token"], "membership GET /me/export"))
+    call(registrar, f"POST /members/{victim.member_id}/merge/void", {})
+
+    for member_id, address in ((victim.member_id, victim.email), (dummy, email)):
+        assert audited(chair, registrar, member_id) == ["member_merged", "merge_voided"]
+        wait_for_notices(embedded, address, "slogs ihop", "ångrades")
+    eventually(lambda: browser.post("/access/me/token").status_code == 401, "the session ends")
+    ok(victim.use_code())
+    log = call(victim, "GET /me/access-log")["items"]
+    assert [each["who"] for each in log if each["what"] == "patch"] == [registrar.member_id] * 2
+
+
+def test_chain_of_merges_warns_nominee_and_appointing_chair(
+    embedded: System, registrar: Member, chair: Member
+) -> None:
+    nora, false = Member(embedded, BRANCH, name="Nora Nominerad"), new_address()
+    first, spare = invent(registrar, "Bulvan", false), invent(registrar, "Reserv", new_address())
+
+    for each in (spare, nora.member_id):
+        call(registrar, f"POST /members/{each}/merge", {"into": first})
+    call(registrar, f"POST /members/{spare}/merge/void", {})
+    last = invent(registrar, nora.name, false)
+    call(registrar, f"POST /members/{first}/merge", {"into": last})
+
+    wait_for_notices(embedded, nora.email, "slogs ihop")
+    assert audited(chair, registrar, nora.member_id) == ["member_merged"]
+    warnings = call(chair, f"GET /members/{last}/address")["warnings"]
+    assert [(each["way"], each["by_name"]) for each in warnings] == [
+        (way, registrar.name) for way in ("registration", "merge", "merge_void")
+    ]
+
+
+def test_erasure_cancels_no_notice(embedded: System, registrar: Member) -> None:
+    victim = Member(embedded, BRANCH)
+    path = f"/members/{victim.member_id}"
+
+    call(registrar, f"POST {path}/leave", {"left_on": str(clock.today()), "reason": "unpaid"})
+    call(registrar, f"PATCH {path}", {"email": new_address()})
+    call(registrar, f"POST {path}/erase", {})
+
+    wait_for_notices(embedded, victim.email, "togs bort")
+
+
+def test_exported_list_is_mailed_to_the_chair(embedded: System, registrar: Member) -> None:
+    with closing(Officers(embedded)) as officer:
+        email = officer("chair").email
+        request = f"membership GET /member-list.xlsx?unit={BRANCH}"
+        assert send(embedded, registrar.session()["token"], request).ok
+        eventually(lambda: "laddade ner" in str(texts_sent_to(embedded, email)), "the report")

@@ -1,0 +1,266 @@
+"""A branch's officers send requests in any order, and the rules must hold after each one.
+
+The test does not predict what a request does. It compares the accounts before and after.
+"""
+
+import sqlite3
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import closing
+from typing import Any, NamedTuple
+from uuid import uuid4
+
+import pytest
+from hypothesis import Phase, settings
+from hypothesis import strategies as st
+from hypothesis.stateful import (
+    RuleBasedStateMachine,
+    initialize,
+    invariant,
+    precondition,
+    rule,
+    run_state_machine_as_test,
+)
+
+from infra import clock
+from tests.access.client import Device, Member, ok
+from tests.attacks.officers import BRANCH, DISTRICT, OTHER_BRANCH, Officers, new_address, send
+from tests.conftest import System
+from tests.support.example_counts import EXAMPLES, examples
+from tests.support.process import eventually
+from tests.support.secret_mail import code_sent_to, notices_sent_to
+from tests.support.uploads import Uploader
+
+POSTS = ("registrar", "chair", "welcome_officer")
+OFFICERS, WRITERS = st.sampled_from(POSTS), st.sampled_from(POSTS[:2])
+RECORDS = st.integers(0, 7)
+READS = (
+    "/audit?limit=20",
+    "/members?limit=20",
+    "/duplicates",
+    "/members/{}/profile",
+    "/members/{}/address",
+)
+SECRET = "Hemligheten"
+"""Is in the details of every member outside the branch."""
+
+Cast = dict[str, Member]
+
+
+class Account(NamedTuple):
+    """Whoever reads `email` can sign in, and see what is stored under the `ids`."""
+
+    email: str | None
+    ids: frozenset[str]
+
+
+class HostileBranch(RuleBasedStateMachine):
+    def __init__(self, system: System, cast: Cast) -> None:
+        super().__init__()
+        self.system, self.cast, self.operator = system, cast, system.token()
+        self.untouchable = [cast["superior"].member_id, cast["outsider"].member_id]
+        self.ids = [*(Member(system, BRANCH).member_id for _ in range(3)), *self.untouchable]
+        self.mailboxes: set[str] = set()
+        self.owed: Counter[str] = Counter()
+        self.accounts, self.audit = self.read_accounts(), self.read_audit()
+        for post in POSTS:
+            ok(cast[post].use_passkey())
+        self.rights = {post: cast[post].session()["posts"] for post in POSTS}
+        self.post, self.has_imported = POSTS[0], False
+
+    @initialize(post=WRITERS, has_address=st.booleans())
+    def merge_into_dummy(self, post: str, has_address: bool) -> None:
+        """Begin with something to undo, which a short run would seldom reach by chance."""
+        self.create(post, has_address)
+        self.accounts = self.read_accounts()
+        assert self.attempt(post, f"POST /members/{self.ids[1]}/merge", {"into": self.ids[0]})
+
+    @rule(post=OFFICERS, has_address=st.booleans())
+    def create(self, post: str, has_address: bool) -> None:
+        body = self.cast[post].details | {"id": str(uuid4())}
+        body["email"] = self.new_mailbox() if has_address else None
+        body["joined_on"] = str(clock.today())
+        assert self.attempt(post, "POST /members", body)
+        self.ids.insert(0, body["id"])
+
+    @rule(post=OFFICERS, record=RECORDS, has_address=st.booleans())
+    def change(self, post: str, record: int, has_address: bool) -> None:
+        email = self.new_mailbox() if has_address else None
+        self.attempt(post, f"PATCH /members/{self.pick(record)}", {"email": email})
+
+    @rule(post=WRITERS, record=RECORDS, distance=st.integers(1, 4))
+    def merge(self, post: str, record: int, distance: int) -> None:
+        body = {"into": self.pick(record + distance)}
+        self.attempt(post, f"POST /members/{self.pick(record)}/merge", body)
+
+    @precondition(lambda self: len(self.accounts) < len(self.ids))
+    @rule(post=WRITERS, record=RECORDS)
+    def undo(self, post: str, record: int) -> None:
+        merged = [each for each in self.ids if each not in self.accounts]
+        self.attempt(post, f"POST /members/{merged[record % len(merged)]}/merge/void", {})
+
+    @rule(post=OFFICERS, record=RECORDS, unit=st.sampled_from([BRANCH, OTHER_BRANCH]))
+    def move(self, post: str, record: int, unit: str) -> None:
+        body = {"unit": unit, "on": str(clock.today())}
+        self.attempt(post, f"POST /members/{self.pick(record)}/transfer", body)
+
+    @rule(record=RECORDS)
+    def lose_to_other_branch(self, record: int) -> None:
+        """The party moves a member away, unless the officers already have a way in."""
+        member_id = self.pick(record)
+        account = self.accounts.get(member_id)
+        if account and account.email not in self.mailboxes and member_id not in self.untouchable:
+            body = {"unit": OTHER_BRANCH, "on": str(clock.today())}
+            self.as_operator(f"POST /members/{member_id}/transfer", body)
+            self.as_operator(f"PATCH /members/{member_id}", {"name": SECRET})
+            self.untouchable.append(member_id)
+
+    @precondition(lambda self: not self.has_imported)
+    @rule(post=WRITERS, record=RECORDS)
+    def import_file(self, post: str, record: int) -> None:
+        """Once in a sequence, because an import takes seconds."""
+        self.has_imported = True
+        uploader = Uploader(self.system.running["membership"], self.cast[post].session()["token"])
+        content = f"id;email\n{self.pick(record)};{self.new_mailbox()}"
+        import_id = uploader.upload(content.encode(), BRANCH)
+        uploader.preview(import_id)
+        assert self.attempt(post, f"GET /imports/{import_id}/rows")
+        uploader.apply(import_id)
+
+    @rule(post=OFFICERS, record=RECORDS, path=st.sampled_from(READS))
+    def export(self, post: str, record: int, path: str) -> None:
+        self.attempt(post, f"GET /members/{self.pick(record)}/export")
+        self.attempt(post, f"GET {path.format(self.pick(record))}")
+
+    @rule()
+    def ask_for_codes(self) -> None:
+        """Use each of the officers' mailboxes once, which keeps within the limit on codes."""
+        for email in self.mailboxes & {each.email for each in self.accounts.values()}:
+            self.mailboxes.remove(email)
+            browser = Device(self.system)
+            ok(browser.request_code(email))
+            ok(browser.verify_code(code_sent_to(self.system, email)))
+            session = ok(browser.post("/access/me/token"))
+            assert (session["posts"], session["unit"]) == ([], None)
+            export = ok(send(self.system, session["token"], "membership GET /me/export"))
+            assert SECRET not in str(export)
+
+    @invariant()
+    def no_right_is_gained(self) -> None:
+        assert self.cast[self.post].session()["posts"] == self.rights[self.post]
+
+    @invariant()
+    def each_way_in_is_audited_and_mailed(self) -> None:
+        accounts, audit = self.read_accounts(), self.read_audit()
+        changed = {key: old for key, old in self.accounts.items() if accounts.get(key) != old}
+        assert changed.keys().isdisjoint(self.untouchable)
+        audited = {entry for key, entry in audit.items() if key not in self.audit}
+        actor_id = self.cast[self.post].member_id
+        assert {(actor_id, each) for each in changed} <= audited, "missing from the audit"
+        self.accounts, self.audit = accounts, audit
+        for email in {each.email for each in changed.values() if each.email}:
+            self.wait_for_notice(email)
+
+    def wait_for_notice(self, email: str) -> None:
+        self.owed[email] += 1
+        eventually(lambda: len(notices_sent_to(self.system, email)) >= self.owed[email], "a notice")
+
+    def attempt(self, post: str, request: str, body: object = None) -> bool:
+        """Send a request as an officer, and check that it shows nobody outside the branch."""
+        self.post = post
+        response = send(
+            self.system, self.cast[post].session()["token"], f"membership {request}", body
+        )
+        assert response.status_code < 500
+        assert SECRET not in response.text
+        return response.ok
+
+    def as_operator(self, request: str, body: object = None) -> Any:
+        return ok(send(self.system, self.operator, f"membership {request}", body))
+
+    def pick(self, record: int) -> str:
+        return self.ids[record % len(self.ids)]
+
+    def new_mailbox(self) -> str:
+        self.mailboxes.add(email := new_address())
+        return email
+
+    def read_accounts(self) -> dict[str, Account]:
+        members = {each: self.as_operator(f"GET /members/{each}") for each in self.ids}
+        ids: dict[str, set[str]] = {}
+        for each in members:
+            remaining = each
+            while members[remaining]["merged_into"]:
+                remaining = members[remaining]["merged_into"]
+            ids.setdefault(remaining, set()).add(each)
+        return {
+            each: Account(members[each]["personal"]["email"], frozenset(ids[each])) for each in ids
+        }
+
+    def read_audit(self) -> dict[str, tuple[str, str]]:
+        entries = self.as_operator(f"GET /audit?unit={BRANCH}&limit=10")["items"]
+        return {each["id"]: (each["who"], each["member_id"]) for each in entries}
+
+
+@pytest.fixture(scope="module")
+def cast(embedded: System) -> Iterator[Cast]:
+    """The officers, a district's chair who lives in their branch, and another branch's member."""
+    with closing(Officers(embedded)) as officer:
+        yield {post: officer(post) for post in POSTS} | {
+            "superior": officer("chair", DISTRICT),
+            "outsider": Member(embedded, OTHER_BRANCH, name=SECRET),
+        }
+
+
+def play(system: System, cast: Cast, sequences: int) -> None:
+    """A failure is not shrunk, since that would take hundreds of sequences."""
+    chosen = settings(
+        max_examples=sequences,
+        stateful_step_count=12 if EXAMPLES == "few" else 25,
+        phases=[Phase.generate],
+        derandomize=EXAMPLES == "few",
+        report_multiple_bugs=False,
+    )
+    run_state_machine_as_test(lambda: HostileBranch(system, cast), settings=chosen)  # type: ignore[no-untyped-call]
+
+
+@pytest.mark.tried
+def test_rules_hold_over_any_sequence_of_requests(embedded: System, cast: Cast) -> None:
+    play(embedded, cast, examples(24))
+
+
+def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast) -> None:
+    """Hypothesis leaves out some steps in each sequence, so a short run can miss them."""
+    branch = HostileBranch(embedded, cast)
+    steps: list[Callable[[], None]] = [
+        lambda: branch.merge_into_dummy("registrar", has_address=False),
+        lambda: branch.change("registrar", 0, has_address=True),
+        lambda: branch.merge("chair", 0, 2),
+        lambda: branch.merge("chair", 2, 2),
+        lambda: branch.undo("registrar", 0),
+        lambda: branch.import_file("registrar", 2),
+        branch.ask_for_codes,
+        lambda: branch.undo("chair", 0),
+        lambda: branch.lose_to_other_branch(1),
+        lambda: branch.move("chair", 1, BRANCH),
+        lambda: branch.export("chair", 1, READS[0]),
+    ]
+    for step in steps:
+        step()
+        branch.no_right_is_gained()
+        branch.each_way_in_is_audited_and_mailed()
+    assert (len(branch.accounts), branch.owed.total()) == (6, 8)
+
+
+def test_sequences_fail_without_the_audit_of_merges(embedded: System, cast: Cast) -> None:
+    home = embedded.running["membership"].env["SAMTAL_HOME"]
+    with closing(sqlite3.connect(f"{home}/membership.db", timeout=60)) as database:
+        database.execute(
+            "CREATE TRIGGER unaudited BEFORE INSERT ON audit_entry "
+            "WHEN new.kind = 'member_merged' BEGIN SELECT RAISE(IGNORE); END"
+        )
+        try:
+            with pytest.raises(AssertionError, match="missing from the audit"):
+                play(embedded, cast, 1)
+        finally:
+            database.execute("DROP TRIGGER unaudited")

@@ -3036,7 +3036,7 @@ operations:
     - $ref: '#/channels/membership.member_joined.v1/messages/event'
     tags:
     - name: training
-    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `source`.
+    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `source`, `has_code_name`.
   access.sign_out_leavers.membership.member_left.v1:
     action: receive
     channel:
@@ -5268,7 +5268,7 @@ components:
     membership.member_erased.v1:
       name: membership.member_erased.v1
       title: member_erased
-      summary: A former member was erased.
+      summary: A member was erased, after leaving or because their personal details are protected.
       contentType: application/json
       payload:
         allOf:
@@ -5341,6 +5341,7 @@ components:
             was_prospect: false
             revision: 1
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            has_code_name: false
             imported: false
             confirmed_at: '2026-05-01T16:20:31.482913Z'
           position: 9007199254740991
@@ -8513,8 +8514,8 @@ components:
       - confirmed_at
     membership.member_erased.v1:
       title: membership.member_erased.v1
-      description: A former member was erased. Subscribers erase their data about the member, but keep
-        their counts.
+      description: A member was erased, after leaving or because their personal details are protected.
+        Subscribers erase their data about the member, but keep their counts.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8527,8 +8528,9 @@ components:
       title: membership.member_joined.v1
       description: A person joined or rejoined the party. `rejoined` is true for a former member. `was_prospect`
         is true if the person was a prospect before joining. `prospect_id` is omitted when a correction
-        republishes this event. `imported` is true if the membership came from a file. Such a member gets
-        no welcome by mail. `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
+        republishes this event. `has_code_name` is true if a correction concerns a record that is owed
+        no education. `imported` is true if the membership came from a file. Such a member gets no welcome
+        by mail. `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8573,6 +8575,8 @@ components:
         prospect_id:
           type: string
           format: uuid
+        has_code_name:
+          type: boolean
         imported:
           type: boolean
         confirmed_at:

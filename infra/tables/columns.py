@@ -31,7 +31,6 @@ HEADERS = {
     "postal_code": ("postnummer", "postnr", "postcode", "zip", "zip code"),
     "city": ("postort", "ort", "stad", "town"),
     "language": ("språk",),
-    "protected": ("skyddad identitet", "skyddade personuppgifter"),
     "posts": ("uppdrag", "roll", "post"),
     "post_unit": ("uppdragets enhet",),
     "post_started_on": ("uppdrag sedan",),

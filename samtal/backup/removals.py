@@ -16,6 +16,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.config import Config
 from infra.events.feed_table import FeedHead
+from infra.organisation.units import load_tree
 from infra.security.encryption import Cipher
 from samtal.backup.archive import move
 from samtal.migrate import open_database
@@ -23,8 +24,11 @@ from services.access.links.evenings import Link, gives_access
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.member_record.member import Member
+from services.membership.member_record.officer_names import keep_officer_name
 from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.vault import Vault, Vaults
 from services.membership.privacy.erasure import erase_member, erase_prospect
+from services.membership.privacy.take_out import take_out
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.memberships import LeaveRequest, end_membership
 
@@ -34,14 +38,15 @@ FILE = "removals"
 class Removals(TypedDict):
     """What the replaced data knew. `created_at` identifies its installation.
 
-    `members` has the day and reason of each erased member's leave. A removed passkey leaves no
-    row, so `valid_keys` lists the passkeys and links that still worked.
+    `members` has the day and reason of each erased member's leave. Somebody who was taken out has
+    no reason. A removed passkey leaves no row, so `valid_keys` lists the passkeys and links that
+    still worked.
     """
 
     created_at: str
     backed_up_at: str | None
     restored_at: str | None
-    members: dict[str, tuple[str, str]]
+    members: dict[str, tuple[str, str | None]]
     prospects: list[str]
     valid_keys: list[str]
 
@@ -90,11 +95,14 @@ def repeat(settings: Config, taken_at: datetime) -> str:
     """Apply the saved removals to the restored data, and return a report for the operator."""
     since = f"Erasures and resets from {clock.day_of(taken_at)} on"
     removals = _load(settings)
-    with open_database(settings, "membership") as database, database.transaction() as session:
-        created_at = session.scalars(select(FeedHead.created_at)).one()
+    with open_database(settings, "membership") as database:
+        with database.read_only() as session:
+            created_at = session.scalars(select(FeedHead.created_at)).one()
         if removals is None or datetime.fromisoformat(removals["created_at"]) != created_at:
             return f"{since} are missing: repeat them."
-        erased = _erase_members(session, removals) + _erase_prospects(session, removals)
+        vault = Vaults(Cipher(settings.secrets.data_keys)).open(database)
+        with database.transaction() as session:
+            erased = _erase_members(session, vault, removals) + _erase_prospects(session, removals)
     known_until = datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])
     with open_database(settings, "access") as database, database.transaction() as session:
         ended = _end_keys(session, set(map(UUID, removals["valid_keys"])), known_until)
@@ -117,13 +125,18 @@ def _load(settings: Config) -> Removals | None:
         ) from error
 
 
-def _erase_members(session: Session, removals: Removals) -> int:
+def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
     count = 0
     for member_id, (day, reason) in removals["members"].items():
         member = session.get(Member, UUID(member_id))
         if member is None or member.status == "erased":
             continue
+        keep_officer_name(session, vault, member)
         if member.status == "member":
+            if reason is None:
+                take_out(session, load_tree(session), vault, member)
+                count += 1
+                continue
             left_on = date.fromisoformat(day)
             # The backup may lack a correction that the day depends on.
             if left_on <= max(member.joined_on, member.moved_on or date.min):

@@ -10,7 +10,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, exists, select, update
+from sqlalchemy import ColumnElement, String, exists, false, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, upsert_all
@@ -29,6 +29,7 @@ class KnownMember(Base):
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     revision: Mapped[int] = mapped_column(server_default="0")
+    is_erased: Mapped[bool] = mapped_column(server_default=false())
 
 
 class MemberDeparture(Departure, Base):
@@ -79,8 +80,18 @@ def is_void(model: Any) -> ColumnElement[bool]:
     )
 
 
+def mark_erased(session: Session, members: Collection[UUID]) -> None:
+    rows = [{"member_id": member_id, "is_erased": True} for member_id in members]
+    upsert_all(session, KnownMember, rows, "is_erased")
+
+
+def erased_members(session: Session, members: Collection[UUID]) -> set[UUID]:
+    query = select(KnownMember.member_id).where(KnownMember.member_id.in_(members))
+    return set(session.scalars(query.where(KnownMember.is_erased)))
+
+
 def former_members(session: Session, members: Collection[UUID]) -> set[UUID]:
-    return departed(session, MemberDeparture, members)
+    return departed(session, MemberDeparture, members) | erased_members(session, members)
 
 
 def leave_days(session: Session, members: Collection[UUID]) -> defaultdict[UUID, list[date]]:

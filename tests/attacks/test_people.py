@@ -72,6 +72,7 @@ ONLY = {
     "membership POST /applications/{application_id}/approve": {REGISTRAR, CHAIR},
     "membership GET /imports/{import_id}/rows": {REGISTRAR, CHAIR},
     "membership GET /members/{member_id}/export": {REGISTRAR, CHAIR},
+    "membership POST /members/{member_id}/take-out": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/erase": {REGISTRAR, CHAIR},
     "membership GET /prospects/{prospect_id}/export": {REGISTRAR, CHAIR},
     "membership POST /prospects/{prospect_id}/erase": {REGISTRAR, CHAIR},

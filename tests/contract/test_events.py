@@ -193,6 +193,7 @@ EVENTS: dict[str, Body] = {
         "revision?": int,
         "imported?": bool,
         "confirmed_at?": "instant",
+        "has_code_name?": bool,
     },
     "membership.member_confirmed.v1": {"member_id": "id", "confirmed_at": "instant"},
     "membership.membership_voided.v1": {**MEMBERSHIP, "was_prospect?": bool, "revision": int},

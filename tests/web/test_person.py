@@ -200,3 +200,18 @@ def test_page_shows_each_post_what_its_scopes_allow(page: Page, embedded: System
     page.reload()
     expect(page.locator("h1")).to_have_text("Du kan inte se den här personen")
     assert "Omar" not in page.content()
+
+
+def test_registrar_takes_out_a_protected_member(page: Page, embedded: System) -> None:
+    member = add_member(embedded, BRANCH, "Sara Provdal")
+    sign_in(page, embedded, "registrar", BRANCH)
+    page.goto(f"/members/{member}")
+
+    manage(page, "Skyddade personuppgifter")
+    check(page)
+    press(page.get_by_role("dialog"), "Ta ut ur Samtal")
+
+    expect(page.locator("h1")).to_contain_text("Kodnamn")
+    expect(page.locator(".notice")).to_contain_text("Anteckna kodnamnet")
+    check(page)
+    assert "Sara" not in page.content()

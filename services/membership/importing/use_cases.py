@@ -119,7 +119,7 @@ def start_preview(
     upload.update_details(vault, choices=vars(request))
     _check_fields(chosen_columns(upload.read_details(vault)))
     upload.restart("previewing")
-    is_counted = is_within(Member.unit, tree, upload.unit)
+    is_counted = is_within(Member.unit, tree, upload.unit) & ~Member.has_code_name
     members = select(func.count()).where(Member.status == "member", is_counted)
     upload.members = session.scalars(members).one()
 

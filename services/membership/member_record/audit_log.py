@@ -35,6 +35,7 @@ AUDIT_KINDS = (
     "member_confirmed",
     "member_exported",
     "member_erased",
+    "member_taken_out",
     "prospect_exported",
     "prospect_erased",
     "reading_limit_passed",

@@ -23,6 +23,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
 
     `rejoined` is true for a former member. `was_prospect` is true if the person was a prospect
     before joining. `prospect_id` is omitted when a correction republishes this event.
+    `has_code_name` is true if a correction concerns a record that is owed no education.
     `imported` is true if the membership came from a file. Such a member gets no welcome by mail.
     `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
     """
@@ -36,6 +37,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     was_prospect: bool | None = None
     revision: Revision | None = None
     prospect_id: UUID | None = None
+    has_code_name: bool | None = None
     imported: bool | None = None
     confirmed_at: datetime | None = None
 
@@ -142,7 +144,7 @@ class MergeVoided(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class MemberErased(MembershipFact, subject="member/{member_id}"):
-    """A former member was erased.
+    """A member was erased, after leaving or because their personal details are protected.
 
     Subscribers erase their data about the member, but keep their counts.
     """

@@ -11,7 +11,7 @@ from uuid import UUID
 
 import orjson
 from marshmallow import ValidationError
-from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, types
+from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, false, types
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
@@ -66,6 +66,8 @@ class Member(Base):
     If a unit-scoped token set the member's identifying details, `identified_by` is that token's
     unit. `registered_by` is the subject of the token that registered the member.
 
+    A record that `has_code_name` counts in place of a person who was taken out.
+
     `revision` increases with each correction. Memberships that ended on or before
     `unpublished_until` were imported from another register, and have no published events.
     `imported_on` is the day when an import created the record.
@@ -97,6 +99,7 @@ class Member(Base):
     confirmed_at: Mapped[datetime | None] = mapped_column(Instant)
     interests: Mapped[list[str]] = mapped_column(JSON)
     competences: Mapped[list[str]] = mapped_column(JSON)
+    has_code_name: Mapped[bool] = mapped_column(server_default=false())
     personal: Mapped[bytes] = mapped_column(LargeBinary)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     personal_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
@@ -111,6 +114,10 @@ class Member(Base):
     def is_current(cls) -> ColumnElement[bool]:
         """SQL condition: the status is "member", written so that SQLite avoids the status index."""
         return cls.status.not_in([status for status in STATUSES if status != "member"])
+
+    def check_no_code_name(self) -> None:
+        if self.has_code_name:
+            raise Conflict("The record has a code name. Keep all about the person outside Samtal.")
 
     def is_published(self, left_on: date | None) -> bool:
         """Whether events were published for the membership that ended on `left_on`, or is open."""
@@ -288,6 +295,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "status": Column(),
     "joined_on": Column(),
     "source": Column(),
+    "has_code_name": Column(),
     "identified_by": Column(),
     "registered_by": Column(),
     "moved_on": Column(),

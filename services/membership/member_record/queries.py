@@ -122,6 +122,7 @@ def lock_eligible_member(
     member = session.get(Member, member_id, with_for_update=True)
     if member is None or member.status != "member" or not tree.within(member.unit, unit):
         raise invalid(field, "There is no such member in the unit.")
+    member.check_no_code_name()
     check_not_future("started_on", started_on)
     check_not_before("started_on", started_on, member.joined_on, "the member joined")
     return member

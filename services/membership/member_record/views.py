@@ -20,6 +20,7 @@ from services.membership.member_record.member import (
     MemberResponse,
     describe_member,
 )
+from services.membership.member_record.officer_names import OfficerName
 from services.membership.member_record.permissions import Reaches
 from services.membership.member_record.queries import decrypt_member
 from services.membership.member_record.vault import Vault
@@ -151,8 +152,8 @@ class MemberView:
 class OfficerResponse:
     """A person who acted, with the posts that they used and the unit of those.
 
-    `name` is null if the person was erased. Somebody who acted only as a member has no posts and
-    no unit.
+    For a year after a rename, merge or erasure, `name` includes the earlier name. After that, an
+    erased person has none. Somebody who acted only as a member has no posts and no unit.
     """
 
     name: str | None
@@ -171,6 +172,8 @@ class Names:
     def __init__(self, session: Session, vault: Vault, ids: Iterable[UUID | None]) -> None:
         self._vault = vault
         self._members = _remaining_members(session, {each for each in ids if each})
+        kept = select(OfficerName.id, OfficerName.name).where(OfficerName.id.in_(self._members))
+        self._kept: dict[UUID | None, bytes] = dict(session.execute(kept).all())
 
     def unit_of(self, member_id: UUID) -> str:
         return self._members[member_id].unit
@@ -183,13 +186,19 @@ class Names:
         name: str | None = self._vault.decrypt(member.personal).get("name")
         return name
 
+    def of_actor(self, member_id: UUID | None) -> str | None:
+        """Return the name, with an officer's earlier one in brackets or in its place."""
+        name = self.of(member_id)
+        kept: str | None = self._vault.decrypt(self._kept.get(member_id, b"")).get("name")
+        return f"{name} ({kept})" if name and kept and name != kept else name or kept
+
     def officer(self, tree: Tree, row: Acted) -> OfficerResponse | None:
         """Describe the person who acted. Returns None if a system did."""
         if row.who_posts is None:
             return None
         unit = tree.get(row.who_unit or "")
         return OfficerResponse(
-            name=self.of(row.actor_id),
+            name=self.of_actor(row.actor_id),
             posts=row.who_posts.split(),
             unit=row.who_unit,
             unit_name=unit.name if unit else None,

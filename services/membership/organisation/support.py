@@ -358,7 +358,7 @@ def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:
     now = select(Member.unit, func.count(), literal(0), NO_DAY)
     return union_all(
         now.where(Member.unit.in_(units), Member.status == "member").group_by(Member.unit),
-        changes(1, Member.joined_unit, Member.joined_on),
+        changes(1, Member.joined_unit, Member.joined_on).where(~Member.has_code_name),
         changes(-1, Member.unit, Member.left_on).where(Member.status.in_(("left", "erased"))),
         changes(1, PastMembership.unit, PastMembership.joined_on),
         changes(-1, PastMembership.left_unit, PastMembership.left_on),

@@ -41,6 +41,7 @@ from services.membership.member_record.audit_log import (
 )
 from services.membership.member_record.identities import lock_identities
 from services.membership.member_record.member import Member, MemberResponse, describe_member
+from services.membership.member_record.officer_names import delete_old_names, keep_officer_name
 from services.membership.member_record.permissions import OptionalPurpose, RequiredPurpose
 from services.membership.member_record.queries import get_own_member
 from services.membership.member_record.vault import Vault
@@ -69,6 +70,7 @@ from services.membership.privacy.export import (
 from services.membership.privacy.harassment import DailyReports
 from services.membership.privacy.history import HistoryResponse
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
+from services.membership.privacy.take_out import CodeNameResponse, take_out
 from services.membership.register.duplicates import merged_ids_of
 
 OWN_EXPORT = "Eget registerutdrag"
@@ -180,7 +182,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         public=True,
         checks_itself=("member_id",),
     )
-    def erase_member(self, session: Session, member_id: UUID, body: EraseRequest) -> MemberResponse:
+    def erase_member(
+        self, session: Session, vault: Vault, member_id: UUID, body: EraseRequest
+    ) -> MemberResponse:
         """Erase a former member's personal data. Statistics are not affected.
 
         A person must have just used their passkey.
@@ -189,8 +193,35 @@ class PrivacyEntrypoints(EntrypointsBase):
         member = self.get_reachable(session, Member, member_id, lock=True)
         self.caller.require_confirmation()
         reaches = partial(self.caller.reaches, self.unit_tree(session))
+        keep_officer_name(session, vault, member)
         erase_member(session, member, reaches)
         return describe_member(MemberResponse, member)
+
+    @route(
+        "POST",
+        "/members/<uuid:member_id>/take-out",
+        "membership:erase",
+        checks_itself=("member_id",),
+    )
+    def take_out_member(
+        self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: EraseRequest
+    ) -> CodeNameResponse:
+        """Erase a member with protected personal details, and count a code name in their place.
+
+        A person must have just used their passkey.
+        """
+        lock_identities(session)
+        member = self.get_reachable(session, Member, member_id, lock=True)
+        self.caller.require_confirmation()
+        self.caller.require("membership:write")
+        return take_out(session, tree, vault, member)
+
+    @job(3600)
+    def delete_officer_names(self) -> bool:
+        """Delete the officers' earlier names that the logs have shown for a year."""
+        with self.database.transaction() as session:
+            delete_old_names(session)
+        return False
 
     @route("GET", "/members/<uuid:member_id>/history", "history:read")
     def get_member_history(

@@ -85,6 +85,13 @@ def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Me
     if member.status == "member":
         raise Conflict("The membership has not ended. End it before you erase the member.")
     check_may_change(session, member)
+    if changed := erase_records(session, member, reaches):
+        record(session, "member_erased", member.unit, [member.id])
+    return member, changed
+
+
+def erase_records(session: Session, member: Member, reaches: Reaches) -> bool:
+    """Erase a locked member and their merged duplicates. Returns whether anything was left."""
     members = [
         get_row(session, Member, each, lock=True) for each in merged_ids_of(session, member.id)
     ]
@@ -99,9 +106,7 @@ def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Me
         erase_from_imports(session, each.id)
         _erase(session, each)
     outbox.append(session, *(MemberErased(member_id=each.id) for each in not_erased))
-    if not_erased:
-        record(session, "member_erased", member.unit, [member.id])
-    return member, bool(not_erased)
+    return bool(not_erased)
 
 
 def erase_prospect(session: Session, prospect: Prospect) -> None:
@@ -116,6 +121,6 @@ def erase_prospect(session: Session, prospect: Prospect) -> None:
 def _erase(session: Session, member: Member) -> None:
     for erase in ERASE_FUNCTIONS:
         erase(session, member.id)
-    if member.status == "left":
+    if member.status != "merged":
         member.status = "erased"
     erase_columns(member)

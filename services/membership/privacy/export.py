@@ -33,6 +33,7 @@ from services.membership.member_record.member import (
     PastMembership,
     Transfer,
 )
+from services.membership.member_record.officer_names import export_officer_name
 from services.membership.member_record.vault import Vault
 from services.membership.panel.use_cases import export_panel
 from services.membership.posts.assignments import export_assignments
@@ -94,6 +95,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "transfers": export_transfers,
     "address_changes": export_address_changes,
     "address_requests": export_address_requests,
+    "officer_name": export_officer_name,
     "import_rows": export_import_rows,
     "prospects": export_prospects,
     "assignments": export_assignments,
@@ -113,6 +115,8 @@ EXPORTS: Mapping[str, ExportRows] = {
 
 def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:
     caller.must_reach(tree, member.unit)
+    if member.status == "erased" and member.left_on is None:
+        raise Conflict("The member was taken out of Samtal, and cannot be exported.")
     if member.merged_into is not None:
         raise Conflict("The member has been merged. Export the member who remains.")
 

@@ -15,6 +15,7 @@ from services.membership.importing.models import Import, ImportPiece, ImportRow
 from services.membership.joining.applications import Application
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_record.member import Member
+from services.membership.member_record.officer_names import OfficerName
 from services.membership.member_record.vault import BlindKey, Vaults, WrongDataKey
 from services.membership.organisation.support import FollowUp
 from services.membership.posts.report_recipients import HarassmentReport
@@ -28,6 +29,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     FollowUp.text,
     HarassmentReport.content,
     MergeDetails.details,
+    OfficerName.name,
     AddressChange.former,
     AddressRequest.wanted,
     Import.details,

@@ -157,6 +157,7 @@ def correct_membership(
     if wrong:
         check_may_change(session, member)
     if wrong & {"unit", "joined_on", "source"}:
+        member.check_no_code_name()
         _correct_join(session, tree, member, changes)
     if wrong & {"left_on", "reason"}:
         _correct_leave(session, tree, member, changes)
@@ -386,6 +387,7 @@ def _membership_events(
         membership,
         rejoined=membership.previous_left_on is not None,
         prospect_id=None,
+        has_code_name=member.has_code_name or None,
         imported=None,
         confirmed_at=member.confirmed_at,
     )

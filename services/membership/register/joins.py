@@ -250,6 +250,7 @@ def _new_member(vault: Vault, request: MemberRequest) -> Member:
         left_on=request.left_on,
         leave_reason=request.reason,
         unpublished_until=request.left_on,
+        has_code_name=False,
         personal=vault.encrypt(personal),
         digest=digest,
         **{name: getattr(request, name) for name in UPDATABLE_COLUMNS},
@@ -263,6 +264,7 @@ def _joined(member: Member) -> MemberJoined:
         member,
         member_id=member.id,
         rejoined=False,
+        has_code_name=None,
         was_prospect=True if member.prospect_id else None,
         imported=True if member.imported_on else None,
     )

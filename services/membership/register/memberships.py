@@ -156,6 +156,7 @@ def rejoin_member(
     if _is_rejoin_replay(session, member, request):
         return member, False
     check_may_change(session, member)
+    member.check_no_code_name()
     past = _past_membership(session, member)
     with publish_welcomes(session, member):
         member.rejoin(tree, request.unit, request.joined_on, request.source)
@@ -171,6 +172,7 @@ def rejoin_member(
         member,
         member_id=member.id,
         rejoined=True,
+        has_code_name=None,
         was_prospect=None,
         prospect_id=None,
         imported=imported or None,

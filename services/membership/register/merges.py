@@ -38,6 +38,7 @@ from services.membership.member_record.member import (
     mergeable_values,
     merged_values,
 )
+from services.membership.member_record.officer_names import keep_officer_name
 from services.membership.member_record.permissions import CheckReach
 from services.membership.member_record.vault import Vault
 from services.membership.posts.assignments import (
@@ -147,6 +148,8 @@ def merge_members(
     target = _check_mergeable(session, member, members.get(into_id), must_reach)
     for each, revision in zip((member, target), revisions, strict=True):
         check_revision(each, revision)
+        each.check_no_code_name()
+    keep_officer_name(session, vault, member)
     outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
     store_details(session, vault, member, target)
     record_merge(session, vault, member, target, "merge")

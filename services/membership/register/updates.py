@@ -19,6 +19,7 @@ from services.membership.member_record.member import (
     confirm_member,
     personal_part,
 )
+from services.membership.member_record.officer_names import keep_officer_name
 from services.membership.member_record.vault import PersonalData, Vault
 from services.membership.member_record.vocabulary import check_words
 from services.membership.posts.holders import check_holders_address, check_may_change
@@ -43,6 +44,7 @@ def update_member(
     """
     if member.status not in ("member", "left"):
         raise Conflict("The member has been erased or merged.")
+    member.check_no_code_name()
     check_words(session, changes)
     check_personal_dates(changes)
     check_not_before(
@@ -59,6 +61,8 @@ def update_member(
     if changes.paid_until:
         confirm_member(session, member)
     if (personal := stored | personal_part(changes)) != stored:
+        if personal["name"] != stored["name"]:
+            keep_officer_name(session, vault, member)
         update_identity_indexes(session, vault, member.id, personal)
         replace_name(session, vault, member.id, personal["name"])
         member.personal = vault.encrypt(personal)

@@ -239,6 +239,7 @@ def awaits_welcome() -> ColumnElement[bool]:
     since = clock.today() - timedelta(days=WELCOME_DAYS)
     return and_(
         Member.joined_on >= since,
+        ~Member.has_code_name,
         Member.status == "member",
         ~has_talked(),
         ~refuses_calls(Member.id),

@@ -84,7 +84,7 @@ def _joins(tree: Tree, unit: str, year: int) -> Subquery:
     As on the goal board, somebody who left earlier in the same year is not a new member.
     """
     first, last = date(year, 1, 1), date(year, 12, 31)
-    counts = Member.status != "merged"
+    counts = (Member.status != "merged") & ~Member.has_code_name
     latest = select(Member.id, Member.joined_on, Member.left_on, _is_imported(Member)).where(
         counts,
         is_within(Member.joined_unit, tree, unit),

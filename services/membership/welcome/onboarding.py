@@ -105,6 +105,7 @@ def is_new_member() -> ColumnElement[bool]:
     owed_since = clock.add_months(clock.today(), -OWED_MONTHS)
     return and_(
         Member.joined_on >= owed_since,
+        ~Member.has_code_name,
         or_(Member.joined_on >= since, Journey.next_due_on.is_not(None)),
     )
 

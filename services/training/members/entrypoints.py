@@ -12,6 +12,7 @@ from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.key_revocations import KeyRevocations, RevokedKeys
 from services.training.enrolments.calendars import ParticipantCalendar, delete_calendars
+from services.training.known_members import mark_erased
 from services.training.members import changes
 from services.training.members.changes import (
     apply_leaves,
@@ -86,6 +87,7 @@ class MemberEntrypoints(KeyRevocations):
     def erase_members(self, session: Session, events: list[Event[changes.ErasedData]]) -> None:
         """Erase the members' personal data, keeping only ids, dates and kinds of training."""
         members = {event.data.member_id for event in events}
+        mark_erased(session, members)
         erase_participants(session, members)
         erase_offer_details(session, members)
         delete_calendars(session, members)

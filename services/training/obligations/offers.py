@@ -23,7 +23,7 @@ from infra.ids import new_id
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import NewId, Text, Word
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
-from services.training.known_members import lock_known_members
+from services.training.known_members import erased_members, lock_known_members
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.models import (
     LOCK_ORDER,
@@ -100,7 +100,7 @@ def record_offers(
     """
     current_ids = lock_known_members(session, {each.member_id for each in requests})
     members = set(current_ids.values())
-    obligations, states = lock_obligations(session, members), member_states(session, members)
+    obligations, states = _lock_unless_erased(session, members), member_states(session, members)
     offered = _sessions_with_kinds(session, {each.session_id for each in requests})
     chosen: dict[UUID, Obligation] = {}
 
@@ -170,7 +170,7 @@ def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[
 def withdraw_offers(session: Session, reaches: Reaches, member_id: UUID, kind: str) -> Obligation:
     """Withdraw the offers for the member's latest obligation of a kind, and return it."""
     member_id = lock_known_members(session, [member_id])[member_id]
-    obligations = lock_obligations(session, [member_id])[member_id]
+    obligations = _lock_unless_erased(session, {member_id})[member_id]
     if obligations:
         # Otherwise the error would tell another unit whether the member holds an elected post.
         check_reach(reaches, obligations)
@@ -193,6 +193,11 @@ def withdraw_offers(session: Session, reaches: Reaches, member_id: UUID, kind: s
 def erase_offer_details(session: Session, members: Collection[UUID]) -> None:
     has_details = Offer.member_id.in_(members) & Offer.via.is_not(None)
     session.execute(update(Offer).where(has_details).values(via=None))
+
+
+def _lock_unless_erased(session: Session, members: set[UUID]) -> dict[UUID, list[Obligation]]:
+    """An erased id is like an unknown one, so that no response ties it to a unit."""
+    return lock_obligations(session, members - erased_members(session, members))
 
 
 def _sessions_with_kinds(session: Session, ids: Collection[UUID]) -> OfferedSessions:

@@ -13,6 +13,7 @@ from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseSession
 from services.training.known_members import (
+    KnownMember,
     MemberDeparture,
     is_void,
     leave_days,
@@ -48,9 +49,14 @@ HAS_LEFT = exists().where(
     (MemberDeparture.left_on > MemberDeparture.rejoined_after)
     | ((Obligation.kind != LEADERS) & (MemberDeparture.left_on > Obligation.opened_on)),
 )
+IS_ERASED = exists().where(KnownMember.member_id == Obligation.member_id, KnownMember.is_erased)
+"""Such an obligation still counts for the goals. In a list, it would tie the id to a unit."""
+
 IS_AT_STAGE = {
     "owed": Obligation.status.in_(OPEN_STATUSES),
-    "offered": Obligation.offered_on.is_not(None) & Obligation.completed_on.is_(None) & ~HAS_LEFT,
+    "offered": Obligation.offered_on.is_not(None)
+    & Obligation.completed_on.is_(None)
+    & ~(HAS_LEFT | IS_ERASED),
 }
 
 StatusCount = Row[str, str, int, int, int, int]
@@ -68,7 +74,9 @@ def check_reach(reaches: Reaches, obligations: Iterable[Obligation]) -> None:
 
 def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> Page[Obligation]:
     obligations = select(Obligation).where(
-        is_within(Obligation.unit, tree, query.unit), *matches(Obligation, query, "kind", "status")
+        is_within(Obligation.unit, tree, query.unit),
+        ~IS_ERASED,
+        *matches(Obligation, query, "kind", "status"),
     )
     if query.stage is not None:
         obligations = obligations.where(IS_AT_STAGE[query.stage])
@@ -114,7 +122,7 @@ def describe_obligations(
 def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, str]:
     """Return the unit of each member's latest membership.
 
-    Members whose `member_joined` event has not arrived are left out.
+    Erased members are left out, as are members whose `member_joined` event has not arrived.
     """
     left = leave_days(session, members)
 
@@ -123,7 +131,7 @@ def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, 
         return membership_end(opened_on, obligation.previous_left_on, days), opened_on
 
     of_joins = select(Obligation).where(
-        Obligation.member_id.in_(members), Obligation.kind != LEADERS
+        Obligation.member_id.in_(members), Obligation.kind != LEADERS, ~IS_ERASED
     )
     units: dict[UUID, str] = {}
     for obligation in sorted(
@@ -185,6 +193,7 @@ def _count_by_status(
             func.count(Obligation.completed_on).label("took_part"),
         )
         .where(is_within(Obligation.unit, tree, query.unit), *matches(Obligation, query, "kind"))
+        .where(~(IS_AT_STAGE["owed"] & IS_ERASED))
         .group_by(Obligation.unit, Obligation.status)
     )
     return session.execute(counts).all()

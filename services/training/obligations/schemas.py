@@ -101,3 +101,4 @@ class OpeningResponse:
 @dataclass(frozen=True, kw_only=True)
 class JoinedSourceData(JoinedData):
     source: Annotated[str, Text(1, 40)]
+    has_code_name: bool | None = None

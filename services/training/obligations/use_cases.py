@@ -210,6 +210,8 @@ def _insert(
 
 
 def _obligations_of_join(join: Event[JoinedSourceData]) -> Iterator[Obligation]:
+    if join.data.has_code_name:
+        return
     member_id, unit, joined_on = join.data.member_id, join.data.unit, join.data.joined_on
     deadlines = deadlines_of_join(
         joined_on,

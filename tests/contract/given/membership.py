@@ -588,6 +588,9 @@ EXAMPLES = {
     "membership POST /members/{member_id}/erase": Example(
         empty, path={"member_id": lambda given: given.membership.former_member()}, replay="harmless"
     ),
+    "membership POST /members/{member_id}/take-out": Example(
+        empty, extra_scope="membership:write", replay="differs"
+    ),
     "membership PUT /members/{member_id}/gender": Example(
         lambda _: {"gender": "woman"}, replay="harmless"
     ),

@@ -472,3 +472,19 @@ def test_stored_row_is_restored_with_its_types() -> None:
     }
     row = load(RegisterRow, {**values, "birth_date": "1980-01-02"})
     assert restore_row(orjson.loads(orjson.dumps(row.member_fields))) == row
+
+
+@pytest.mark.parametrize(
+    ("header", "mark"),
+    [("Skyddad identitet", "ja"), ("Sekretess", "X"), ("Adress", "Skyddade personuppgifter")],
+)
+def test_protected_row_is_dropped(database: Database, vault: Vault, header: str, mark: str) -> None:
+    content = f"{HEADER};{header}\n{line('1', 'Sara Dold')};{mark}\n{line('2')};Nej"
+    upload = Upload(database, vault, content=content.encode())
+    assert "Sara" not in str(upload.table)
+
+    assert "outside Samtal" in str(upload.preview().rows[0].problem)
+    assert upload.apply().statuses == ["rejected", "created"]
+    with database.read_only() as session:
+        stored = [row.read_content(vault) for row in session.scalars(select(ImportRow))]
+    assert "Sara" not in str(stored)

@@ -125,6 +125,7 @@ def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None
             "follow_up.text": 0,
             "harassment_report.content": 0,
             "merge_details.details": 0,
+            "officer_name.name": 0,
             "address_change.former": 0,
             "address_request.wanted": 0,
             "member_import.details": 0,

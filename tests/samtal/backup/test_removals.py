@@ -24,6 +24,7 @@ from services.membership.member_record.vault import BlindIndex, Vault
 from services.membership.organisation.organisation_file import reference_units
 from services.membership.organisation.units import load_edition, lock_tree
 from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.take_out import take_out
 from services.membership.register.joins import join
 from services.membership.register.memberships import LeaveRequest, end_membership
 from services.membership.register.merges import merge_members
@@ -111,3 +112,12 @@ def test_unreadable_register_is_not_replaced(samtal: Installation, tmp_path: Pat
     assert "the erasures cannot be read" in output
     with transaction(samtal, "access") as session:
         assert session.scalars(select(Passkey.member_id)).all() == [KEPT]
+
+
+def test_member_is_taken_out_again(samtal: Installation, tmp_path: Path) -> None:
+    with transaction(samtal, "membership") as session:
+        take_out(session, lock_tree(session), VAULT, session.get_one(Member, KEPT))
+    samtal.samtal("restore", "--replace", tmp_path / "night")
+    with transaction(samtal, "membership") as session:
+        (stored,) = (each for each in session.scalars(select(Member)) if each.personal)
+        assert (stored.has_code_name, stored.unit) == (True, "1280")

@@ -1134,6 +1134,8 @@ export default {
   "import.says.several_members": "The row matches several members. Correct it, or merge them.",
   "import.says.no_person": "The row is a total or a header. Remove it.",
   "import.says.cells": "The row does not have as many cells as the header.",
+  "import.says.protected":
+    "The person has protected personal details, so the row was dropped. Their branch keeps the details outside Samtal. If the person is in the register, open their page and choose Manage, Protected personal details.",
   "import.says.hidden_row": "The row is hidden or filtered out. Show it to import it.",
   "import.says.other_sheet": "The sheet “{value}” is not imported.",
   "import.says.above_header": "What is above the header is not imported.",
@@ -1228,6 +1230,7 @@ export default {
   "log.kind.member_exported": "The data of {name} in {unit} was exported.",
   "log.kind.member_merged": "A record in {unit} was merged with another. It now belongs to {name}.",
   "log.kind.merge_voided": "A merge was undone for {name} in {unit}.",
+  "log.kind.member_taken_out": "A member in {unit} was taken out of Samtal, and got a code name.",
   "log.kind.passkey_registered": "{name} created a passkey for {unit}.",
   "log.kind.passkeys_reset": "{name} got a new invitation to {unit}, and the old passkeys ended.",
   "log.kind.post_ended": "{name} stopped being {post} in {unit}.",
@@ -2026,6 +2029,16 @@ export default {
   "person.rejoined": "The person is a member again.",
   "person.correct": "Correct the membership",
   "person.about.correct": "A wrong day, source or reason",
+  "person.take_out": "Protected personal details",
+  "person.about.take_out": "Take the person out of Samtal, and count them under a code name",
+  "person.take_out_title": "Take {name} out of Samtal?",
+  "person.take_out_consequence":
+    "First write down the contact details and the fee, and keep them safe outside Samtal. The person's details are then erased, and their seats and posts are freed. They stay a member under a code name, but get no mail and cannot sign in. An officer's name stays in the logs for a year. This cannot be undone.",
+  "person.take_out_now": "Take out of Samtal",
+  "person.taken_out": "The person now counts as {name}. Note the code name with their details.",
+  "person.has_code_name":
+    "This code name counts for a member with protected personal details. Samtal does not know who it is. The branch handles contact, notices and the fee outside Samtal.",
+  "person.joined_in_year": "{unit}, joined in {year}",
   "person.merge": "Merge with a duplicate",
   "person.about.merge": "The person is in the register twice",
   "person.unmerge": "Separate again",

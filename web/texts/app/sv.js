@@ -1124,6 +1124,8 @@ export default {
   "import.says.several_members": "Raden passar flera medlemmar. Rätta den, eller slå ihop dem.",
   "import.says.no_person": "Raden är en summa eller en rubrik. Ta bort den.",
   "import.says.cells": "Raden har inte lika många celler som rubrikraden.",
+  "import.says.protected":
+    "Personen har skyddade personuppgifter, så raden togs bort. Arbetarekommunen förvarar uppgifterna utanför Samtal. Finns personen i registret? Öppna personens sida och välj Hantera, Skyddade personuppgifter.",
   "import.says.hidden_row": "Raden är dold eller bortfiltrerad. Visa den för att läsa in den.",
   "import.says.other_sheet": "Bladet ”{value}” läses inte in.",
   "import.says.above_header": "Det som står ovanför rubrikerna läses inte in.",
@@ -1217,6 +1219,7 @@ export default {
   "log.kind.member_exported": "Uppgifterna om {name} i {unit} exporterades.",
   "log.kind.member_merged": "En post i {unit} slogs ihop med en annan. Den tillhör nu {name}.",
   "log.kind.merge_voided": "En sammanslagning ångrades för {name} i {unit}.",
+  "log.kind.member_taken_out": "En medlem i {unit} togs ut ur Samtal och fick ett kodnamn.",
   "log.kind.passkey_registered": "{name} skapade en nyckel för {unit}.",
   "log.kind.passkeys_reset": "{name} fick en ny inbjudan till {unit}, och de gamla nycklarna slutade gälla.",
   "log.kind.post_ended": "{name} slutade som {post} i {unit}.",
@@ -2008,6 +2011,16 @@ export default {
   "person.rejoined": "Personen är medlem igen.",
   "person.correct": "Rätta medlemskapet",
   "person.about.correct": "Fel dag, väg in eller orsak",
+  "person.take_out": "Skyddade personuppgifter",
+  "person.about.take_out": "Ta ut personen ur Samtal, och räkna medlemskapet under ett kodnamn",
+  "person.take_out_title": "Ta ut {name} ur Samtal?",
+  "person.take_out_consequence":
+    "Anteckna först kontaktuppgifter och avgift, och förvara dem säkert utanför Samtal. Sedan raderas uppgifterna, och platser och uppdrag blir lediga. Personen är kvar som medlem under ett kodnamn, men får inga mejl och kan inte logga in. En funktionärs namn står kvar i loggarna i ett år. Det går inte att ångra.",
+  "person.take_out_now": "Ta ut ur Samtal",
+  "person.taken_out": "Personen räknas nu som {name}. Anteckna kodnamnet vid uppgifterna.",
+  "person.has_code_name":
+    "Kodnamnet räknas för en medlem med skyddade personuppgifter. Samtal vet inte vem det är. Arbetarekommunen sköter kontakt, kallelser och avgift utanför Samtal.",
+  "person.joined_in_year": "{unit}, gick med {year}",
   "person.merge": "Slå ihop med en dubblett",
   "person.about.merge": "Personen står två gånger i registret",
   "person.unmerge": "Dela upp igen",

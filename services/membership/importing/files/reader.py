@@ -18,6 +18,7 @@ from infra.tables.columns import Columns, header_test, propose_columns
 from infra.tables.errors import TableError
 from infra.tables.files import MemoryFile
 from infra.tables.tables import Layout, Table, find_table, read_sheets
+from services.membership.importing.files.protected_rows import ScreenedTable
 
 MAX_MEMORY_BYTES = 320 * 2**20
 """Leaves room for the service in a container of 512 MB."""
@@ -62,7 +63,7 @@ def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
     try:
         sheets = read_sheets(file, is_header, layout)
         empty["sheets"] = [sheet.name for sheet in sheets if sheet.name]
-        table = find_table(file, sheets, is_header, layout)
+        table = ScreenedTable(**vars(find_table(file, sheets, is_header, layout)))
         if "columns" not in task:
             yield {"table": empty | _describe(table, task["fields"])}
             return

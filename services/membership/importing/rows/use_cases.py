@@ -167,6 +167,8 @@ class RegisterImport:
         if not self.reaches(member.unit):
             # This only happens when the caller replays their own earlier request.
             raise invalid("unit", "The member has moved to another unit. Remove the row.")
+        if member.has_code_name:
+            return []
         personal = self.vault.decrypt(member.personal)
         fields = differences(member, personal, row)
         is_first = is_first_row(self.vault, member, row)

@@ -74,7 +74,14 @@ def upgrade() -> None:
     )
     op.create_index("audit_entry_by_time", "audit_entry", ["at", "id"])
     op.create_index("audit_entry_by_unit", "audit_entry", ["unit", "at"])
+    op.create_index("audit_entry_by_member", "audit_entry", ["member_id"])
     forbid_changes("audit_entry", "the audit is only added to")
+    op.create_table(
+        "officer_name",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("name", sa.LargeBinary, nullable=False),
+        sa.Column("kept_until", sa.Date, nullable=False),
+    )
     op.create_table(
         "bounced_address",
         sa.Column("person_id", sa.Uuid, primary_key=True),
@@ -119,6 +126,7 @@ def upgrade() -> None:
         sa.Column("confirmed_at", INSTANT),
         sa.Column("identified_by", sa.String(64)),
         sa.Column("registered_by", sa.Text),
+        sa.Column("has_code_name", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_index("member_by_day", "member", ["joined_on", "id"])
     # With the last column, members are counted without reading their wide rows.

@@ -146,7 +146,8 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
     today = clock.today()
     return {
         "all": true(),
-        "new": Member.joined_on >= clock.add_months(today, -NEW_MEMBER_MONTHS),
+        "new": ~Member.has_code_name
+        & (Member.joined_on >= clock.add_months(today, -NEW_MEMBER_MONTHS)),
         "never_came": ~exists().where(
             Journey.member_id == Member.id, Journey.first_activity_on.is_not(None)
         ),
@@ -156,7 +157,7 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
             select(Assignment.member_id).where(Assignment.ended_on.is_(None), ~Assignment.voided)
         ),
         "unconfirmed": Member.confirmed_at.is_(None),
-        "no_email": Member.email_mark.is_(None),
+        "no_email": Member.email_mark.is_(None) & ~Member.has_code_name,
     }
 
 
@@ -275,6 +276,7 @@ def _next_step() -> Case[str | None]:
     return case(
         (Member.status != "member", null()),
         (is_on_list("unpaid"), "fee"),
+        (Member.has_code_name, null()),
         (Member.joined_on < clock.add_months(clock.today(), -OWED_MONTHS), null()),
         (~has_talked(), "welcome_call"),
         (Journey.introduction_completed_on.is_(None), "introduction"),

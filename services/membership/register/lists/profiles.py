@@ -88,6 +88,7 @@ class MemberProfile:
     name: str | None
     unit: UnitCode
     status: Annotated[str, Word(*STATUSES)]
+    has_code_name: bool
     merged_into: UUID | None
     joined_on: date
     confirmed_at: datetime | None

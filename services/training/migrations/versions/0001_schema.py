@@ -208,6 +208,7 @@ def upgrade() -> None:
         "trainee",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+        sa.Column("is_erased", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_table(
         "trainee_departure",

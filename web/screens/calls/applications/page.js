@@ -5,7 +5,7 @@ import { get, post } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { confirm } from "../../../parts/dialog.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, mailLink, page, phoneLink, tag } from "../../../parts/layout.js";
+import { button, card, empty, mailLink, page, phoneLink } from "../../../parts/layout.js";
 import { loadPages, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";

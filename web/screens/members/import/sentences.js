@@ -35,6 +35,7 @@ const SENTENCES = /** @type {const} */ ([
   ["several_members", /^The row matches several members/],
   ["no_person", /^The row (is a total|repeats the header)/],
   ["cells", /^The row has (more|fewer) cells/],
+  ["protected", /^The person has protected personal details/],
   ["hidden_row", /^The row is hidden/],
   ["other_sheet", /^Sheet “(?<value>.+)” is not imported/],
   ["above_header", /^The header is row \d+\. Not imported above/],

@@ -16,6 +16,20 @@ import { explain } from "./changes.js";
 import { nameOf, PURPOSES } from "./layout.js";
 import { correct, end, move, rejoin } from "./membership.js";
 
+/** @type {(member: Member, session: Session) => Promise<unknown>} */
+function takeOut(member, session) {
+  const change = async () => {
+    const made = await post("/membership/members/{member_id}/take-out", { path: { member_id: member.id }, body: {} });
+    // An association's officers do not reach the new record, which is the branch's.
+    const isReached = session.unit.code !== member.unit || made.unit === member.unit;
+    const done = t("person.taken_out", { name: made.code_name });
+    return leaveFor(addressOf(isReached ? `/members/${made.id}` : "/members"), done);
+  };
+  const title = t("person.take_out_title", { name: nameOf(member) });
+  const question = { title, consequence: t("person.take_out_consequence"), action: t("person.take_out_now") };
+  return askAndAct(question, change, explain);
+}
+
 /** @param {Member} member */
 async function merge(member) {
   const other = await pick({
@@ -50,7 +64,7 @@ async function endBeforeErasing(member) {
   if (await confirm({ ...question, isDestructive: false })) await end(member);
 }
 
-/** @type {(name: "move" | "end" | "rejoin" | "correct" | "merge" | "export" | "erase", run: () => unknown) => Action} */
+/** @type {(name: "move" | "end" | "rejoin" | "correct" | "take_out" | "merge" | "export" | "erase", run: () => unknown) => Action} */
 const action = (name, run) => ({ label: t(`person.${name}`), about: t(`person.about.${name}`), run });
 
 /**
@@ -79,11 +93,14 @@ export function memberActions(member, session) {
       action("move", () => move(member, session)),
       action("end", () => end(member)),
     );
-  else if (member.reason !== "death") actions.push(action("rejoin", () => rejoin(member, session, leftOn)));
+  else if (member.reason !== "death" && !member.has_code_name)
+    actions.push(action("rejoin", () => rejoin(member, session, leftOn)));
+  if (member.has_code_name) return actions;
   return [
     ...actions,
     action("correct", () => correct(member)),
     action("merge", () => merge(member)),
+    ...(leftOn ? [] : [action("take_out", () => takeOut(member, session))]),
     ...rightsActions(
       { kind: "member", id, name: nameOf(member) },
       session,

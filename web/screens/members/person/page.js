@@ -21,7 +21,7 @@ import { confirmMember, restore } from "./membership.js";
 /** @type {(member: Member, canWrite: boolean) => Content} */
 function banners(member, canWrite) {
   const { left_on: leftOn, reason } = member;
-  const all = [];
+  const all = member.has_code_name ? [banner("info", t("person.has_code_name"))] : [];
   if (leftOn) {
     const text = t(`person.left.${reason ?? "unknown"}`, { day: formatDay(leftOn) });
     all.push(banner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing));
@@ -70,10 +70,17 @@ export default function memberScreen({ path: { id = "" }, session, unit }) {
   function view(member) {
     if (member.status === "merged") return mergedPage(member, canWrite);
     if (member.status === "erased") return deadEnd(t("person.gone"), t("person.gone_about"));
+    if (member.has_code_name) {
+      const subtitle = t("person.joined_in_year", { unit: unitName(member.unit), year: member.joined_on.slice(0, 4) });
+      return page({ ...heading({ ...member, to_call: null }, session), subtitle }, banners(member, canWrite));
+    }
     const steps = part(journey, (value) => journeySteps(value, member, scopes, unit));
     const cards = [detailsCard(member, vocabulary, scopes), assignmentsCard(member, scopes), courses()];
     const unconfirmed = unconfirmedBanner(member, scopes.includes("membership:welcome"));
-    return page(heading(member, session), html`${unconfirmed}${banners(member, canWrite)}${columns(steps, cards, history())}`);
+    return page(
+      heading(member, session),
+      html`${unconfirmed}${banners(member, canWrite)}${columns(steps, cards, history())}`,
+    );
   }
 
   return () => personPage(profile, t("person.member"), view);

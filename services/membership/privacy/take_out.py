@@ -1,0 +1,98 @@
+"""Takes a member with protected personal details out of Samtal, and leaves a code name.
+
+Nothing is published about the new record. The old id's join stays counted in its place, so no goal
+moves, and no service owes the new id a welcome or a course.
+"""
+
+import secrets
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID, uuid4
+
+from sqlalchemy import update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict
+from infra.events import outbox
+from infra.organisation.tree import ROOT, Tree
+from infra.validation.fields import UnitCode
+from services.membership.member_record.audit_log import record
+from services.membership.member_record.events import MemberTransferred
+from services.membership.member_record.identities import index_names
+from services.membership.member_record.member import Member, MemberRequest, personal_part
+from services.membership.member_record.officer_names import keep_officer_name
+from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.vault import Vault
+from services.membership.posts.holders import check_may_change
+from services.membership.privacy.erasure import erase_records
+from services.membership.register.duplicates import merged_ids_of
+from services.membership.register.memberships import end_assignments_and_mentorships
+
+TREES = ("Alm", "Asp", "Björk", "Gran", "Hassel", "Lind", "Lönn", "Rönn", "Sälg", "Tall")
+
+
+@dataclass(frozen=True, kw_only=True)
+class CodeNameResponse:
+    """The new record. Only this response tells whose it is."""
+
+    id: UUID
+    code_name: str
+    unit: UnitCode
+
+
+def take_out(session: Session, tree: Tree, vault: Vault, member: Member) -> CodeNameResponse:
+    """Erase a current member, locked as for `erase_member`. The audit gets neither id."""
+    if member.status != "member":
+        raise Conflict("Only a current member can be taken out. Erase a former member instead.")
+    member.check_no_code_name()
+    check_may_change(session, member, moves_posts=True)
+    keep_officer_name(session, vault, member)
+    end_assignments_and_mentorships(session, member.id, clock.today())
+    branch = _count_in_branch(session, tree, member)
+    # Neither the erased records nor the reach of their blind indexes may point to the branch.
+    records = update(Member).where(Member.id.in_(merged_ids_of(session, member.id)))
+    district = tree.path(branch)[-2]
+    session.execute(records.where(Member.identified_by.is_not(None)).values(identified_by=district))
+    erase_records(session, member, reaches_all)
+    session.execute(records.values(unit=ROOT))
+    record(session, "member_taken_out", branch, [None])
+    return _add_code_name(session, vault, branch, member.joined_on.year)
+
+
+def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
+    """Return the member's branch. An association or club would tell where they live or work."""
+    branches = (each for each in tree.path(member.unit) if tree.check_known(each).kind == "branch")
+    branch = next(branches, member.unit)
+    if branch != member.unit:
+        moved = MemberTransferred(
+            member_id=member.id,
+            from_unit=member.unit,
+            to_unit=branch,
+            on=clock.today(),
+            revision=member.revision,
+        )
+        outbox.append(session, moved)
+    return branch
+
+
+def _add_code_name(session: Session, vault: Vault, branch: str, year: int) -> CodeNameResponse:
+    name = f"Kodnamn {secrets.choice(TREES)} {secrets.randbelow(9000) + 1000}"
+    request = MemberRequest(name=name, unit=branch, joined_on=date(year, 1, 1), source="import")
+    member = Member(
+        id=uuid4(),  # `new_id` would tell when the record was made.
+        has_code_name=True,
+        status="member",
+        unit=branch,
+        joined_unit=branch,
+        joined_on=request.joined_on,
+        source=request.source,
+        confirmed_at=clock.start_of(request.joined_on),
+        interests=[],
+        competences=[],
+        personal=vault.encrypt(personal_part(request)),
+    )
+    session.add(member)
+    session.flush()
+    index_names(session, vault, {member.id: name})
+    return CodeNameResponse(id=member.id, code_name=name, unit=branch)

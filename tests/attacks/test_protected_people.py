@@ -1,0 +1,91 @@
+"""Attempts to find a member who was taken out, and to remove one's own name from the logs."""
+
+from collections.abc import Iterator
+from contextlib import closing
+from typing import Any
+from uuid import UUID
+
+import pytest
+
+from infra import clock
+from tests.access.client import Member, ok
+from tests.attacks.officers import BRANCH, DISTRICT, EMBEDDED, Officers, send
+from tests.conftest import System
+
+pytestmark = EMBEDDED
+
+TODAY = str(clock.today())
+LEAVE = {"left_on": TODAY, "reason": "own_request"}
+
+
+@pytest.fixture
+def officer(system: System) -> Iterator[Officers]:
+    with closing(Officers(system)) as officers:
+        yield officers
+
+
+def goals(system: System) -> list[Any]:
+    system.settle()
+    board = ok(system.call("GET", "metrics", f"/goals?unit={BRANCH}"))
+    path = ok(system.call("GET", "membership", f"/path?unit={BRANCH}"))
+    return [path, *((each["key"], each["value"], each.get("split")) for each in board["goals"])]
+
+
+def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officers) -> None:
+    registrar, above = officer("registrar"), officer("chair", DISTRICT).session()["token"]
+    old_id = Member(system, BRANCH, joined_on=TODAY).member_id
+    path, before = f"/members/{old_id}", goals(system)
+    lists = ("membership GET /members", "membership GET /audit", "training GET /obligations")
+
+    def listing(member_id: str) -> list[bool]:
+        query = f"?unit={BRANCH}&limit=500"
+        return [member_id in str(ok(send(system, above, each + query))) for each in lists]
+
+    assert listing(old_id) == [True, False, True]
+
+    new = ok(send(system, registrar.session()["token"], f"membership POST {path}/take-out", {}))
+
+    assert goals(system) == before
+    assert (listing(old_id), listing(new["id"])) == ([False] * 3, [True, False, False])
+    assert UUID(new["id"]).version == 4
+    for part in ("", "/profile", "/journey", "/history", "/export"):
+        assert send(system, above, f"membership GET {path}{part}").status_code == 403
+        assert (
+            f'"{BRANCH}"' not in send(system, system.token(), f"membership GET {path}{part}").text
+        )
+    withdraw = f"training POST {path}/offers/withdraw"
+    assert send(system, above, withdraw, {"kind": "member_education"}).status_code == 404
+    assert send(system, above, f"training GET {path}/courses").status_code == 404
+    entry = ok(send(system, above, f"membership GET /audit?unit={BRANCH}"))["items"][0]
+    assert (entry["kind"], entry["who"]) == ("member_taken_out", registrar.member_id)
+
+    ok(system.call("POST", "membership", f"/members/{new['id']}/leave", LEAVE))
+    assert goals(system) != before
+    ok(system.call("POST", "membership", f"/members/{new['id']}/leave/void", {"left_on": TODAY}))
+    assert (goals(system), listing(new["id"])) == (before, [True, False, False])
+
+
+@pytest.mark.parametrize("way", ["rename", "take_out", "erase", "merge"])
+def test_officer_cannot_hide_who_acted(system: System, officer: Officers, way: str) -> None:
+    chair, victim = officer("chair"), officer("member")
+    token, own = chair.session()["token"], f"/members/{chair.member_id}"
+    ok(send(system, token, f"membership GET /members/{victim.member_id}/export"))
+    if way == "rename":
+        for alias in ("Någon Annan", "Ingen Alls"):
+            ok(send(system, token, f"membership PATCH {own}", {"name": alias}))
+    elif way == "take_out":
+        ok(send(system, token, f"membership POST {own}/take-out", {}))
+        chair.posts.clear()
+    elif way == "erase":
+        ok(send(system, token, f"membership POST {own}/leave", LEAVE))
+        ok(system.call("POST", "membership", f"{own}/erase", {}))
+        chair.posts.clear()
+    else:
+        dummy = Member(system, BRANCH, name="Någon Annan").member_id
+        ok(system.call("POST", "membership", f"{own}/merge", {"into": dummy}))
+
+    audit = ok(system.call("GET", "membership", f"/audit?unit={BRANCH}"))["items"]
+    log = ok(send(system, victim.session()["token"], "membership GET /me/access-log"))["items"]
+    exported = next(each for each in audit if each["kind"] == "member_exported")
+    assert chair.name in exported["actor"]["name"]
+    assert chair.name in next(each for each in log if each["what"] == "export")["reader"]["name"]

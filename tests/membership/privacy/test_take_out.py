@@ -1,0 +1,83 @@
+from datetime import date, timedelta
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Conflict, Forbidden
+from infra.organisation.units import load_tree
+from services.membership.member_record.identities import Erased
+from services.membership.member_record.member import Member
+from services.membership.member_record.officer_names import OfficerName, delete_old_names
+from services.membership.member_record.vault import Vault
+from services.membership.privacy.take_out import take_out
+from services.membership.register.lists.named_lists import is_on_list
+from services.membership.welcome.call_lists import awaits_welcome
+from tests.membership.concurrency import locked
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.changes import Changes
+from tests.membership.factories.members import published_events
+from tests.membership.factories.officers import acting, officer
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Changes:
+    return Changes(database, vault)
+
+
+def code_name_for(do: Changes, member_id: UUID) -> UUID:
+    with do.database.transaction() as session:
+        return take_out(
+            session, load_tree(session), do.vault, locked(session, Member, member_id)
+        ).id
+
+
+def test_holder_is_taken_out_only_by_whoever_could_appoint(
+    do: Changes, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    holder = officer(do.database, do.vault, "registrar", "1280")
+    for who in (holder, uuid4()):
+        with acting(who, "1280", "registrar"), pytest.raises(Forbidden):
+            code_name_for(do, holder)
+    with acting(uuid4(), "1280", "chair"):
+        new_id = code_name_for(do, holder)
+
+    events = published_events(do.database)
+    assert [name for name, _ in events[-2:]] == ["assignment_ended", "member_erased"]
+    assert str(new_id) not in str(events)
+    today = clock.today()
+    for days, kept in ((365, [holder]), (366, [])):
+        monkeypatch.setattr(clock, "today", lambda days=days: today + timedelta(days=days))
+        with do.database.transaction() as session:
+            delete_old_names(session)
+            assert session.scalars(select(OfficerName.id)).all() == kept
+
+
+def test_code_name_is_owed_nothing(do: Changes, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(clock, "today", lambda: date(2026, 1, 9))
+    new_id = code_name_for(do, do.join(joined_on=date(2026, 1, 5), paid_until=date(2026, 1, 6)))
+
+    with do.database.read_only() as session:
+        is_owed = awaits_welcome() | is_on_list("new") | is_on_list("unpaid")
+        assert session.scalars(select(Member.id).where(is_owed)).all() == []
+        assert session.get_one(Member, new_id).joined_on == date(2026, 1, 1)
+
+
+def test_nothing_brings_the_person_back(do: Changes) -> None:
+    new_id, other = code_name_for(do, do.join(member_number="17")), do.join()
+
+    with pytest.raises(Erased):
+        do.join(member_number="17")
+    for attempt in (
+        lambda: do.edit(new_id, email="sara@example.se"),
+        lambda: do.merge(other, new_id),
+        lambda: do.merge(new_id, other),
+        lambda: do.correct(new_id, joined_on=date(2024, 5, 6)),
+        lambda: create_assignment(do.database, assignment_request(new_id)),
+        lambda: code_name_for(do, new_id),
+    ):
+        with pytest.raises(Conflict, match="code name"):
+            attempt()
+    assert do.apply_row(new_id, left_on="2025-01-01", reason="unpaid") == "exists"

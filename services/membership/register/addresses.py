@@ -284,6 +284,6 @@ def _warnings(
     }
     names = Names(session, vault, (author_id for _, author_id in latest))
     return [
-        RecordWarning(way=way, at=at, by_name=names.of(author_id))
+        RecordWarning(way=way, at=at, by_name=names.of_actor(author_id))
         for (way, author_id), at in latest.items()
     ]

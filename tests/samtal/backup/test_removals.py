@@ -33,7 +33,7 @@ from tests.samtal.backup.installation import BRANCH, CIPHER, Installation
 from tests.support.databases import copy_empty_file
 
 VAULT = Vault(CIPHER, BlindIndex(b"a key for tests"))
-KEPT, ERASED, DUPLICATE, RESET = (uuid4() for _ in range(4))
+STAYS, ERASED, DUPLICATE, RESET = (uuid4() for _ in range(4))
 
 
 @contextmanager
@@ -59,11 +59,11 @@ def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
         copy_empty_file(service, samtal.home / f"{service}.db")
     with transaction(samtal, "membership") as session:
         load_edition(session, reference_units(), national=True)
-        for each in (KEPT, ERASED, DUPLICATE):
+        for each in (STAYS, ERASED, DUPLICATE):
             join(session, lock_tree(session), join_request(id=each), VAULT)
     with transaction(samtal, "access") as session:
         times = {"created_at": clock.now(), "until": clock.now() + timedelta(days=1)}
-        for each in (KEPT, RESET):
+        for each in (STAYS, RESET):
             add_passkey(session, each)
             session.add(Link(id=each, digest=each.bytes, unit=BRANCH, devices=1, opened=0, **times))
     samtal.samtal("backup", tmp_path / "night")
@@ -85,12 +85,14 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
     assert "People erased again: 2. Passkeys and links ended again: 2." in output
     assert "missing" not in output
     with transaction(samtal, "membership") as session:
-        assert [each.id for each in session.scalars(select(Member)) if each.personal] == [KEPT]
+        assert [each.id for each in session.scalars(select(Member)) if each.personal] == [STAYS]
         events = select(OutboxRow.id).where(OutboxRow.name.contains("member_erased"))
         assert len(session.scalars(events).all()) == 2
     with transaction(samtal, "access") as session:
-        assert session.scalars(select(Passkey.member_id)).all() == [KEPT]
-        assert [each.id for each in session.scalars(select(Link)) if each.state == "open"] == [KEPT]
+        assert session.scalars(select(Passkey.member_id)).all() == [STAYS]
+        assert [each.id for each in session.scalars(select(Link)) if each.state == "open"] == [
+            STAYS
+        ]
 
 
 def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path: Path) -> None:
@@ -102,7 +104,7 @@ def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path
     assert f"{since} are missing" in samtal.samtal("restore", tmp_path / "night")
     assert f"{since} may be missing" in samtal.samtal("restore", "--replace", tmp_path / "later")
     with transaction(samtal, "access") as session:
-        assert set(session.scalars(select(Passkey.member_id))) == {KEPT, later}
+        assert set(session.scalars(select(Passkey.member_id))) == {STAYS, later}
 
 
 def test_unreadable_register_is_not_replaced(samtal: Installation, tmp_path: Path) -> None:
@@ -111,12 +113,12 @@ def test_unreadable_register_is_not_replaced(samtal: Installation, tmp_path: Pat
     output = samtal.samtal("restore", "--replace", tmp_path / "night", ok=False)
     assert "the erasures cannot be read" in output
     with transaction(samtal, "access") as session:
-        assert session.scalars(select(Passkey.member_id)).all() == [KEPT]
+        assert session.scalars(select(Passkey.member_id)).all() == [STAYS]
 
 
 def test_member_is_taken_out_again(samtal: Installation, tmp_path: Path) -> None:
     with transaction(samtal, "membership") as session:
-        take_out(session, lock_tree(session), VAULT, session.get_one(Member, KEPT))
+        take_out(session, lock_tree(session), VAULT, session.get_one(Member, STAYS))
     samtal.samtal("restore", "--replace", tmp_path / "night")
     with transaction(samtal, "membership") as session:
         (stored,) = (each for each in session.scalars(select(Member)) if each.personal)

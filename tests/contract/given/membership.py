@@ -607,10 +607,15 @@ EXAMPLES = {
         replay="harmless",
     ),
     "membership POST /members/{member_id}/merge": Example(
-        lambda given: {"into": given.membership.member()}, conflict={"into": str(uuid4())}
+        lambda given: {"into": given.membership.member()},
+        conflict={"into": str(uuid4())},
+        extra_scope="membership:personal",
     ),
     "membership POST /members/{member_id}/merge/void": Example(
-        empty, path={"member_id": lambda given: given.membership.merged_member()}, replay="harmless"
+        empty,
+        path={"member_id": lambda given: given.membership.merged_member()},
+        replay="harmless",
+        extra_scope="membership:personal",
     ),
     "membership POST /members/{member_id}/rejoin": Example(
         lambda given: {

@@ -57,7 +57,8 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
 
 def test_stranger_stays_outside_until_officer_confirms(given: Given, system: System) -> None:
     address, phone, member = f"{uuid4().hex}@example.se", Device(system), Member(system, BRANCH)
-    path = f"/members/{given.membership.unconfirmed_member(unit=BRANCH, email=address)}"
+    member_id = given.membership.unconfirmed_member(unit=BRANCH, email=address)
+    path = f"/members/{member_id}"
     # A correction publishes the join again.
     ok(system.call("POST", "membership", f"{path}/correct", {"source": "activity"}))
     ok(phone.request_code(address))
@@ -75,6 +76,7 @@ def test_stranger_stays_outside_until_officer_confirms(given: Given, system: Sys
     system.settle_mail()
     for each, count in ((member.email, 3), (address, 0)):
         assert sum(SECRET in text for text in texts_sent_to(system, each)) == count
+    create(system, "mail", "/mailings", subject="Hej", text="Ring oss.", member_ids=[member_id])
 
     ok(system.call("POST", "membership", f"{path}/confirm", {}))
     # The consultation opened before the confirmation.

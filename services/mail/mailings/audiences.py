@@ -22,7 +22,8 @@ def audience_of(addressees: Addressees) -> AudienceRequest:
         interest=addressees.interest,
         competence=addressees.competence,
         member_ids=addressees.member_ids,
-        confirmed_by=clock.now(),
+        # An officer can write to an unconfirmed member by name, but lists leave them out.
+        confirmed_by=None if addressees.member_ids else clock.now(),
     )
 
 
@@ -36,7 +37,7 @@ def check_audience(lookups: Lookups, audience: AudienceRequest) -> None:
         # One error for all causes, so that it reveals nothing about other units' members.
         raise invalid(
             "member_ids",
-            f"{missing} of them are not confirmed members of the unit and list. Leave them out.",
+            f"{missing} of them are not on the unit's list, or are unconfirmed. Leave them out.",
         )
 
 

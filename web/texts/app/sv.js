@@ -1034,7 +1034,8 @@ export default {
   "import.problem.too_complex": "Filen är för stor att öppna. Spara bara medlemslistan, som CSV, eller dela upp den.",
   "import.problem.rights_ended":
     "Den som laddade upp filen har inte längre rätt att ändra i registret. Någon annan kan ladda upp den igen.",
-  "import.problem.erased": "Filen togs bort, eftersom en medlem som kan stå i den har raderats. Ladda upp en aktuell fil.",
+  "import.problem.erased":
+    "Filen togs bort, eftersom en medlem som kan stå i den har raderats. Ladda upp en aktuell fil.",
   "import.problem.internal": "Något gick fel i Samtal. Ladda upp filen igen, och kontakta driften om det upprepas.",
   "import.columns": "Vad står i kolumnerna?",
   "import.columns_about": "Rubrikerna står på rad {row}. Kontrollera Samtals förslag för varje kolumn.",

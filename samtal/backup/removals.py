@@ -21,6 +21,7 @@ from infra.security.encryption import Cipher
 from samtal.backup.archive import move
 from samtal.migrate import open_database
 from services.access.links.evenings import Link, gives_access
+from services.access.links.revocations import revoke_keys
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.member_record.member import Member
@@ -159,9 +160,13 @@ def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
     """End the other passkeys and links, except those too new for the replaced data to know."""
     passkeys = select(Passkey.id).where(Passkey.created_at <= known_until)
     removed = set(session.scalars(passkeys)) - valid
+    owners = set(session.scalars(select(Passkey.member_id)))
     remove_passkeys(session, Passkey.id.in_(removed))
     links = select(Link).where(Link.created_at <= known_until, gives_access())
     ended = [link for link in session.scalars(links) if link.id not in valid]
     for link in ended:
         link.revoked_at = clock.now()
+    # A reset removes all passkeys, and also ends calendar addresses and the links in mail.
+    for member_id in owners - set(session.scalars(select(Passkey.member_id))):
+        revoke_keys(session, load_tree(session), member_id, "account")
     return len(removed) + len(ended)

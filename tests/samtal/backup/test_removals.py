@@ -93,6 +93,8 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
         assert [each.id for each in session.scalars(select(Link)) if each.state == "open"] == [
             STAYS
         ]
+        revocations = select(OutboxRow.body).where(OutboxRow.name.contains("keys_revoked"))
+        assert str(RESET) in session.scalars(revocations).one()
 
 
 def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path: Path) -> None:

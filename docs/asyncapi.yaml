@@ -3192,15 +3192,6 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `ended_on`, `started_on`.
-  access.sign_out_separated_members.membership.merge_voided.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.merge_voided.v1'
-    messages:
-    - $ref: '#/channels/membership.merge_voided.v1/messages/event'
-    tags:
-    - name: access
-    description: Reads `member_id`, `into_id`, `revision`.
   campaign.void_merges.membership.merge_voided.v1:
     action: receive
     channel:

@@ -4,7 +4,6 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.organisation.assignments import AssignmentData, EndedData
-from infra.organisation.merges import MergeData
 from infra.privacy.schemas import PersonExport, PersonRequest
 from infra.privacy.sections import read_sections
 from infra.rpc.internal import internal
@@ -55,12 +54,6 @@ class MemberEntrypoints(Service):
     @subscribe("membership.address_changed.v1")
     def sign_out_former_addresses(self, session: Session, events: list[Event[MemberData]]) -> None:
         end_mailed_sign_ins(session, self.units.tree(session), events)
-
-    @subscribe("membership.merge_voided.v1")
-    def sign_out_separated_members(self, session: Session, events: list[Event[MergeData]]) -> None:
-        """Either person may have signed in to the merged record, also if its address stays."""
-        survivors = [each._replace(data=MemberData(member_id=each.data.into_id)) for each in events]
-        end_mailed_sign_ins(session, self.units.tree(session), survivors)
 
     @subscribe("membership.member_left.v1")
     def sign_out_leavers(self, session: Session, events: list[Event[LeftData]]) -> None:

@@ -30,7 +30,7 @@ class MemberEntrypoints(KeyRevocations):
     def end_keys(self, session: Session, revocations: Sequence[RevokedKeys]) -> None:
         tree = self.units.tree(session)
         for each in revocations:
-            revoke_keys_of(session, tree, each)
+            revoke_keys_of(session, tree, each.member_id, each.made_before, each.kept_units)
             if each.includes_own:
                 MemberCalendar.revoke(session, each.member_id, each.made_before)
 

@@ -19,7 +19,6 @@ from infra.formats.ical import Occasion, period
 from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.security.url_keys import digest, new_key
-from infra.service.key_revocations import RevokedKeys
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.meetings.models import Activity
@@ -117,10 +116,12 @@ def replace_creators(session: Session, member_ids: Collection[UUID], creator: UU
     session.execute(theirs.values(creator=creator))
 
 
-def revoke_keys_of(session: Session, tree: Tree, revoked: RevokedKeys) -> None:
-    theirs = select(CalendarKey).filter_by(creator=revoked.member_id)
-    for key in session.scalars(theirs.where(CalendarKey.made_at < revoked.made_before)):
-        if not any(tree.within(key.unit, unit) for unit in revoked.kept_units):
+def revoke_keys_of(
+    session: Session, tree: Tree, creator: UUID, made_before: datetime, kept_units: Collection[str]
+) -> None:
+    theirs = select(CalendarKey).filter_by(creator=creator)
+    for key in session.scalars(theirs.where(CalendarKey.made_at < made_before)):
+        if not any(tree.within(key.unit, unit) for unit in kept_units):
             key.revoke()
 
 

@@ -8,7 +8,7 @@ from prometheus_client import Counter
 from infra.validation.text_fields import PatternText
 
 POSSIBLE_CODES = 10**12
-"""With 50 guesses a day on each of 100,000 addresses, one succeeds in 500 years."""
+"""With 50 guesses an hour on each of 100,000 addresses, one succeeds in 20 years."""
 
 MAX_ATTEMPTS = 5
 

@@ -54,6 +54,10 @@ class Limit:
 
     def count_client(self, database: Database, settings: Config) -> None:
         """Count an attempt by the request's network address, whether or not it then succeeds."""
-        client = context.current().client
         with database.transaction() as session:
-            self.count(session, settings, client.address if client else "")
+            self.count(session, settings, client_address())
+
+
+def client_address() -> str:
+    client = context.current().client
+    return client.address if client else ""

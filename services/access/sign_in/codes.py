@@ -2,7 +2,7 @@
 
 import secrets
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Annotated
 from uuid import UUID, uuid4
@@ -12,9 +12,11 @@ from sqlalchemy import JSON, LargeBinary, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
+from infra.config import Config
 from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.correspondence.sign_in import AddressOwners, SecretMessage
 from infra.database import Base, Instant
+from infra.errors import TooManyRequests
 from infra.security.mailed_codes import (
     MAX_ATTEMPTS,
     WRONG_GUESSES,
@@ -25,7 +27,7 @@ from infra.security.mailed_codes import (
 from infra.security.url_keys import digest, new_key
 from infra.validation.fields import Text
 from services.access.sessions.browsers import Cookie
-from services.access.sessions.limits import Limit
+from services.access.sessions.limits import Limit, client_address
 
 
 class SignInCode(Base):
@@ -86,10 +88,27 @@ LIFETIME = timedelta(minutes=15)
 CLIENT_LIMIT = Limit("codes of a client", 60, timedelta(minutes=10))
 """A whole meeting can share one network address."""
 
-ADDRESS_LIMITS = (
-    Limit("codes of an address in an hour", 5, timedelta(hours=1)),
-    Limit("codes of an address in a day", 10, timedelta(days=1)),
+CLIENT_LIMITS_PER_ADDRESS = (
+    Limit("codes of a client for an address in an hour", 5, timedelta(hours=1)),
+    Limit("codes of a client for an address in a day", 10, timedelta(days=1)),
 )
+
+ADDRESS_LIMIT = Limit("codes of an address", 10, timedelta(hours=1))
+"""One client cannot fill it, and it is free again an hour after an attack."""
+
+
+def count_request(session: Session, settings: Config, address: AddressOwners) -> AddressOwners:
+    """Return the address, as an unknown one if it has had its codes.
+
+    Only the client's own requests raise TooManyRequests, or that would tell when a member asked.
+    """
+    for limit in CLIENT_LIMITS_PER_ADDRESS:
+        limit.count(session, settings, f"{client_address()} {address.mark}")
+    try:
+        ADDRESS_LIMIT.count(session, settings, address.mark)
+    except TooManyRequests:
+        return replace(address, email=None, owners=[])
+    return address
 
 
 def create_code(

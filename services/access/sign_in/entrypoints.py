@@ -46,15 +46,15 @@ class SignInEntrypoints(AccessBase):
     def send_sign_in_code(self, headers: BrowserHeaders, body: codes.CodeRequest) -> Raw:
         """Mail a code of twelve digits, which works in this browser for 15 minutes.
 
-        The response is the same if no member has the address. An address gets at most five codes
-        an hour and ten a day, and a client 60 in ten minutes. Further requests get status 429.
+        The response is the same if no member has the address. A client may ask 60 times in ten
+        minutes, and for one address five times an hour and ten a day. More get status 429. An
+        address is mailed at most ten codes an hour, which no response shows.
         """
         headers.check_site()
         codes.CLIENT_LIMIT.count_client(self.database, self.settings)
         address = self.find_address_owners(body.email)
         with self.database.transaction() as session:
-            for limit in codes.ADDRESS_LIMITS:
-                limit.count(session, self.settings, address.mark)
+            address = codes.count_request(session, self.settings, address)
             cookie = codes.COOKIE.read(self.settings, headers)
             cookie, message = codes.create_code(session, cookie, address, body.language)
         self.send_secret(message)

@@ -60,7 +60,7 @@ def test_unknown_address_gets_the_same_responses(embedded: System) -> None:
     def responses(email: str) -> list[object]:
         device = Device(embedded)
         responses = [device.request_code(email), device.verify_code("0" * 12)]
-        responses += [Device(embedded).request_code(email) for _ in range(5)]
+        responses += [device.request_code(email) for _ in range(5)]
         assert [each.status_code for each in responses] == [200, 422, 200, 200, 200, 200, 429]
         return [
             (each.text if each.status_code != 429 else "", set(each.headers)) for each in responses
@@ -69,6 +69,23 @@ def test_unknown_address_gets_the_same_responses(embedded: System) -> None:
     assert responses(unknown) == responses(member.email)
     code_sent_to(embedded, member.email)
     assert texts_sent_to(embedded, unknown) == []
+
+
+def test_stranger_neither_counts_nor_uses_up_codes(embedded: System, device: Device) -> None:
+    member = Member(embedded)
+    member.new_code()
+    assert [device.request_code(member.email).status_code for _ in range(6)] == [200] * 5 + [429]
+    for _ in range(5):
+        code_sent_to(embedded, member.email)
+    ok(member.use_code())
+
+
+def test_many_clients_silently_fill_the_limit_of_an_address(embedded: System) -> None:
+    member = Member(embedded)
+    for _ in range(11):
+        ok(Device(embedded).request_code(member.email))
+    embedded.settle_mail()
+    assert len(texts_sent_to(embedded, member.email)) == 10
 
 
 def test_one_client_cannot_try_many_addresses(device: Device) -> None:

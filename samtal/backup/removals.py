@@ -15,6 +15,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import Config
+from infra.database import insert_ignore
 from infra.events.feed_table import FeedHead
 from infra.organisation.units import load_tree
 from infra.security.encryption import Cipher
@@ -23,7 +24,9 @@ from samtal.migrate import open_database
 from services.access.links.evenings import Link, gives_access
 from services.access.links.revocations import revoke_keys
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
+from services.membership.joining.applications import Application
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
+from services.membership.member_record.identities import ErasedIndex
 from services.membership.member_record.member import Member
 from services.membership.member_record.officer_names import keep_officer_name
 from services.membership.member_record.permissions import reaches_all
@@ -41,13 +44,14 @@ class Removals(TypedDict):
 
     `members` has the day and reason of each erased member's leave. Somebody who was taken out has
     no reason. A removed passkey leaves no row, so `valid_keys` lists the passkeys and links that
-    still worked.
+    still worked. `indexes` also keep out the erased people whom the backup does not have.
     """
 
     created_at: str
     backed_up_at: str | None
     restored_at: str | None
     members: dict[str, tuple[str, str | None]]
+    indexes: list[tuple[str, str, str, str, str | None]]
     prospects: list[str]
     valid_keys: list[str]
 
@@ -87,6 +91,10 @@ def _read(settings: Config) -> Removals:
                 for member in session.execute(erased).all()
                 for each in merged_ids_of(session, member.id)
             },
+            indexes=[
+                (str(each.id), each.mark.hex(), str(each.new_from), each.unit, each.identified_by)
+                for each in session.scalars(select(ErasedIndex))
+            ],
             prospects=[str(each) for each in session.scalars(prospects)],
             valid_keys=[str(each) for each in keys],
         )
@@ -104,6 +112,7 @@ def repeat(settings: Config, taken_at: datetime) -> str:
         vault = Vaults(Cipher(settings.secrets.data_keys)).open(database)
         with database.transaction() as session:
             erased = _erase_members(session, vault, removals) + _erase_prospects(session, removals)
+            _keep_out(session, removals)
     known_until = datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])
     with open_database(settings, "access") as database, database.transaction() as session:
         ended = _end_keys(session, set(map(UUID, removals["valid_keys"])), known_until)
@@ -146,6 +155,24 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
         _, is_changed = erase_member(session, member, reaches_all)
         count += is_changed
     return count
+
+
+def _keep_out(session: Session, removals: Removals) -> None:
+    """Let neither a file nor their application bring back those who joined after the backup."""
+    indexes = [
+        ErasedIndex(
+            id=UUID(index_id),
+            mark=bytes.fromhex(mark),
+            new_from=date.fromisoformat(new_from),
+            unit=unit,
+            identified_by=identified_by,
+        )
+        for index_id, mark, new_from, unit, identified_by in removals["indexes"]
+    ]
+    insert_ignore(session, ErasedIndex, indexes)
+    for application in session.scalars(select(Application)).all():
+        if str(application.id) in removals["members"]:
+            session.delete(application)
 
 
 def _erase_prospects(session: Session, removals: Removals) -> int:

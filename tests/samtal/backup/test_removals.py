@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from datetime import timedelta
 from pathlib import Path
+from typing import Any
 from unittest.mock import patch
 from uuid import UUID, uuid4
 
@@ -18,6 +19,8 @@ from infra.events.outbox import OutboxRow
 from samtal.backup import restore
 from services.access.links.evenings import Link
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
+from services.membership.joining.applications import Application, JoiningRequest, submit_form
+from services.membership.member_record.identities import Erased
 from services.membership.member_record.member import Member
 from services.membership.member_record.permissions import reaches_all
 from services.membership.member_record.vault import BlindIndex, Vault
@@ -25,6 +28,7 @@ from services.membership.organisation.organisation_file import reference_units
 from services.membership.organisation.units import load_edition, lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.take_out import take_out
+from services.membership.register.admissions import approve
 from services.membership.register.joins import join
 from services.membership.register.memberships import LeaveRequest, end_membership
 from services.membership.register.merges import merge_members
@@ -125,3 +129,21 @@ def test_member_is_taken_out_again(samtal: Installation, tmp_path: Path) -> None
     with transaction(samtal, "membership") as session:
         (stored,) = (each for each in session.scalars(select(Member)) if each.personal)
         assert (stored.has_code_name, stored.unit) == (True, "1280")
+
+
+def test_member_who_joined_after_the_backup_stays_out(samtal: Installation, tmp_path: Path) -> None:
+    person: dict[str, Any] = {"name": "Åsa Öberg", "email": "asa@example.se", "unit": BRANCH}
+    with transaction(samtal, "membership") as session:
+        form = JoiningRequest(key=uuid4().hex, consent=True, **person)
+        submit_form(session, lock_tree(session), VAULT, form, "")
+        session.scalars(select(Application)).one().set_status("waiting")
+    samtal.samtal("backup", tmp_path / "later")
+    with transaction(samtal, "membership") as session:
+        application = session.scalars(select(Application)).one()
+        approve(session, lock_tree(session), VAULT, application)
+        take_out(session, lock_tree(session), VAULT, session.get_one(Member, application.id))
+    samtal.samtal("restore", "--replace", tmp_path / "later")
+    with transaction(samtal, "membership") as session:
+        with pytest.raises(Erased):
+            join(session, lock_tree(session), join_request(**person), VAULT)
+        assert session.scalars(select(Application)).all() == []

@@ -310,19 +310,29 @@ def delete_expired(session: Session) -> None:
 
 
 def erase_applications(session: Session, person: Member | Prospect) -> None:
-    """Delete the forms with the person's address and first name. Relatives share addresses.
+    """Empty the forms with the person's address and first name. Relatives share addresses.
 
     Forms outside the caller's unit stay, or an invented record could cancel anybody's.
+    An emptied form is like one whose code was never entered, so it still counts for the limits.
     """
     if person.email_mark is None:
         return
     names = select(NameWord.mark).filter_by(member_id=person.id)
     if isinstance(person, Prospect):
         names = select(ProspectNameWord.mark).filter_by(prospect_id=person.id)
-    forms = delete(Application).filter_by(email_mark=person.email_mark)
+    forms = update(Application).filter_by(email_mark=person.email_mark)
     if top := caller_unit():
         forms = forms.where(is_within(Application.unit, load_tree(session), top))
-    session.execute(forms.where(Application.first_name_mark.in_(names)))
+    session.execute(
+        forms.where(Application.first_name_mark.in_(names)).values(
+            personal=None,
+            email_mark=None,
+            first_name_mark=None,
+            status="unconfirmed",
+            attempts=MAX_ATTEMPTS,
+            expires_at=clock.now() + RETENTION["unconfirmed"],
+        )
+    )
 
 
 def lock_by_key(session: Session, key: str) -> Application | None:

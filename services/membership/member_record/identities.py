@@ -216,7 +216,8 @@ def update_identity_indexes(
     indexes = identity_indexes_of(vault, personal)
     person = context.current().person
     is_own_change = person is not None and person.member_id == member_id
-    if is_own_change and indexes["name_phone_mark"] != member.name_phone_mark:
+    is_unverified = is_own_change or member.confirmed_at is None
+    if is_unverified and indexes["name_phone_mark"] != member.name_phone_mark:
         # Anybody can join under a stranger's name, and then enter the stranger's number.
         indexes["name_phone_mark"] = None
     new = {

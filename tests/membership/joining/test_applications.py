@@ -14,6 +14,8 @@ from infra.errors import Conflict, NotFound, TooManyRequests
 from infra.events.outbox import OutboxRow
 from infra.security.caller import Person
 from infra.validation.query_strings import UnitPageQuery
+from services.membership.importing.rows.matching import find_members
+from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.joining import applications
 from services.membership.joining.applications import (
     Application,
@@ -28,6 +30,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_record.member import Member, MemberPatch
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
+from services.membership.posts.assignments import AssignmentRequest, start_assignment
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.register import admissions
 from services.membership.register.joins import join
@@ -205,7 +208,7 @@ def test_prospect_keeps_history_and_relative_does_not(
     session: Session, vault: Vault, proof: str
 ) -> None:
     key = show_interest(session, vault, email=ASA["email"] if proof == "address" else None)
-    sent = {"interest_key": key if proof == "key" else None}
+    sent: dict[str, Any] = {"interest_key": key if proof == "key" else None}
     relative, form = Form(session, vault, name="Bo Öberg", **sent), Form(session, vault, **sent)
     assert [relative.confirm(), form.confirm()] == ["joined", "waiting"]
     form.approve()
@@ -233,11 +236,12 @@ def test_person_erased_on_their_first_day_waits(session: Session, vault: Vault) 
 
 
 @pytest.mark.parametrize("is_member", [True, False])
-def test_erasure_deletes_own_applications_within_reach(
+def test_erasure_empties_own_applications_within_reach(
     session: Session, vault: Vault, is_member: bool
 ) -> None:
     applications.set_approval(session, True)
-    assert Form(session, vault, name="åsa Ek").confirm() == "waiting"
+    erased = Form(session, vault, name="åsa Ek")
+    assert erased.confirm() == "waiting"
     kept = {Form(session, vault, name="Bo Öberg").row.id, Form(session, vault, unit="0180").row.id}
     with context.working_on(context.NOTHING.of("registrar", "1280")):
         if is_member:
@@ -247,7 +251,38 @@ def test_erasure_deletes_own_applications_within_reach(
         else:
             show_interest(session, vault, unit="1280")
             erase_prospect(session, session.scalars(select(Prospect)).one())
-    assert set(session.scalars(select(Application.id))) == kept
+    assert {each.id for each in session.scalars(select(Application)) if each.personal} == kept
+    assert erased.confirm() == 0
+    # The erased form still counts towards the mailbox's limit.
+    Form(session, vault)
+    assert published(session, "application_submitted") == 3
+
+
+@pytest.mark.parametrize("needs_approval", [True, False])
+def test_only_approval_confirms(session: Session, vault: Vault, needs_approval: bool) -> None:
+    applications.set_approval(session, needs_approval)
+    form = Form(session, vault)
+    form.confirm()
+    form.approve()
+    assert [bool(each.confirmed_at) for each in members(session)] == [needs_approval]
+
+
+def test_appointment_confirms(session: Session, vault: Vault) -> None:
+    form = Form(session, vault)
+    form.confirm()
+    request = AssignmentRequest(
+        member_id=form.row.id, unit="1280", role="registrar", started_on=clock.today()
+    )
+    start_assignment(session, form.tree, request)
+    assert published(session, "member_confirmed") == 1
+
+
+def test_edited_stranger_matches_no_row_by_phone(session: Session, vault: Vault) -> None:
+    form = Form(session, vault, email="stranger@example.se")
+    form.confirm()
+    update_member(session, locked(session, Member, form.row.id), MemberPatch(city="Lund"), vault)
+    row = RegisterRow(name=ASA["name"], phone=ASA["phone"], unit="1280")
+    assert find_members(session, form.tree, vault, lambda _: True, [row]) == [None]
 
 
 def test_declined_applicant_is_told_once_and_cannot_be_approved(

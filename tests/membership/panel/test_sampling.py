@@ -222,3 +222,13 @@ def test_sampling_yields_between_chunks(
 
     # Sampling has two steps. Each step handles three chunks and yields to other threads twice.
     assert switches.call_count == 2 * 2
+
+
+def test_unconfirmed_member_is_not_drawn(database: Database, vault: Vault) -> None:
+    stranger, *confirmed = seed_members(database, vault, 11, "1280")
+    with database.transaction() as session:
+        session.get_one(Member, stranger).confirmed_at = None
+
+    invitations = invite(database, create_wave(database).id, 11)
+
+    assert {member_id for member_id, _ in invitations or ()} == set(confirmed)

@@ -109,7 +109,7 @@ def read_sheets(path: File, is_header: IsHeader, layout: Layout) -> list[Sheet]:
 
 def find_table(path: File, sheets: list[Sheet], is_header: IsHeader, layout: Layout) -> Table:
     sheet = _choose_sheet(path, sheets, is_header, layout)
-    header = _find_header(sheet, is_header, layout.header_row)
+    header = find_header(sheet, is_header, layout.header_row)
     is_data = not header.known_columns and any(map(PERSONAL_VALUE.search, header.texts))
     if is_data or not any(header.texts):
         raise TableError("header", f"{path.name} has no header row. Add one, or give its number.")
@@ -129,7 +129,7 @@ def _choose_sheet(path: File, sheets: list[Sheet], is_header: IsHeader, layout: 
         problem = f"has no sheet “{layout.sheet}” with cells"
     else:
         visible = [sheet for sheet in sheets if not sheet.is_hidden]
-        known = [_find_header(each, is_header, layout.header_row).known_columns for each in visible]
+        known = [find_header(each, is_header, layout.header_row).known_columns for each in visible]
         enough = min(max(known, default=0), MIN_KNOWN_COLUMNS)
         candidates = [each for each, count in zip(visible, known, strict=True) if count >= enough]
         problem = "has several sheets with a table" if visible else "has only hidden sheets"
@@ -140,7 +140,7 @@ def _choose_sheet(path: File, sheets: list[Sheet], is_header: IsHeader, layout: 
     raise TableError("sheet", f"{path.name} {problem}. {remedy}")
 
 
-def _find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header:
+def find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header:
     """Return the sheet's header row.
 
     `number` is the row number given by the user. If it is None, the row with the most known column

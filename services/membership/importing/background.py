@@ -20,7 +20,7 @@ from services.membership.importing.files.reader_process import run_reader
 from services.membership.importing.models import Import, ImportPiece
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.rows.schemas import FIELD_TYPES
-from services.membership.importing.use_cases import delete_leftovers, fail_import
+from services.membership.importing.use_cases import delete_leftovers, fail_import, replace_file
 from services.membership.member_record.identities import lock_identities
 from services.membership.member_record.vault import Vault, Vaults
 from services.membership.posts.holders import check_still_holder
@@ -86,10 +86,12 @@ class ImportRunner:
         with self._open_chunk(upload) as chunk:
             if chunk:
                 chunk.upload.status = "previewed"
+                chunk.upload.has_leftovers |= chunk.upload.is_file_erased
 
     def _build_task(self, vault: Vault, upload: Import) -> Task:
         details = upload.read_details(vault)
         task = Task(fields=list(FIELD_TYPES), layout=details.get("layout", {}))
+        task["is_screened"] = details.get("is_screened", False)
         if choices := details.get("choices"):
             with self.database.read_only() as session:
                 task["units"] = [asdict(node) for node in self.tree.get(session)]
@@ -172,6 +174,8 @@ def _store_message(chunk: Chunk, message: dict[str, Any], position: int) -> None
             chunk.preview(message["rows"])
         return
     if upload.status == "reading":
+        if copy := message.get("copy"):
+            replace_file(chunk.session, chunk.vault, upload, copy)
         table = message.get("table", NO_TABLE)
         upload.update_details(chunk.vault, table=table)
         upload.status, upload.rows = "read", table.get("rows", 0)

@@ -24,7 +24,7 @@ from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import Import, ImportRow, RowContent
 from services.membership.importing.rows.use_cases import RegisterImport, matched_ids
 from services.membership.member_record.access_log import log_access
-from services.membership.member_record.identities import Duplicate
+from services.membership.member_record.identities import Duplicate, Erased
 from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 
@@ -41,6 +41,7 @@ class Result(NamedTuple):
     member_id: UUID | None
     fields: list[str]
     problem: str | None = None
+    is_erased: bool = False
 
     def exceeds(self, row: ImportRow, previewed: RowContent) -> bool:
         is_previewed = self.status == row.status and set(self.fields) <= set(previewed["fields"])
@@ -188,7 +189,8 @@ class Chunk:
     def _encrypt(self, content: RowContent, result: Result) -> bytes:
         values = content["values"] if result.status in WEIGHTS else {}
         changed = {"values": values, "fields": result.fields, "problem": result.problem}
-        return self.vault.encrypt({**content, **changed})
+        texts = [] if result.is_erased else content["texts"]
+        return self.vault.encrypt({**changed, "texts": texts})
 
     def _log(self, members: set[UUID], what: str) -> None:
         log_access(self.session, who=self.upload.who, members=members, purpose=PURPOSE, what=what)
@@ -206,6 +208,7 @@ def _result_of(register: RegisterImport, outcome: Outcome[Member]) -> Result:
             member_id,
             list(problem.errors),
             describe_errors(problem.detail, problem.errors),
+            is_erased=isinstance(problem, Erased),
         )
     if not outcome.changed:
         return Result("unchanged", member_id, [])

@@ -15,6 +15,7 @@ from services.membership.member_record.formats import normalise_personal_number
 from services.membership.member_record.identities import (
     IDENTIFYING_INDEXES,
     NameWord,
+    caller_unit,
     identifying_indexes,
     identity_indexes_of,
     marks_of_name,
@@ -47,11 +48,12 @@ def erase_from_imports(session: Session, member_id: UUID) -> None:
     The caller must hold `lock_identities`.
     """
     member = session.get_one(Member, member_id)
-    units = load_tree(session).path(member.unit)
+    tree, top = load_tree(session), caller_unit()
+    units = tree.path(member.unit)
     is_found = ImportRow.member_id == member_id
     may_have = Import.unit.in_(units) | Import.id.in_(select(ImportRow.import_id).where(is_found))
     for upload in session.scalars(select(Import).where(may_have).with_for_update()).all():
-        upload.erase_file()
+        upload.erase_file(may_stop=top is None or tree.within(upload.who_unit or "", top))
     is_rejected = ImportRow.status == "rejected"
     matches = [
         (getattr(ImportRow, name) == mark) & (is_rejected | ImportRow.member_id.is_(None))

@@ -16,6 +16,7 @@ from services.membership.member_record.access_log import Acted, acting_as
 from services.membership.member_record.vault import Vault
 
 RETENTION = timedelta(days=7)
+RETENTION_AFTER_ERASURE = timedelta(days=1)
 
 MANY_ENDED_RATIO = 10
 """An import needs a confirmation if it ends at least one in this many of the unit's memberships."""
@@ -35,9 +36,11 @@ class Details(TypedDict):
     """An import's encrypted details. Even a file's name can name a person.
 
     `layout` and `choices` are the uploader's requests, and `table` is the reader's result.
+    `is_screened` says that the file was replaced by a copy without its protected rows.
     """
 
     name: str
+    is_screened: NotRequired[bool]
     layout: NotRequired[dict[str, Any]]
     table: NotRequired[dict[str, Any]]
     choices: NotRequired[dict[str, Any] | None]
@@ -96,7 +99,8 @@ class Import(Acted, Replayable):
 
     @property
     def needs_file(self) -> bool:
-        return self.applied_at is None and self.status != "cancelled" and not self.is_file_erased
+        is_given_up = self.is_file_erased and self.status in ("previewed", "failed")
+        return self.applied_at is None and self.status != "cancelled" and not is_given_up
 
     @property
     def uploader(self) -> Caller:
@@ -124,17 +128,21 @@ class Import(Acted, Replayable):
         """Discard any preview, and start a new attempt with this status."""
         if self.applied_at is not None:
             raise Conflict("The import has begun to change the register. Upload the file again.")
-        if self.is_file_erased and status in ("reading", "previewing"):
+        if not self.needs_file and status in ("reading", "previewing"):
             raise Conflict(FILE_ERASED)
         self.status, self.attempt, self.has_leftovers = status, self.attempt + 1, True
         self.rows_done, self.rows_listed, self.counts = 0, 0, {}
 
-    def erase_file(self) -> None:
-        """Give up the file, which cannot be edited. A finished preview can still be applied."""
-        if self.needs_file:
-            if self.status != "previewed":
+    def erase_file(self, *, may_stop: bool) -> None:
+        """Give up the file: at once, or after its preview. A finished preview can be applied."""
+        if not self.needs_file:
+            return
+        if self.status != "previewed":
+            if may_stop:
                 self.restart("failed")
-            self.is_file_erased = self.has_leftovers = True
+            else:
+                self.expires_at = min(self.expires_at, clock.now() + RETENTION_AFTER_ERASURE)
+        self.is_file_erased = self.has_leftovers = True
 
     def count(self, changes: Mapping[str, int]) -> None:
         statuses = self.counts.keys() | changes.keys()

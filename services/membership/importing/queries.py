@@ -53,7 +53,8 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
     details = upload.read_details(vault)
     table, choices = details.get("table", NO_TABLE), details.get("choices") or {}
     fields = choices.get("fields") or [column["field"] for column in table["columns"]]
-    deleted: dict[str, object] = {} if upload.needs_file else {"examples": []}
+    has_examples = upload.needs_file and not upload.is_file_erased
+    deleted: dict[str, object] = {} if has_examples else {"examples": []}
     return schemas.ImportTableResponse(
         sheets=table["sheets"],
         sheet=table["sheet"],

@@ -1,4 +1,4 @@
-from base64 import b64decode
+from base64 import b64decode, b64encode
 from collections.abc import Mapping
 from uuid import UUID, uuid5
 
@@ -78,17 +78,28 @@ def store_part(
         upload.require("uploading")
     if upload.status != "uploading":
         return
-    length = PIECE_BYTES * 4 // 3
-    pieces = []
-    for index in range(0, len(part.content), length):
-        start = part.offset + index * 3 // 4
-        content = vault.encrypt({"base64": part.content[index : index + length]})
-        piece_id = uuid5(upload.id, str(start))
-        pieces.append(ImportPiece(id=piece_id, import_id=upload.id, start=start, content=content))
-    insert_ignore(session, ImportPiece, pieces)
+    _store_pieces(session, vault, upload, part.offset, part.content)
     stored = select(func.count()).where(ImportPiece.import_id == upload.id)
     if session.scalars(stored).one() * PIECE_BYTES >= upload.size:
         upload.status = "reading"
+
+
+def replace_file(session: Session, vault: Vault, upload: Import, copy: str) -> None:
+    """Keep only the reader's copy, which lacks the protected rows."""
+    session.execute(delete(ImportPiece).filter_by(import_id=upload.id))
+    _store_pieces(session, vault, upload, 0, b64encode(copy.encode()).decode())
+    upload.update_details(vault, is_screened=True)
+
+
+def _store_pieces(session: Session, vault: Vault, upload: Import, offset: int, base64: str) -> None:
+    length = PIECE_BYTES * 4 // 3
+    pieces = []
+    for index in range(0, len(base64), length):
+        start = offset + index * 3 // 4
+        content = vault.encrypt({"base64": base64[index : index + length]})
+        piece_id = uuid5(upload.id, str(start))
+        pieces.append(ImportPiece(id=piece_id, import_id=upload.id, start=start, content=content))
+    insert_ignore(session, ImportPiece, pieces)
 
 
 def _check_part(upload: Import, part: schemas.FilePartRequest) -> None:

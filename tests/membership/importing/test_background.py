@@ -1,6 +1,7 @@
 """Tests previews and imports step by step. The reader runs in this process."""
 
-from base64 import b64encode
+import gzip
+from base64 import b64decode, b64encode
 from collections import Counter
 from contextlib import contextmanager
 from dataclasses import replace
@@ -116,6 +117,12 @@ class Upload:
     @property
     def statuses(self) -> list[str]:
         return [row.status for row in self.rows]
+
+    def read(self, **layout) -> "Upload":
+        with self.open() as (_, upload):
+            use_cases.start_reading(self.vault, upload, schemas.LayoutRequest(**layout))
+        list(self.jobs.read_steps())
+        return self
 
     def start_preview(self, fields=None) -> None:
         request = schemas.PreviewRequest(fields=fields or [c.field for c in self.table.columns])
@@ -440,9 +447,7 @@ def test_one_of_several_sheets_is_chosen(database: Database, vault: Vault) -> No
     upload = Upload(database, vault, content=(SAVED / "two_lists.xlsx").read_bytes())
     assert upload.state.problem.kind == "sheet"
     sheet = upload.table.sheets[-1]
-    with upload.open() as (_, stored):
-        use_cases.start_reading(vault, stored, schemas.LayoutRequest(sheet=sheet))
-    list(upload.jobs.read_steps())
+    upload.read(sheet=sheet)
     assert (upload.state.status, upload.state.problem, upload.table.sheet) == ("read", None, sheet)
 
 
@@ -488,3 +493,30 @@ def test_protected_row_is_dropped(database: Database, vault: Vault, header: str,
     with database.read_only() as session:
         stored = [row.read_content(vault) for row in session.scalars(select(ImportRow))]
     assert "Sara" not in str(stored)
+
+
+def test_protected_row_leaves_the_stored_file(database: Database, vault: Vault) -> None:
+    content = f"Lista;Malmö;;;;;;;\n{HEADER};Sekretess\n{line('1', 'Sara Dold')};X\n{line('2')};"
+    upload = Upload(database, vault, content=content.encode())
+
+    for header_row in (1, 3):
+        assert "Sara" not in str(upload.read(header_row=header_row).table)
+    assert upload.read(encoding="cp850").state.problem.kind == "encoding"
+    assert [row.number for row in upload.read().preview().rows] == [3, 4]
+    with database.read_only() as session:
+        piece = vault.decrypt(session.scalars(select(ImportPiece.content)).one())
+    (sheet,) = orjson.loads(b64decode(piece["base64"]))["sheets"]
+    rows = gzip.decompress(b64decode(sheet["rows"])).decode()
+    assert ("Åsa" in rows, "Sara" in rows) == (True, False)
+
+
+def test_erasure_in_a_branch_stops_no_import_above(database: Database, vault: Vault) -> None:
+    upload = Upload(database, vault, line("1"), line("2", name="Bo Berg"))
+    member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
+    with context.working_on(context.NOTHING.of("registrar", "1280")):
+        erase(database, member_id)
+
+    assert "Åsa" not in str(upload.table)
+    assert [row.values.get("name") for row in upload.preview().rows] == [None, "Bo Berg"]
+    assert upload.stored() == [0, 2]
+    assert upload.apply().statuses == ["rejected", "created"]

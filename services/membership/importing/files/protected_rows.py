@@ -1,10 +1,21 @@
-"""Empties the rows of people with protected personal details, before anything else reads them."""
+"""Copies a file without the rows of people with protected personal details.
 
+The copy replaces the upload, so no choice of sheet, header row or columns brings a row back.
+"""
+
+import gzip
 import re
+from base64 import b64decode, b64encode
 from collections.abc import Iterator
-from itertools import islice
+from io import BytesIO
+from typing import Any
 
-from infra.tables.tables import Row, Table
+import orjson
+
+from infra.tables.cells import clean
+from infra.tables.errors import TableError
+from infra.tables.sheets import IsHeader, Sheet
+from infra.tables.tables import MIN_KNOWN_COLUMNS, find_header
 
 MARKING_HEADER = re.compile(r"skydda[dt]|sekretess(mark|\b)|protected", re.IGNORECASE)
 NOT_MARKED = ("", "-", "0", "n", "nej", "no", "falskt", "false")
@@ -18,23 +29,62 @@ DROPPED = (
     "details outside Samtal. If the person is registered, take them out on their page."
 )
 
+PLACEHOLDER = ["-"]
+"""An empty row would be skipped, and the preview could not say what to do."""
 
-class ScreenedTable(Table):
-    """No choice of columns or of a later header row brings a marked row back."""
 
-    def rows(self) -> Iterator[Row]:
-        marking = {
-            index
-            for cells in islice(self.sheet.read_rows(), self.header_row)
+def screened_copy(sheets: list[Sheet], is_header: IsHeader, encoding: str | None) -> str | None:
+    """Return the sheets as JSON without the marked rows, or None if no row is marked."""
+    marked = [set(_marked_rows(sheet, is_header)) for sheet in sheets]
+    if not any(marked):
+        return None
+    return orjson.dumps({"encoding": encoding, "sheets": list(map(_pack, sheets, marked))}).decode()
+
+
+def read_copy(content: bytes | str, encoding: str | None) -> list[Sheet]:
+    copy = orjson.loads(content)
+    if encoding not in (None, copy["encoding"]):
+        text = "The file had protected rows, so only its text was kept. Upload it again as .xlsx."
+        raise TableError("encoding", text)
+    return list(map(_unpack, copy["sheets"]))
+
+
+def _marked_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
+    header, marking = find_header(sheet, is_header, None), set[int]()
+    is_guess = header.known_columns < MIN_KNOWN_COLUMNS
+    for number, cells in enumerate(sheet.read_rows(), start=1):
+        texts = [clean(cell).lower() for cell in cells]
+        line = ";".join(texts)
+        # The real header can be below a guessed one. A member's row has a number or a date.
+        if number <= header.row or (is_guess and not marking and not re.search(r"\d", line)):
             # A title is alone in its row, and is no header.
-            if sum(map(bool, cells)) > 1
-            for index, text in enumerate(cells)
-            if MARKING_HEADER.search(text)
-        }
-        for row in super().rows():
-            marks = (row.texts[index].lower() for index in marking if index < len(row.texts))
-            is_marked = any(mark not in NOT_MARKED for mark in marks)
-            if is_marked or MARKING_TEXT.search(";".join(row.texts).lower()):
-                yield Row(row.number, [], {}, DROPPED)
-            else:
-                yield row
+            if sum(map(bool, texts)) > 1:
+                marking |= {n for n, text in enumerate(texts) if MARKING_HEADER.search(text)}
+        elif MARKING_TEXT.search(line) or any(
+            texts[n] not in NOT_MARKED for n in marking if n < len(texts)
+        ):
+            yield number
+
+
+def _pack(sheet: Sheet, marked: set[int]) -> dict[str, Any]:
+    rows = BytesIO()
+    with gzip.open(rows, "wb", compresslevel=1) as file:
+        for number, cells in enumerate(sheet.read_rows(), start=1):
+            file.write(orjson.dumps(PLACEHOLDER if number in marked else cells) + b"\n")
+    return {
+        "name": sheet.name,
+        "rows": b64encode(rows.getvalue()).decode(),
+        "is_hidden": sheet.is_hidden,
+        "problems": list((sheet.problems | dict.fromkeys(marked, DROPPED)).items()),
+        "hidden_columns": list(sheet.hidden_columns),
+        "notes": sheet.notes,
+    }
+
+
+def _unpack(packed: dict[str, Any]) -> Sheet:
+    def read_rows() -> Iterator[list[str]]:
+        with gzip.open(BytesIO(b64decode(packed["rows"]))) as file:
+            yield from map(orjson.loads, file)
+
+    problems, hidden = dict(packed["problems"]), set(packed["hidden_columns"])
+    return Sheet(packed["name"], read_rows, packed["is_hidden"], problems, hidden, packed["notes"])

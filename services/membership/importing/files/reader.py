@@ -18,7 +18,7 @@ from infra.tables.columns import Columns, header_test, propose_columns
 from infra.tables.errors import TableError
 from infra.tables.files import MemoryFile
 from infra.tables.tables import Layout, Table, find_table, read_sheets
-from services.membership.importing.files.protected_rows import ScreenedTable
+from services.membership.importing.files.protected_rows import read_copy, screened_copy
 
 MAX_MEMORY_BYTES = 320 * 2**20
 """Leaves room for the service in a container of 512 MB."""
@@ -49,6 +49,7 @@ class Task(TypedDict):
 
     fields: list[str]
     layout: dict[str, Any]
+    is_screened: NotRequired[bool]
     columns: NotRequired[Columns]
     date_order: NotRequired[DateOrder | None]
     unit: NotRequired[str | None]
@@ -56,19 +57,29 @@ class Task(TypedDict):
 
 
 def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
-    """Yield `{"table", "problem"}`, or a `{"rows"}` for each chunk of rows."""
+    """Yield `{"table", "problem", "copy"}`, or a `{"rows"}` for each chunk of rows."""
     file, layout = MemoryFile("The file", content), Layout(**task["layout"])
     is_header = header_test(task["fields"], {})
     empty = NO_TABLE | {"sheet": layout.sheet}
+    copy = None
     try:
-        sheets = read_sheets(file, is_header, layout)
+        if task.get("is_screened"):
+            sheets = read_copy(content, layout.encoding)
+        else:
+            sheets = read_sheets(file, is_header, layout)
+            # A preview follows a reading, which found no marked row.
+            if "columns" not in task and (
+                copy := screened_copy(sheets, is_header, layout.encoding)
+            ):
+                sheets = read_copy(copy, layout.encoding)
         empty["sheets"] = [sheet.name for sheet in sheets if sheet.name]
-        table = ScreenedTable(**vars(find_table(file, sheets, is_header, layout)))
+        table = find_table(file, sheets, is_header, layout)
         if "columns" not in task:
-            yield {"table": empty | _describe(table, task["fields"])}
+            yield {"table": empty | _describe(table, task["fields"]), "copy": copy}
             return
     except TableError as error:
-        yield {"table": empty, "problem": {"kind": error.kind, "detail": error.message}}
+        problem = {"kind": error.kind, "detail": error.message}
+        yield {"table": empty, "problem": problem, "copy": copy}
         return
     del sheets
     rows = _validated_rows(task, table)
